@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Semaphore;
 import java.util.function.Predicate;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
@@ -33,6 +34,7 @@ final class RaftRequestFilter {
     private final Predicate<HostId> mayVote;
     private final RaftChannelPool channels;
     private final Map<HostId, Answer> answers = new ConcurrentHashMap<>();
+    private final Semaphore receiving = new Semaphore(1); // held while a snapshot is written
 
     RaftRequestFilter(RaftVoter voter, Predicate<HostId> mayVote, RaftChannelPool channels) {
         this.voter = voter;
@@ -104,7 +106,7 @@ final class RaftRequestFilter {
             case RaftFrame.SNAPSHOT -> {
                 var snapshot = InstallSnapshotRequestProto.parseFrom(request.payload());
                 check(peer, snapshot.getServerRequest());
-                return voter.running().installSnapshot(snapshot).toByteArray();
+                return receive(snapshot);
             }
             case RaftFrame.ELECT -> {
                 var elect = StartLeaderElectionRequestProto.parseFrom(request.payload());
@@ -120,6 +122,24 @@ final class RaftRequestFilter {
             }
             default -> throw new IOException("unknown kind of request " + request.kind());
         }
+    }
+
+    private byte[] receive(InstallSnapshotRequestProto snapshot) throws IOException {
+        receiving.acquireUninterruptibly();
+        try {
+            return voter.running().installSnapshot(snapshot).toByteArray();
+        } finally {
+            receiving.release();
+        }
+    }
+
+    /**
+     * Waits for the disk if a snapshot is being received. Ratis goes on with that after it was closed, in a folder that
+     * the next voter may use by then.
+     */
+    void awaitSnapshot() {
+        receiving.acquireUninterruptibly();
+        receiving.release();
     }
 
     private void check(HostId peer, RaftRpcRequestProto header) throws IOException {

@@ -372,6 +372,7 @@ public final class RaftVoter implements Closeable {
                 if (running != null) {
                     running.close();
                 }
+                filter.awaitSnapshot();
                 return null;
             });
         } finally {

@@ -1,14 +1,22 @@
 package org.bowline.group.raft;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
+import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
+import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto.SnapshotChunkProto;
 import org.apache.ratis.proto.RaftProtos.RaftGroupIdProto;
 import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
 import org.apache.ratis.protocol.ClientId;
@@ -41,6 +49,7 @@ class RaftVoterTest {
     private final TestIdentity identity = new TestIdentity();
     private LoopbackPeers peers;
     private RaftVoter voter;
+    private volatile Runnable changed = () -> {};
 
     @BeforeEach
     void start() throws IOException {
@@ -67,7 +76,7 @@ class RaftVoterTest {
                         peers,
                         Duration.ofMillis(100)),
                 LEADER::equals,
-                () -> {},
+                () -> changed.run(),
                 revision -> {});
         made.start(Set.of(self), null);
         await().until(made::leads);
@@ -113,20 +122,67 @@ class RaftVoterTest {
         assertThat(voter.stalled()).isFalse();
     }
 
-    /** What a leader of a later term sends. */
-    private RaftFrame entry() throws IOException {
-        TermIndex last =
-                voter.running().getDivision(voter.groupId()).getRaftLog().getLastEntryTermIndex();
-        RaftRpcRequestProto header = RaftRpcRequestProto.newBuilder()
+    private RaftRpcRequestProto header() {
+        return RaftRpcRequestProto.newBuilder()
                 .setRequestorId(ByteString.copyFromUtf8(LEADER.value()))
                 .setReplyId(ByteString.copyFromUtf8(identity.id().value()))
                 .setRaftGroupId(
                         RaftGroupIdProto.newBuilder().setId(voter.groupId().toByteString()))
                 .build();
+    }
+
+    /** The first part of a snapshot, from a leader of a later term. */
+    private RaftFrame snapshot() {
+        return new RaftFrame(
+                RaftFrame.SNAPSHOT,
+                InstallSnapshotRequestProto.newBuilder()
+                        .setServerRequest(header())
+                        .setLeaderTerm(LATER)
+                        .setSnapshotChunk(SnapshotChunkProto.newBuilder()
+                                .setRequestId("first")
+                                .setTermIndex(TermIndex.valueOf(LATER, 100).toProto()))
+                        .build()
+                        .toByteArray());
+    }
+
+    /** The next voter uses the same folder, and would find files that change under it. */
+    @Test
+    void endsOnlyAfterTheSnapshotThatItIsWriting() throws Exception {
+        CompletableFuture<Void> began = new CompletableFuture<>();
+        CompletableFuture<Void> goOn = new CompletableFuture<>();
+        Thread receiving = new Thread(() -> voter.answer(LEADER, snapshot()));
+        changed = () -> {
+            if (Thread.currentThread() == receiving && voter.leader().equals(Optional.of(LEADER))) {
+                began.complete(null);
+                goOn.join();
+            }
+        };
+        receiving.start();
+        assertThat(began).succeedsWithin(Duration.ofSeconds(10));
+        FutureTask<Void> closing = new FutureTask<>(() -> {
+            voter.close();
+            return null;
+        });
+
+        new Thread(closing).start();
+
+        try {
+            assertThatThrownBy(() -> closing.get(1, TimeUnit.SECONDS)).isInstanceOf(TimeoutException.class);
+        } finally {
+            goOn.complete(null);
+        }
+        assertThat(closing).succeedsWithin(Duration.ofSeconds(10));
+        voter = started();
+    }
+
+    /** What a leader of a later term sends. */
+    private RaftFrame entry() throws IOException {
+        TermIndex last =
+                voter.running().getDivision(voter.groupId()).getRaftLog().getLastEntryTermIndex();
         return new RaftFrame(
                 RaftFrame.APPEND,
                 AppendEntriesRequestProto.newBuilder()
-                        .setServerRequest(header)
+                        .setServerRequest(header())
                         .setLeaderTerm(LATER)
                         .setPreviousLog(last.toProto())
                         .addEntries(LogProtoUtils.toLogEntryProto(0, LATER, last.getIndex() + 1))
