@@ -66,8 +66,8 @@ final class GroupStateMachine extends BaseStateMachine {
     public void initialize(RaftServer server, RaftGroupId group, RaftStorage opened) throws IOException {
         super.initialize(server, group, opened);
         raftStorage = opened;
+        RaftSnapshots.recover(opened);
         storage.init(opened);
-        RaftSnapshots.dropCut(opened);
         getLifeCycle().startAndTransition(this::load, IOException.class);
     }
 

@@ -8,7 +8,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.DigestOutputStream;
 import java.security.MessageDigest;
+import java.util.List;
 import java.util.stream.Stream;
+import java.util.stream.StreamSupport;
 import org.apache.ratis.io.MD5Hash;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.server.storage.FileInfo;
@@ -28,13 +30,28 @@ final class RaftSnapshots {
 
     private RaftSnapshots() {}
 
-    /** Deletes what was being written when this host went down. */
-    static void dropCut(RaftStorage storage) throws IOException {
+    /**
+     * Cleans up after a power cut. Ratis installs a snapshot by two renames: the old folder aside, then the new one in
+     * its place. If only the first was done, the old folder is put back. What was being written is deleted.
+     */
+    static void recover(RaftStorage storage) throws IOException {
         Path directory = storage.getStorageDir().getStateMachineDir().toPath();
-        try (DirectoryStream<Path> all = Files.newDirectoryStream(directory, "*.tmp")) {
-            for (Path cut : all) {
-                Files.delete(cut);
+        for (Path old : list(directory.getParent(), directory.getFileName() + ".tmp*")) {
+            if (Files.exists(directory)) {
+                AtomicFiles.deleteTree(old);
+            } else {
+                AtomicFiles.move(old, directory);
             }
+        }
+        for (Path cut : list(directory, "*.tmp")) {
+            Files.delete(cut);
+        }
+        AtomicFiles.deleteTree(storage.getStorageDir().getTmpDir().toPath());
+    }
+
+    private static List<Path> list(Path directory, String glob) throws IOException {
+        try (DirectoryStream<Path> all = Files.newDirectoryStream(directory, glob)) {
+            return StreamSupport.stream(all.spliterator(), false).toList();
         }
     }
 

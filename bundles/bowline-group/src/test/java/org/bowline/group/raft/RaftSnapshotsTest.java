@@ -66,11 +66,23 @@ class RaftSnapshotsTest {
     }
 
     @Test
+    void putsTheOldOneBackIfTheNewOneNeverTookItsPlace() throws IOException {
+        Path old = Files.writeString(snapshots.resolve("snapshot.1_3"), "old");
+        Path received = Files.createDirectories(snapshots.resolveSibling("tmp/snapshot-1"));
+        Files.move(snapshots, snapshots.resolveSibling("sm.tmp20260101-120000_000"));
+
+        RaftSnapshots.recover(raft);
+
+        assertThat(old).hasContent("old");
+        assertThat(received).doesNotExist();
+    }
+
+    @Test
     void dropsWhatACrashCutShort() throws IOException {
         Files.writeString(snapshots.resolve("snapshot.1_5.tmp"), "half");
         Path whole = Files.writeString(snapshots.resolve("snapshot.1_3"), "whole");
 
-        RaftSnapshots.dropCut(raft);
+        RaftSnapshots.recover(raft);
 
         assertThat(snapshots).isDirectoryNotContaining("glob:**.tmp");
         assertThat(whole).exists();
