@@ -183,6 +183,7 @@ final class TestAgent implements Closeable {
                 member.id().equals(id()),
                 Optional.empty(),
                 Optional.empty(),
+                Optional.empty(),
                 Optional.empty());
     }
 

@@ -12,7 +12,6 @@ import org.bowline.api.content.Digest;
 import org.bowline.api.update.ReleaseView;
 import org.bowline.api.update.RolloutView;
 import org.bowline.api.update.Updates;
-import org.bowline.api.update.order.RolloutRequests;
 import org.bowline.rest.http.ApiServlet;
 import org.bowline.rest.http.Exchange;
 import org.bowline.rest.http.RestServlet;
@@ -22,8 +21,6 @@ import org.jspecify.annotations.Nullable;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
-import org.osgi.service.component.annotations.ReferenceCardinality;
-import org.osgi.service.component.annotations.ReferencePolicyOption;
 
 /**
  * {@code /api/v1/updates}: releases, rollouts, and the freeze that forbids them. An id is that of a rollout,
@@ -44,16 +41,10 @@ public final class UpdatesServlet extends ApiServlet {
     private record Begun(String id) {}
 
     private final Updates updates;
-    private final RolloutRequests orders;
 
     @Activate
-    public UpdatesServlet(
-            @Reference Updates updates,
-            @Reference(cardinality = ReferenceCardinality.OPTIONAL, policyOption = ReferencePolicyOption.GREEDY)
-                    @Nullable
-                    RolloutRequests orders) {
+    public UpdatesServlet(@Reference Updates updates) {
         this.updates = updates;
-        this.orders = orders == null ? RolloutRequests.through(updates) : orders;
     }
 
     @Override
@@ -87,7 +78,7 @@ public final class UpdatesServlet extends ApiServlet {
         if (exchange.dryRun()) {
             exchange.answer(updates.plan(release));
         } else {
-            begun(exchange, orders.start(release, order.maxFailures(), exchange.actor()));
+            begun(exchange, updates.start(release, order.maxFailures(), exchange.actor()));
         }
     }
 

@@ -202,7 +202,7 @@ class EventsTest {
         Page page = new Page("viewer");
         await().until(() -> !api.updates.watchers.isEmpty());
 
-        api.updates.start(FakeUpdates.RELEASE, new Actor("ann", "rest"));
+        api.updates.start(FakeUpdates.RELEASE, 0, new Actor("ann", "rest"));
 
         await().untilAsserted(() ->
                 assertThat(page.newest("updates").at("/rollout/lanes/0/state")).isEqualTo(TextNode.valueOf("staging")));

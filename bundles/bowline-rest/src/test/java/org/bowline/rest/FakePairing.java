@@ -57,6 +57,7 @@ public final class FakePairing implements Pairing {
                 "0.1.0",
                 Optional.of(Instant.EPOCH),
                 self,
+                Optional.empty(),
                 Optional.of(new HostRow.Moved(List.of("192.0.2.6"), List.of("192.0.2.7"), Instant.EPOCH)),
                 Optional.empty(),
                 Optional.of(new Reason(Refusal.HOST_REACHABLE, "It answers")));
@@ -80,6 +81,7 @@ public final class FakePairing implements Pairing {
                         was.version(),
                         Optional.of(at),
                         was.self(),
+                        Optional.empty(),
                         was.moved(),
                         was.cannotUnlink(),
                         was.cannotForget()));

@@ -21,10 +21,9 @@ import org.bowline.api.update.UpdateImpact;
 import org.bowline.api.update.UpdatePlan;
 import org.bowline.api.update.Updates;
 import org.bowline.api.update.UpdatesView;
-import org.bowline.api.update.order.RolloutRequests;
 
 /** A module of updates that does what it is told and remembers who asked. */
-final class FakeUpdates implements Updates, RolloutRequests {
+final class FakeUpdates implements Updates {
     static final Digest RELEASE = new Digest("sha256:" + "0a".repeat(32));
     static final Digest UNSIGNED = new Digest("sha256:" + "0b".repeat(32));
     private static final String KEY = "5e".repeat(32);
@@ -140,11 +139,6 @@ final class FakeUpdates implements Updates, RolloutRequests {
         if (rollout.isEmpty()) {
             throw new RefusedException(Refusal.NO_ROLLOUT, "There never was one");
         }
-    }
-
-    @Override
-    public String start(Digest release, Actor actor) throws IOException {
-        return start(release, 0, actor);
     }
 
     @Override

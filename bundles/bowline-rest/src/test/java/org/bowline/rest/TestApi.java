@@ -72,7 +72,6 @@ public final class TestApi implements AutoCloseable {
     final TestHost host;
     final HostsServlet hosts = new HostsServlet(pairing, modules);
 
-    private final boolean orders;
     private final Server server = new Server(new QueuedThreadPool(HttpsListener.MAX_THREADS));
     private final ServerConnector connector = new ServerConnector(server);
     private final HttpClient client = HttpClient.newHttpClient();
@@ -85,18 +84,7 @@ public final class TestApi implements AutoCloseable {
         this(data, settings, Duration.ofMillis(250));
     }
 
-    /** @param pace the least time between two events of one subject */
     TestApi(Path data, RestSettings settings, Duration pace) throws Exception {
-        this(data, settings, pace, true);
-    }
-
-    /** Beside a module of updates of the release before, which has no {@code RolloutRequests}. */
-    static TestApi withOlderUpdates(Path data) throws Exception {
-        return new TestApi(data, Settings.provisioned(ROLES), Duration.ZERO, false);
-    }
-
-    private TestApi(Path data, RestSettings settings, Duration pace, boolean orders) throws Exception {
-        this.orders = orders;
         hub = new EventHub(modules, nanos::get, pace);
         host = TestHost.linkable("edge-1", data, new Endpoint("tls", "192.0.2.7", 5082));
         access = new TestAccess(host, identity, settings, audit);
@@ -151,7 +139,7 @@ public final class TestApi implements AutoCloseable {
         all.add(new LinkServlet(pairing));
         all.add(work);
         all.add(new TransportServlet(transports, access.records));
-        all.add(new UpdatesServlet(updates, orders ? updates : null));
+        all.add(new UpdatesServlet(updates));
         all.add(new UploadsServlet(content, content, access.records));
         all.add(new SessionServlet(access.access, access.records));
         all.add(new SetupServlet(access.access, identity, access.records, access.banner));

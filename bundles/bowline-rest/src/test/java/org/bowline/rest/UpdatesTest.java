@@ -93,19 +93,6 @@ class UpdatesTest {
     }
 
     @Test
-    void aModuleOfTheReleaseBeforeTakesOrdersThatLetNoHostFail(@TempDir Path other) throws Exception {
-        try (TestApi older = TestApi.withOlderUpdates(other)) {
-            String some = ORDER.replace("}", ",\"maxFailures\":3}");
-
-            assertThat(TestApi.problem(older.send("deployer", "POST", "/updates", some)))
-                    .isEqualTo("being-updated");
-            assertThat(older.send("deployer", "POST", "/updates", ORDER).statusCode())
-                    .isEqualTo(202);
-            assertThat(older.updates.acts).containsExactly("start by deployer-token through rest");
-        }
-    }
-
-    @Test
     void plansARolloutWithoutBeginningIt() throws Exception {
         var plan = api.send("deployer", "POST", "/updates?dryRun=true", ORDER);
 
@@ -131,7 +118,7 @@ class UpdatesTest {
 
     @Test
     void pausesResumesAndRollsBackTheRolloutThatIsNamed() throws Exception {
-        api.updates.start(FakeUpdates.RELEASE, ANN);
+        api.updates.start(FakeUpdates.RELEASE, 0, ANN);
         api.updates.acts.clear();
 
         var paused = api.send("deployer", "POST", "/updates/r1/pause", "");
@@ -150,7 +137,7 @@ class UpdatesTest {
     void touchesNoOtherRolloutThanTheOneThatIsNamed() throws Exception {
         assertThat(refused("POST", "/updates/rollout/pause", "")).isEqualTo("no-rollout");
         assertThat(TestApi.problem(api.get("viewer", "/updates/rollout"))).isEqualTo("not-found");
-        api.updates.start(FakeUpdates.RELEASE, ANN);
+        api.updates.start(FakeUpdates.RELEASE, 0, ANN);
         api.updates.acts.clear();
 
         assertThat(refused("POST", "/updates/r0/rollback", "")).isEqualTo("no-rollout");
@@ -161,7 +148,7 @@ class UpdatesTest {
 
     @Test
     void plansTheWayBackAndTellsWhyThereIsNone() throws Exception {
-        api.updates.start(FakeUpdates.RELEASE, ANN);
+        api.updates.start(FakeUpdates.RELEASE, 0, ANN);
         api.updates.acts.clear();
 
         var plan = api.send("deployer", "POST", "/updates/r1/rollback?dryRun=true", "");
@@ -172,7 +159,7 @@ class UpdatesTest {
 
     @Test
     void waitsUntilARolloutRunsNoMore() throws Exception {
-        api.updates.start(FakeUpdates.RELEASE, ANN);
+        api.updates.start(FakeUpdates.RELEASE, 0, ANN);
         CompletableFuture<HttpResponse<String>> answer =
                 CompletableFuture.supplyAsync(() -> show("/updates/r1?wait=30s"));
         await().until(() -> !api.updates.watchers.isEmpty());
@@ -225,7 +212,7 @@ class UpdatesTest {
 
     @Test
     void whenALaneCameToItsStateIsNoNewsButTheStateIs() throws Exception {
-        api.updates.start(FakeUpdates.RELEASE, ANN);
+        api.updates.start(FakeUpdates.RELEASE, 0, ANN);
         EventTopic before = told();
 
         stands(HostRollout.State.STAGING);

@@ -60,6 +60,7 @@ public final class FakePairing implements Pairing {
                 self,
                 Optional.empty(),
                 Optional.empty(),
+                Optional.empty(),
                 Optional.empty());
     }
 
@@ -78,6 +79,7 @@ public final class FakePairing implements Pairing {
                 row.version(),
                 row.lastContact(),
                 row.self(),
+                Optional.empty(),
                 row.moved(),
                 row.cannotUnlink(),
                 row.cannotForget());
@@ -98,6 +100,7 @@ public final class FakePairing implements Pairing {
                 row.version(),
                 row.lastContact(),
                 row.self(),
+                Optional.empty(),
                 Optional.of(new HostRow.Moved(List.of(from), row.addresses(), Instant.parse("2026-11-24T09:00:00Z"))),
                 Optional.empty(),
                 Optional.of(new Reason(Refusal.HOST_REACHABLE, row.name() + " answers.")));

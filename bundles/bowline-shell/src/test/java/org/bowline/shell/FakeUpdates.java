@@ -21,10 +21,9 @@ import org.bowline.api.update.UpdateImpact;
 import org.bowline.api.update.UpdatePlan;
 import org.bowline.api.update.Updates;
 import org.bowline.api.update.UpdatesView;
-import org.bowline.api.update.order.RolloutRequests;
 
 /** A module of updates that a test sets up and looks into. */
-public final class FakeUpdates implements Updates, RolloutRequests {
+public final class FakeUpdates implements Updates {
     private static final String KEY = "5e".repeat(32);
     private static final Instant THEN = Instant.parse("2026-11-25T04:30:00Z");
 
@@ -153,11 +152,6 @@ public final class FakeUpdates implements Updates, RolloutRequests {
                                 "bowline-transport-ssh", "", none, Optional.of("0.1.1"), UpdateImpact.WARM),
                         new ReleaseView.Part("bowline-transport-tls", "0.1.0", none, none, UpdateImpact.WARM)),
                 refused);
-    }
-
-    @Override
-    public String start(Digest release, Actor actor) {
-        return start(release, 0, actor);
     }
 
     @Override

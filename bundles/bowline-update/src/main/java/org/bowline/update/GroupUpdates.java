@@ -29,7 +29,6 @@ import org.bowline.api.update.Inventory;
 import org.bowline.api.update.UpdatePlan;
 import org.bowline.api.update.Updates;
 import org.bowline.api.update.UpdatesView;
-import org.bowline.api.update.order.RolloutRequests;
 import org.bowline.base.thread.ReconcileLoop;
 import org.bowline.update.host.HostReport;
 import org.bowline.update.host.InstallerFiles;
@@ -64,10 +63,10 @@ import org.slf4j.LoggerFactory;
  */
 @Component(
         immediate = true,
-        service = {Updates.class, RolloutRequests.class, GroupUpdates.class},
+        service = {Updates.class, GroupUpdates.class},
         configurationPid = UpdateSettings.PID)
 @Designate(ocd = UpdateSettings.class)
-public final class GroupUpdates implements Updates, RolloutRequests {
+public final class GroupUpdates implements Updates {
     private static final Logger LOG = LoggerFactory.getLogger(GroupUpdates.class);
 
     private final Group group;
@@ -263,11 +262,6 @@ public final class GroupUpdates implements Updates, RolloutRequests {
             throw new RefusedException(Refusal.CONTENT_UNKNOWN, "The group has no content " + release);
         }
         return verifier.verify(release);
-    }
-
-    @Override
-    public String start(Digest release, Actor actor) throws IOException {
-        return start(release, 0, actor);
     }
 
     @Override

@@ -141,7 +141,7 @@ class CanaryTest {
     }
 
     private void order(ReleaseBuilder release) throws Exception {
-        leader.updates().start(fleet.share(release), ADMIN);
+        leader.updates().start(fleet.share(release), 0, ADMIN);
     }
 
     /** The leader may see the canary done a little later than we do. */

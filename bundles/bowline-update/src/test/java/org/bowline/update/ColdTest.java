@@ -64,7 +64,7 @@ class ColdTest {
         Digest release = fleet.share(agent());
 
         UpdatePlan plan = host.updates().plan(release);
-        host.updates().start(release, ADMIN);
+        host.updates().start(release, 0, ADMIN);
         Properties order = awaitOrder(host, 1);
 
         assertThat(plan.grade()).isEqualTo(UpdateImpact.COLD);
@@ -97,7 +97,7 @@ class ColdTest {
         List<Fleet.Node> all = fleet.group("edge-1", "edge-2", "edge-3");
         Fleet.Node canary = all.get(1);
         awaitReports(all.get(0));
-        all.get(0).updates().start(fleet.share(agent()), ADMIN);
+        all.get(0).updates().start(fleet.share(agent()), 0, ADMIN);
         awaitOrder(canary, 1);
 
         canary.installer.comeBack("it ended 2 times before it was known to be well");
@@ -115,12 +115,12 @@ class ColdTest {
     @Test
     void whatWentBackIsDeletedForTheNext() throws Exception {
         Fleet.Node host = fleet.host("edge-1");
-        host.updates().start(fleet.share(agent()), ADMIN);
+        host.updates().start(fleet.share(agent()), 0, ADMIN);
         awaitOrder(host, 1);
         host.installer.comeBack("it ended");
         soon(() -> assertThat(host.rollout().state()).isEqualTo(State.ENDED));
 
-        host.updates().start(fleet.share(new ReleaseBuilder("0.2.1", 3).agent("0.2.1", NEXT)), ADMIN);
+        host.updates().start(fleet.share(new ReleaseBuilder("0.2.1", 3).agent("0.2.1", NEXT)), 0, ADMIN);
 
         assertThat(awaitOrder(host, 2)).containsEntry("home", "0.2.1");
         assertThat(host.releases).isDirectoryNotContaining("glob:**/0.2.0");
@@ -130,7 +130,7 @@ class ColdTest {
     void oneHostGoesAtATime() throws Exception {
         List<Fleet.Node> all = fleet.group("edge-1", "edge-2", "edge-3", "edge-4");
         awaitReports(all.get(0));
-        all.get(0).updates().start(fleet.share(agent()), ADMIN);
+        all.get(0).updates().start(fleet.share(agent()), 0, ADMIN);
         awaitOrder(all.get(1), 1);
         startsFrom(all.get(1), "0.2.0");
 
@@ -150,7 +150,7 @@ class ColdTest {
         List<Fleet.Node> all = new ArrayList<>(fleet.group("edge-1", "edge-2"));
         awaitReports(all.get(0));
         byte[] release = agent().signed(fleet.publisher);
-        all.get(0).updates().start(fleet.share(release), ADMIN);
+        all.get(0).updates().start(fleet.share(release), 0, ADMIN);
         awaitOrder(all.get(1), 1);
 
         for (String name : List.of("edge-3", "edge-4")) {
@@ -179,7 +179,7 @@ class ColdTest {
     void whoHasItAlreadyDoesNotCallItRefused() throws Exception {
         List<Fleet.Node> all = fleet.group("edge-1", "edge-2");
         awaitReports(all.get(0));
-        all.get(0).updates().start(fleet.share(agent()), ADMIN);
+        all.get(0).updates().start(fleet.share(agent()), 0, ADMIN);
         awaitOrder(all.get(1), 1);
 
         startsFrom(all.get(1), "0.2.0");
@@ -196,7 +196,7 @@ class ColdTest {
         rolls(host, new ReleaseBuilder("0.1.2", 2).module("bowline-audit", "0.2.1"));
         rolls(host, new ReleaseBuilder("0.1.3", 3).module("acme-plugin", "1.0.0"));
 
-        host.updates().start(fleet.share(new ReleaseBuilder("0.2.0", 4).agent("0.2.0", NEXT)), ADMIN);
+        host.updates().start(fleet.share(new ReleaseBuilder("0.2.0", 4).agent("0.2.0", NEXT)), 0, ADMIN);
 
         assertThat(awaitOrder(host, 4).getProperty("features"))
                 .isEqualTo("acme-plugin/1.0.0 " + AS_NEXT.replace("bowline-audit/0.2.0", "bowline-audit/0.2.1"));
@@ -209,7 +209,7 @@ class ColdTest {
     void theWayBackLeadsToTheHomeOfTheOperator() throws Exception {
         Fleet.Node host = fleet.host("edge-1");
         writeOwnHome("edge-1", "0.1.0");
-        host.updates().start(fleet.share(agent()), ADMIN);
+        host.updates().start(fleet.share(agent()), 0, ADMIN);
         awaitOrder(host, 1);
         startsFrom(host, "0.2.0");
         soon(() -> assertThat(host.rollout().state()).isEqualTo(State.DONE));
@@ -230,7 +230,7 @@ class ColdTest {
     @Test
     void theNewerHomeOfAnOperatorTakesThePlaceOfTheReleases() throws Exception {
         Fleet.Node host = fleet.host("edge-1");
-        host.updates().start(fleet.share(agent()), ADMIN);
+        host.updates().start(fleet.share(agent()), 0, ADMIN);
         awaitOrder(host, 1);
         writeOwnHome("edge-1", "0.3.0");
 
@@ -243,7 +243,7 @@ class ColdTest {
     @Test
     void anAgentWhoseRestDoesNotAnswerIsNotKept() throws Exception {
         Fleet.Node host = fleet.host("edge-1");
-        host.updates().start(fleet.share(agent()), ADMIN);
+        host.updates().start(fleet.share(agent()), 0, ADMIN);
         awaitOrder(host, 1);
         host.restAnswers = false;
 
@@ -263,11 +263,11 @@ class ColdTest {
         Digest same = fleet.share(new ReleaseBuilder("0.1.0", 1).agent("0.1.0", "bowline-content/0.1.0"));
         Digest older = fleet.share(new ReleaseBuilder("0.0.9", 2).module("bowline-content", "0.0.9"));
 
-        assertThatThrownBy(() -> host.updates().start(same, ADMIN))
+        assertThatThrownBy(() -> host.updates().start(same, 0, ADMIN))
                 .isInstanceOf(RefusedException.class)
                 .extracting("refusal")
                 .isEqualTo(Refusal.RELEASE_UNFIT);
-        assertThatThrownBy(() -> host.updates().start(older, ADMIN))
+        assertThatThrownBy(() -> host.updates().start(older, 0, ADMIN))
                 .isInstanceOf(RefusedException.class)
                 .extracting("refusal")
                 .isEqualTo(Refusal.RELEASE_OLDER);
@@ -277,12 +277,12 @@ class ColdTest {
     void aHostWhoseAgentCannotBeTakenBackDoesNotFollowAGroupThatHasAnOlderOne() throws Exception {
         Fleet.Node leader = fleet.host("edge-1");
         leader.updates()
-                .start(fleet.share(new ReleaseBuilder("0.1.5", 1).agent("0.1.5", "bowline-content/0.1.5")), ADMIN);
+                .start(fleet.share(new ReleaseBuilder("0.1.5", 1).agent("0.1.5", "bowline-content/0.1.5")), 0, ADMIN);
         awaitOrder(leader, 1);
         startsFrom(leader, "0.1.5");
         soon(() -> assertThat(leader.rollout().state()).isEqualTo(State.DONE));
         Fleet.Node late = fleet.host("edge-9");
-        late.updates().start(fleet.share(agent().noWayBack()), ADMIN);
+        late.updates().start(fleet.share(agent().noWayBack()), 0, ADMIN);
         awaitOrder(late, 1);
         startsFrom(late, "0.2.0");
         soon(() -> assertThat(late.rollout().state()).isEqualTo(State.DONE));
@@ -295,7 +295,7 @@ class ColdTest {
 
     /** Has it rolled out to the end. */
     private void rolls(Fleet.Node host, ReleaseBuilder builder) throws Exception {
-        String id = host.updates().start(fleet.share(builder), ADMIN);
+        String id = host.updates().start(fleet.share(builder), 0, ADMIN);
         soon(() -> {
             assertThat(host.rollout().id()).isEqualTo(id);
             assertThat(host.rollout().state()).isEqualTo(State.DONE);

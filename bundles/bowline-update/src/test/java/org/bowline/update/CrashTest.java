@@ -61,7 +61,7 @@ class CrashTest {
     void aLeaderThatStartsAnewAtEveryStepDoesNothingTwice() throws Exception {
         List<Fleet.Node> inTurn = List.of(canary, second, leader);
         inTurn.forEach(box -> box.installer.sleep(true));
-        leader.updates().start(release, ADMIN);
+        leader.updates().start(release, 0, ADMIN);
         leader.restart();
 
         for (Fleet.Node busy : inTurn) {
@@ -79,7 +79,7 @@ class CrashTest {
     void anOrderThatAnUpgradeByHandLostIsGivenAgain() throws Exception {
         String product = canary.installer.features();
         canary.installer.sleep(true);
-        leader.updates().start(release, ADMIN);
+        leader.updates().start(release, 0, ADMIN);
         soon(() -> assertThat(canary.folder.resolve("order.properties")).exists());
 
         canary.installer.upgrade(product);
@@ -90,7 +90,7 @@ class CrashTest {
     @Test
     void anOrderThatTheInstallerNeverTakesIsGivenUp() throws Exception {
         canary.installer.sleep(true);
-        leader.updates().start(release, ADMIN);
+        leader.updates().start(release, 0, ADMIN);
         soon(() -> assertThat(canary.folder.resolve("order.properties")).exists());
         soon(() -> assertThat(leader.lane(canary).state()).isEqualTo(HostRollout.State.INSTALLING));
 
@@ -109,7 +109,7 @@ class CrashTest {
     @Test
     void aLeaderThatDiesWhileTheCanaryIsAtItGoesOnLater() throws Exception {
         canary.installer.sleep(true);
-        leader.updates().start(release, ADMIN);
+        leader.updates().start(release, 0, ADMIN);
         soon(() -> assertThat(leader.lane(canary).state()).isEqualTo(HostRollout.State.INSTALLING));
 
         leader.stop();
@@ -124,7 +124,7 @@ class CrashTest {
     @Test
     void whoTakesTheGroupOverGoesOnWithTheRollout() throws Exception {
         second.installer.sleep(true);
-        leader.updates().start(release, ADMIN);
+        leader.updates().start(release, 0, ADMIN);
         soon(() -> assertThat(leader.lane(second).state()).isEqualTo(HostRollout.State.INSTALLING));
         String id = leader.rollout().id();
 
@@ -147,7 +147,7 @@ class CrashTest {
     @Test
     void aHostThatDiesAfterItNotedAnOrderAndBeforeItWroteItWritesItOnce() throws Exception {
         canary.installer.sleep(true);
-        leader.updates().start(release, ADMIN);
+        leader.updates().start(release, 0, ADMIN);
         Path order = canary.folder.resolve("order.properties");
         soon(() -> assertThat(order).exists());
 
@@ -162,7 +162,7 @@ class CrashTest {
     @Test
     void aHostThatDiesBeforeTheInstallerTookTheOrderDoesNotRepeatIt() throws Exception {
         canary.installer.sleep(true);
-        leader.updates().start(release, ADMIN);
+        leader.updates().start(release, 0, ADMIN);
         soon(() -> assertThat(canary.folder.resolve("order.properties")).exists());
 
         canary.restart();
@@ -174,7 +174,7 @@ class CrashTest {
     @Test
     void aHostThatDiesBeforeItSaysItsVerdictSaysItLater() throws Exception {
         canary.installer.sleep(true);
-        leader.updates().start(release, ADMIN);
+        leader.updates().start(release, 0, ADMIN);
         soon(() -> assertThat(canary.folder.resolve("order.properties")).exists());
 
         canary.stop();
@@ -190,7 +190,7 @@ class CrashTest {
     void whatWentBackWhileTheModuleWasAwayIsReportedLater() throws Exception {
         canary.installer.sleep(true);
         canary.installer.gate(order -> "it throws");
-        leader.updates().start(release, ADMIN);
+        leader.updates().start(release, 0, ADMIN);
         soon(() -> assertThat(canary.folder.resolve("order.properties")).exists());
 
         canary.stop();
@@ -208,7 +208,7 @@ class CrashTest {
     @Test
     void aCanaryThatWasAwayForAWhileGoesOn() throws Exception {
         canary.installer.sleep(true);
-        leader.updates().start(release, ADMIN);
+        leader.updates().start(release, 0, ADMIN);
         soon(() -> assertThat(leader.lane(canary).state()).isEqualTo(HostRollout.State.INSTALLING));
 
         canary.leave();

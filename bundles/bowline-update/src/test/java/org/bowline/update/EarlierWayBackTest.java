@@ -50,7 +50,7 @@ class EarlierWayBackTest {
 
     /** Has it rolled out until it comes to that state. */
     private void roll(ReleaseBuilder builder, State state) throws Exception {
-        leader.updates().start(fleet.share(builder), ADMIN);
+        leader.updates().start(fleet.share(builder), 0, ADMIN);
         awaitState(state);
     }
 
@@ -96,15 +96,15 @@ class EarlierWayBackTest {
     @Test
     void whatIsPausedAndCannotBeTakenBackMakesWayForTheNext() throws Exception {
         follower.installer.sleep(true);
-        leader.updates().start(fleet.share(next("0.1.1", 2).noWayBack()), ADMIN);
+        leader.updates().start(fleet.share(next("0.1.1", 2).noWayBack()), 0, ADMIN);
         soon(() -> assertThat(leader.lane(follower).state()).isEqualTo(HostRollout.State.INSTALLING));
         ReleaseBuilder mended = next("0.1.2", 3);
-        refused(Refusal.ROLLOUT_UNDER_WAY, () -> leader.updates().start(fleet.share(mended), ADMIN));
+        refused(Refusal.ROLLOUT_UNDER_WAY, () -> leader.updates().start(fleet.share(mended), 0, ADMIN));
 
         leader.updates().pause(ADMIN);
         ReleaseBuilder other = new ReleaseBuilder("0.1.2", 3).module("acme-plugin", "1.0.0");
-        refused(Refusal.ROLLOUT_UNDER_WAY, () -> leader.updates().start(fleet.share(other), ADMIN));
-        leader.updates().start(fleet.share(mended), ADMIN);
+        refused(Refusal.ROLLOUT_UNDER_WAY, () -> leader.updates().start(fleet.share(other), 0, ADMIN));
+        leader.updates().start(fleet.share(mended), 0, ADMIN);
         follower.installer.sleep(false);
 
         awaitState(State.DONE);
@@ -122,7 +122,7 @@ class EarlierWayBackTest {
             }
         };
 
-        leader.updates().start(fleet.share(next("0.1.1", 2)), ADMIN);
+        leader.updates().start(fleet.share(next("0.1.1", 2)), 0, ADMIN);
 
         soon(() -> assertThat(leader.rollout().title()).isEqualTo("back from bowline 0.1.1"));
         awaitState(State.DONE);

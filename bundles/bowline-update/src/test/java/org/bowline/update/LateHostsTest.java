@@ -61,7 +61,7 @@ class LateHostsTest {
     }
 
     private void rollOut(State end) throws Exception {
-        leader.updates().start(fleet.share(release), ADMIN);
+        leader.updates().start(fleet.share(release), 0, ADMIN);
         fleet.inTime(() -> assertThat(leader.rollout().state()).isEqualTo(end));
     }
 
@@ -113,6 +113,7 @@ class LateHostsTest {
                         fleet.share(new ReleaseBuilder("0.1.5", 1)
                                 .module("bowline-audit", "0.1.5")
                                 .signed(acme)),
+                        0,
                         ADMIN);
         soon(() -> assertThat(late.rollout().state()).isEqualTo(State.DONE));
 
@@ -142,7 +143,7 @@ class LateHostsTest {
     @Test
     void aHostThatJoinsInTheMiddleComesToItAtTheEnd() throws Exception {
         follower.installer.sleep(true);
-        leader.updates().start(fleet.share(release), ADMIN);
+        leader.updates().start(fleet.share(release), 0, ADMIN);
         soon(() -> assertThat(leader.lane(follower).state()).isEqualTo(HostRollout.State.INSTALLING));
 
         Fleet.Node late = fleet.host("edge-3");
@@ -169,6 +170,7 @@ class LateHostsTest {
                         fleet.share(new ReleaseBuilder("0.1.2", 3)
                                 .module("bowline-audit", "0.1.2")
                                 .signed(acme)),
+                        0,
                         ADMIN);
         soon(() -> assertThat(leader.rollout().state()).isEqualTo(State.DONE));
         assertThat(follower.installer.features()).contains("bowline-content/0.1.1", "bowline-audit/0.1.2");
@@ -191,7 +193,7 @@ class LateHostsTest {
     @Test
     void aHostThatLostItsFilesInTheMiddleOfItBeginsAnew() throws Exception {
         follower.installer.sleep(true);
-        leader.updates().start(fleet.share(release), ADMIN);
+        leader.updates().start(fleet.share(release), 0, ADMIN);
         soon(() -> assertThat(follower.folder.resolve("order.properties")).exists());
 
         follower.loseFiles();
@@ -223,7 +225,7 @@ class LateHostsTest {
         leader.content.hold(release);
         leader.content.list(release);
         Digest digest = MemoryContent.digest(release);
-        leader.updates().start(digest, ADMIN);
+        leader.updates().start(digest, 0, ADMIN);
         soon(() -> assertThat(leader.lane(follower).reason())
                 .contains("Waits for the content " + digest.hex().substring(0, 12)));
         assertThat(leader.lane(follower).state()).isEqualTo(HostRollout.State.STAGING);
@@ -240,7 +242,7 @@ class LateHostsTest {
         Files.delete(keyless.publishers.resolve("acme.pem"));
         fleet.awaitUpToDate(leader);
 
-        leader.updates().start(fleet.share(release), ADMIN);
+        leader.updates().start(fleet.share(release), 0, ADMIN);
 
         soon(() -> assertThat(leader.rollout().state()).isEqualTo(State.STOPPED));
         assertThat(leader.lane(follower).state()).isEqualTo(HostRollout.State.DONE);
@@ -299,7 +301,7 @@ class LateHostsTest {
     @Test
     void aHostThatIsUnlinkedInTheMiddleGoesItsOwnWay() throws Exception {
         follower.installer.sleep(true);
-        leader.updates().start(fleet.share(release), ADMIN);
+        leader.updates().start(fleet.share(release), 0, ADMIN);
         soon(() -> assertThat(leader.lane(follower).state()).isEqualTo(HostRollout.State.INSTALLING));
 
         unlink(follower);

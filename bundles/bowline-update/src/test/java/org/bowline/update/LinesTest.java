@@ -48,17 +48,17 @@ class LinesTest {
     @Test
     void anOlderReleaseIsRefusedUnlessItsPublisherAllowedIt() throws Exception {
         Fleet.Node host = fleet.host("edge-1");
-        host.updates().start(fleet.share(next("0.1.5", 5)), ADMIN);
+        host.updates().start(fleet.share(next("0.1.5", 5)), 0, ADMIN);
         soon(() -> assertThat(host.rollout().state()).isEqualTo(State.DONE));
 
         Digest older = fleet.share(next("0.1.4", 4));
-        String detail = refused(Refusal.RELEASE_OLDER, () -> host.updates().start(older, ADMIN))
+        String detail = refused(Refusal.RELEASE_OLDER, () -> host.updates().start(older, 0, ADMIN))
                 .detail();
         assertThat(detail).isEqualTo("bowline 0.1.4 has sequence 4, 0.1.5 was ordered with 5");
         assertThat(host.updates().plan(older).refused().map(Reason::refusal)).contains(Refusal.RELEASE_OLDER);
         assertThat(host.installer.orders()).hasSize(1);
 
-        host.updates().start(fleet.share(next("0.1.3", 3).older()), ADMIN);
+        host.updates().start(fleet.share(next("0.1.3", 3).older()), 0, ADMIN);
         soon(() -> assertThat(host.rollout().state()).isEqualTo(State.DONE));
         assertThat(host.installer.features()).contains("bowline-content/0.1.3");
     }
@@ -66,14 +66,14 @@ class LinesTest {
     @Test
     void aModuleThatWasBuiltAgainNeedsAnotherVersion() throws Exception {
         Fleet.Node host = fleet.host("edge-1");
-        host.updates().start(fleet.share(next("0.1.1", 2)), ADMIN);
+        host.updates().start(fleet.share(next("0.1.1", 2)), 0, ADMIN);
         soon(() -> assertThat(host.rollout().state()).isEqualTo(State.DONE));
         String bundle = "org.bowline.content";
         byte[] rebuilt = ReleaseBuilder.jar(bundle + ";singleton:=true", "0.1.1");
 
         Digest other = fleet.share(
                 new ReleaseBuilder("0.1.2", 3).feature("bowline-content", "0.1.1", "", bundle, "0.1.1", rebuilt));
-        String detail = refused(Refusal.RELEASE_UNFIT, () -> host.updates().start(other, ADMIN))
+        String detail = refused(Refusal.RELEASE_UNFIT, () -> host.updates().start(other, 0, ADMIN))
                 .detail();
 
         assertThat(detail)
@@ -83,6 +83,7 @@ class LinesTest {
                         fleet.share(new ReleaseBuilder("0.1.3", 4)
                                 .module("bowline-content", "0.1.1")
                                 .module("bowline-audit", "0.1.3")),
+                        0,
                         ADMIN);
         soon(() -> assertThat(host.rollout().state()).isEqualTo(State.DONE));
         assertThat(host.installer.features()).contains("bowline-audit/0.1.3");
@@ -91,14 +92,14 @@ class LinesTest {
     @Test
     void aHostRemembersTheHighestSequenceItself() throws Exception {
         Fleet.Node host = fleet.host("edge-2");
-        host.updates().start(fleet.share(next("0.1.5", 5)), ADMIN);
+        host.updates().start(fleet.share(next("0.1.5", 5)), 0, ADMIN);
         soon(() -> assertThat(host.rollout().state()).isEqualTo(State.DONE));
         Fleet.Node leader = fleet.host("edge-1");
         host.follow(leader);
         soon(() -> assertThat(host.installer.features()).isEqualTo(AS_PRODUCED));
         fleet.awaitUpToDate(leader);
 
-        leader.updates().start(fleet.share(next("0.1.4", 4)), ADMIN);
+        leader.updates().start(fleet.share(next("0.1.4", 4)), 0, ADMIN);
         soon(() -> assertThat(leader.rollout().state()).isEqualTo(State.ENDED));
         assertThat(leader.lane(host).state()).isEqualTo(HostRollout.State.REFUSED);
         assertThat(leader.rollout().reason())
@@ -106,7 +107,7 @@ class LinesTest {
         assertThat(host.installer.features()).isEqualTo(AS_PRODUCED);
         assertThat(leader.installer.orders()).isEmpty();
 
-        leader.updates().start(fleet.share(next("0.1.3", 4).older()), ADMIN);
+        leader.updates().start(fleet.share(next("0.1.3", 4).older()), 0, ADMIN);
         soon(() -> assertThat(leader.rollout().state()).isEqualTo(State.DONE));
         assertThat(host.installer.features()).contains("bowline-content/0.1.3");
     }
@@ -117,10 +118,10 @@ class LinesTest {
         ReleaseBuilder.Publisher second = new ReleaseBuilder.Publisher();
         second.install(host.publishers, "beta");
         Actor olga = new Actor("olga", "shell");
-        host.updates().start(fleet.share(next("0.1.1", 2).signed(fleet.publisher, second)), olga);
+        host.updates().start(fleet.share(next("0.1.1", 2).signed(fleet.publisher, second)), 0, olga);
         soon(() -> assertThat(host.rollout().state()).isEqualTo(State.DONE));
         host.installer.gate(order -> "it throws");
-        host.updates().start(fleet.share(next("0.1.2", 3)), ADMIN);
+        host.updates().start(fleet.share(next("0.1.2", 3)), 0, ADMIN);
         soon(() -> assertThat(host.rollout().state()).isEqualTo(State.ENDED));
 
         List<UpdatesView.Ordered> history = host.view().history();
@@ -145,7 +146,7 @@ class LinesTest {
             host.group.commit(Commit.of(ADMIN, slice.put(RolloutHistoryEntry.key(number), past)));
         }
 
-        host.updates().start(fleet.share(next("0.1.1", 2)), ADMIN);
+        host.updates().start(fleet.share(next("0.1.1", 2)), 0, ADMIN);
 
         soon(() -> assertThat(host.rollout().state()).isEqualTo(State.DONE));
         assertThat(host.view().history()).hasSize(ReleaseSlice.MOST_PAST);

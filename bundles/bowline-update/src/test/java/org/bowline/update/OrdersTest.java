@@ -147,7 +147,7 @@ class OrdersTest {
         assertNotOrdered(host, otherName, Refusal.RELEASE_MISMATCH);
         Files.delete(host.publishers.resolve("acme.pem"));
         assertNotOrdered(host, next("0.1.1", 2).signed(fleet.publisher), Refusal.NO_PUBLISHER_KEY);
-        refused(Refusal.CONTENT_UNKNOWN, () -> host.updates().start(MemoryContent.digest(new byte[] {7}), ADMIN));
+        refused(Refusal.CONTENT_UNKNOWN, () -> host.updates().start(MemoryContent.digest(new byte[] {7}), 0, ADMIN));
 
         assertThat(host.group.view().revision()).isEqualTo(revision);
         assertThat(host.view().rollout()).isEmpty();
@@ -170,7 +170,8 @@ class OrdersTest {
             planned = host.updates().plan(digest).refused();
             assertThat(planned.map(Reason::refusal)).contains(why);
         }
-        String detail = refused(why, () -> host.updates().start(digest, ADMIN)).detail();
+        String detail =
+                refused(why, () -> host.updates().start(digest, 0, ADMIN)).detail();
         assertThat(detail).isNotBlank();
         assertThat(planned.map(Reason::detail).orElse(detail)).isEqualTo(detail);
     }
@@ -240,7 +241,7 @@ class OrdersTest {
         GroupUpdates follower = all.get(1).updates();
         Digest release = fleet.share(next("0.1.1", 2));
 
-        String detail = refused(Refusal.USE_THE_LEADER, () -> follower.start(release, ADMIN))
+        String detail = refused(Refusal.USE_THE_LEADER, () -> follower.start(release, 0, ADMIN))
                 .detail();
         refused(Refusal.USE_THE_LEADER, () -> follower.pause(ADMIN));
         refused(Refusal.USE_THE_LEADER, () -> follower.resume(ADMIN));
@@ -257,9 +258,9 @@ class OrdersTest {
         Digest first = fleet.share(next("0.1.1", 2));
         Digest second = fleet.share(next("0.1.2", 3));
         host.installer.sleep(true);
-        String id = host.updates().start(first, ADMIN);
+        String id = host.updates().start(first, 0, ADMIN);
 
-        String detail = refused(Refusal.ROLLOUT_UNDER_WAY, () -> host.updates().start(second, ADMIN))
+        String detail = refused(Refusal.ROLLOUT_UNDER_WAY, () -> host.updates().start(second, 0, ADMIN))
                 .detail();
 
         assertThat(detail).isEqualTo("bowline 0.1.1 is being rolled out, ordered by admin");
@@ -268,7 +269,7 @@ class OrdersTest {
         assertThat(host.view().history()).hasSize(1);
         host.installer.sleep(false);
         soon(() -> assertThat(host.rollout().state()).isEqualTo(State.DONE));
-        host.updates().start(second, ADMIN);
+        host.updates().start(second, 0, ADMIN);
         soon(() -> assertThat(host.rollout().state()).isEqualTo(State.DONE));
         assertThat(host.view().wanted()).containsEntry("bowline-content", "0.1.2");
     }
@@ -278,7 +279,7 @@ class OrdersTest {
         Fleet.Node host = fleet.host("edge-1");
         byte[] first = next("0.1.1", 2).signed(fleet.publisher);
         for (byte[] each : List.of(first, next("0.1.2", 3).signed(fleet.publisher))) {
-            host.updates().start(fleet.share(each), ADMIN);
+            host.updates().start(fleet.share(each), 0, ADMIN);
             soon(() -> assertThat(host.rollout().state()).isEqualTo(State.DONE));
         }
         host.content.drop(MemoryContent.digest(first));
@@ -297,14 +298,14 @@ class OrdersTest {
     void whileFrozenNothingIsOrderedAndTheReasonIsTold() throws Exception {
         Fleet.Node host = fleet.host("edge-1");
         Digest first = fleet.share(next("0.1.1", 2));
-        host.updates().start(first, ADMIN);
+        host.updates().start(first, 0, ADMIN);
         soon(() -> assertThat(host.rollout().state()).isEqualTo(State.DONE));
         Digest second = fleet.share(next("0.1.2", 3));
 
         host.updates().freeze("  the harvest ", new Actor("olga", "rest"));
 
         String why = "Frozen by olga: the harvest";
-        assertThat(refused(Refusal.UPDATES_FROZEN, () -> host.updates().start(second, ADMIN))
+        assertThat(refused(Refusal.UPDATES_FROZEN, () -> host.updates().start(second, 0, ADMIN))
                         .detail())
                 .isEqualTo(why);
         assertThat(refused(Refusal.UPDATES_FROZEN, () -> host.updates().rollBack(ADMIN))
@@ -319,7 +320,7 @@ class OrdersTest {
 
         host.updates().freeze("", ADMIN);
         assertThat(host.view().frozen()).isEmpty();
-        host.updates().start(second, ADMIN);
+        host.updates().start(second, 0, ADMIN);
         soon(() -> assertThat(host.rollout().state()).isEqualTo(State.DONE));
         assertThat(host.recorded())
                 .contains("update.freeze done", "update.unfreeze done")
@@ -333,7 +334,7 @@ class OrdersTest {
         fleet.awaitUpToDate(leader);
         Digest release = fleet.share(next("0.1.1", 2));
         all.get(1).installer.sleep(true);
-        leader.updates().start(release, ADMIN);
+        leader.updates().start(release, 0, ADMIN);
         soon(() -> assertThat(leader.lane(all.get(1)).state()).isEqualTo(HostRollout.State.INSTALLING));
 
         leader.updates().freeze("the harvest", ADMIN);

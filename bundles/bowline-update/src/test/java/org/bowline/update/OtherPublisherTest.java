@@ -40,7 +40,8 @@ class OtherPublisherTest {
         leader = group.get(0);
         follower = group.get(1);
         fleet.awaitUpToDate(leader);
-        leader.updates().start(fleet.share(new ReleaseBuilder("0.1.1", 2).module("bowline-content", "0.1.1")), ADMIN);
+        leader.updates()
+                .start(fleet.share(new ReleaseBuilder("0.1.1", 2).module("bowline-content", "0.1.1")), 0, ADMIN);
         awaitState(State.DONE);
         group.forEach(box -> newco.install(box.publishers, "newco"));
         Files.delete(follower.publishers.resolve("acme.pem"));
@@ -65,18 +66,18 @@ class OtherPublisherTest {
         Digest without = next(new ReleaseBuilder("0.1.2", 3));
         await().until(() -> leader.updates().plan(without).refused().isPresent());
 
-        String why = refused(Refusal.PUBLISHER_UNKNOWN, () -> leader.updates().start(without, ADMIN))
+        String why = refused(Refusal.PUBLISHER_UNKNOWN, () -> leader.updates().start(without, 0, ADMIN))
                 .detail();
 
         assertThat(why).isEqualTo(AGAIN + fleet.publisher.id());
         assertThat(leader.updates().plan(without).refused().map(Reason::detail)).contains(why);
-        leader.updates().start(next(new ReleaseBuilder("0.1.3", 4).module("bowline-content", "0.1.2")), ADMIN);
+        leader.updates().start(next(new ReleaseBuilder("0.1.3", 4).module("bowline-content", "0.1.2")), 0, ADMIN);
         awaitState(State.DONE);
     }
 
     @Test
     void aHostThatAloneLacksTheOldKeyNamesTheOldRelease() throws Exception {
-        leader.updates().start(next(new ReleaseBuilder("0.1.2", 3)), ADMIN);
+        leader.updates().start(next(new ReleaseBuilder("0.1.2", 3)), 0, ADMIN);
 
         awaitState(State.ENDED);
 

@@ -52,7 +52,7 @@ class OvertakenOrdersTest {
         leader = fleet.host("edge-1");
         leader.installer.sleep(true);
         ReleaseBuilder release = new ReleaseBuilder("0.1.1", 2).module("bowline-content", "0.1.1");
-        id = leader.updates().start(fleet.share(release), ADMIN);
+        id = leader.updates().start(fleet.share(release), 0, ADMIN);
         soon(() -> assertThat(leader.lane(leader).state()).isEqualTo(HostRollout.State.INSTALLING));
         leader.stop();
     }

@@ -84,7 +84,7 @@ class RollBackTest {
     void duringARolloutAllComeBackToTheSetBefore(int done) throws Exception {
         Fleet.Node busy = all.get(done);
         busy.installer.sleep(true);
-        leader.updates().start(next(), ADMIN);
+        leader.updates().start(next(), 0, ADMIN);
         awaitLane(busy, HostRollout.State.INSTALLING);
         assertThat(all.subList(0, done))
                 .allMatch(box -> box.installer.features().equals(CONTENT_NEXT));
@@ -105,7 +105,7 @@ class RollBackTest {
 
     @Test
     void afterARolloutAllComeBackAndForthAgain() throws Exception {
-        leader.updates().start(next(), ADMIN);
+        leader.updates().start(next(), 0, ADMIN);
         awaitState(State.DONE);
 
         UpdatePlan plan = leader.updates().planRollBack();
@@ -129,7 +129,7 @@ class RollBackTest {
     @Test
     void afterItStoppedThoseThatHaveItComeBackToo() throws Exception {
         all.get(1).installer.gate(order -> "it throws");
-        leader.updates().start(next(), ADMIN);
+        leader.updates().start(next(), 0, ADMIN);
         awaitState(State.STOPPED);
         assertThat(leader.rollout().reason()).contains("edge-3 went back: it throws");
         assertThat(all.get(0).installer.features()).isEqualTo(CONTENT_NEXT);
@@ -145,7 +145,7 @@ class RollBackTest {
     @Test
     void afterItStoppedItMayGoOnOnceTheCauseIsGone() throws Exception {
         all.get(1).installer.gate(order -> "it throws");
-        leader.updates().start(next(), ADMIN);
+        leader.updates().start(next(), 0, ADMIN);
         awaitState(State.STOPPED);
 
         all.get(1).installer.gate(order -> "");
@@ -160,7 +160,7 @@ class RollBackTest {
 
     @Test
     void aHostThatDoesNotComeBackStopsItAndMayTryAgain() throws Exception {
-        leader.updates().start(next(), ADMIN);
+        leader.updates().start(next(), 0, ADMIN);
         awaitState(State.DONE);
         all.get(0).installer.gate(order -> "the disk is full");
 
@@ -178,7 +178,7 @@ class RollBackTest {
     @Test
     void whoWaitsForItsWayBackKeepsWhatItHas() throws Exception {
         leader.installer.gate(order -> "it throws");
-        leader.updates().start(next(), ADMIN);
+        leader.updates().start(next(), 0, ADMIN);
         awaitState(State.STOPPED);
         all.get(0).installer.sleep(true);
 
@@ -195,7 +195,7 @@ class RollBackTest {
     @Test
     void whatNeverHeldOnAllHostsIsNotBroughtBackByASecondWayBack() throws Exception {
         all.get(1).installer.gate(order -> "it throws");
-        leader.updates().start(next(), ADMIN);
+        leader.updates().start(next(), 0, ADMIN);
         awaitState(State.STOPPED);
         leader.updates().rollBack(ADMIN);
         awaitState(State.DONE);
@@ -213,11 +213,13 @@ class RollBackTest {
                         fleet.share(new ReleaseBuilder("0.1.1", 2)
                                 .module("bowline-content", "0.1.1")
                                 .noWayBack()),
+                        0,
                         ADMIN);
         awaitState(State.STOPPED);
         refused(Refusal.NO_WAY_BACK, () -> leader.updates().rollBack(ADMIN));
 
-        leader.updates().start(fleet.share(new ReleaseBuilder("0.1.2", 3).module("bowline-content", "0.1.2")), ADMIN);
+        leader.updates()
+                .start(fleet.share(new ReleaseBuilder("0.1.2", 3).module("bowline-content", "0.1.2")), 0, ADMIN);
 
         awaitState(State.DONE);
         assertThat(all).allMatch(box -> box.installer.features().contains("content/0.1.2"));
@@ -234,11 +236,13 @@ class RollBackTest {
                         fleet.share(new ReleaseBuilder("0.1.1", 2)
                                 .module("bowline-content", "0.1.1")
                                 .noWayBack()),
+                        0,
                         ADMIN);
         awaitState(State.STOPPED);
         all.get(0).installer.gate(order -> "it throws too");
 
-        leader.updates().start(fleet.share(new ReleaseBuilder("0.1.2", 3).module("bowline-content", "0.1.2")), ADMIN);
+        leader.updates()
+                .start(fleet.share(new ReleaseBuilder("0.1.2", 3).module("bowline-content", "0.1.2")), 0, ADMIN);
 
         awaitState(State.ENDED);
         soon(() -> assertThat(leader.view().hosts())
@@ -252,7 +256,7 @@ class RollBackTest {
         for (int next = 1; next <= 3; next++) {
             String version = "0.1." + next;
             ReleaseBuilder release = new ReleaseBuilder(version, next + 1).module("bowline-content", version);
-            leader.updates().start(fleet.share(release), ADMIN);
+            leader.updates().start(fleet.share(release), 0, ADMIN);
             awaitState(State.DONE);
         }
 
@@ -266,14 +270,14 @@ class RollBackTest {
 
     @Test
     void whatTheInstallerComesBackToStays() throws Exception {
-        leader.updates().start(next(), ADMIN);
+        leader.updates().start(next(), 0, ADMIN);
         awaitState(State.DONE);
         soon(() -> assertThat(all).allMatch(box -> box.installer.phase().equals("watched")));
 
         for (int again = 2; again <= 3; again++) {
             ReleaseBuilder sameModule =
                     new ReleaseBuilder("0.1." + again, again + 1).module("bowline-content", "0.1.1");
-            leader.updates().start(fleet.share(sameModule), ADMIN);
+            leader.updates().start(fleet.share(sameModule), 0, ADMIN);
             awaitState(State.DONE);
         }
 
@@ -300,7 +304,7 @@ class RollBackTest {
         refused(Refusal.NO_ROLLOUT, () -> leader.updates().resume(ADMIN));
 
         all.get(0).installer.gate(order -> "it throws");
-        leader.updates().start(next(), ADMIN);
+        leader.updates().start(next(), 0, ADMIN);
         awaitState(State.ENDED);
 
         refused(Refusal.NO_ROLLOUT, () -> leader.updates().rollBack(ADMIN));
@@ -312,7 +316,7 @@ class RollBackTest {
         Digest release = fleet.share(new ReleaseBuilder("0.1.1", 2)
                 .module("bowline-content", "0.1.1")
                 .noWayBack());
-        leader.updates().start(release, ADMIN);
+        leader.updates().start(release, 0, ADMIN);
         awaitState(State.DONE);
 
         refused(Refusal.NO_WAY_BACK, () -> leader.updates().rollBack(ADMIN));
@@ -341,7 +345,7 @@ class RollBackTest {
     @Test
     void pausedBeforeEachHostAndResumedItComesToItsEnd() throws Exception {
         all.forEach(box -> box.installer.sleep(true));
-        leader.updates().start(next(), ADMIN);
+        leader.updates().start(next(), 0, ADMIN);
         for (int at = 0; at < 3; at++) {
             Fleet.Node busy = all.get(at);
             awaitLane(busy, HostRollout.State.INSTALLING);

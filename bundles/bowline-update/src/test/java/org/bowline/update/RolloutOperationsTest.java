@@ -84,11 +84,11 @@ class RolloutOperationsTest {
         try (Fleet fleet = new Fleet(base)) {
             Fleet.Node leader = fleet.host("edge-1");
             RolloutOperations operations = begun(leader);
-            String first = leader.updates().start(release(fleet, "0.1.1", 2), ADMIN);
+            String first = leader.updates().start(release(fleet, "0.1.1", 2), 0, ADMIN);
             soon(() -> assertThat(leader.rollout().state()).isEqualTo(State.DONE));
 
             leader.installer.sleep(true);
-            String second = leader.updates().start(release(fleet, "0.1.2", 3), ADMIN);
+            String second = leader.updates().start(release(fleet, "0.1.2", 3), 0, ADMIN);
             awaitInstalling(leader);
             String third = leader.updates().rollBack(ADMIN);
 
@@ -111,14 +111,14 @@ class RolloutOperationsTest {
             fleet.awaitUpToDate(leader);
             RolloutOperations operations = begun(follower);
             leader.installer.sleep(true);
-            leader.updates().start(release(fleet, "0.1.1", 2), ADMIN);
+            leader.updates().start(release(fleet, "0.1.1", 2), 0, ADMIN);
             awaitInstalling(leader);
             assertThat(operations.operations()).extracting(Operation::over).containsExactly(false);
 
             follower.group.starve(OptionalLong.of(0));
             leader.installer.sleep(false);
             soon(() -> assertThat(leader.rollout().state()).isEqualTo(State.DONE));
-            leader.updates().start(release(fleet, "0.1.2", 3), ADMIN);
+            leader.updates().start(release(fleet, "0.1.2", 3), 0, ADMIN);
             follower.group.starve(OptionalLong.empty());
 
             assertThat(operations.operations()).hasSize(2);
@@ -136,7 +136,7 @@ class RolloutOperationsTest {
             Fleet.Node follower = all.get(1);
             RolloutOperations operations = begun(follower);
             follower.installer.sleep(true);
-            all.get(0).updates().start(release(fleet, "0.1.1", 2), ADMIN);
+            all.get(0).updates().start(release(fleet, "0.1.1", 2), 0, ADMIN);
             follower.group.starve(OptionalLong.of(0));
             assertThat(operations.operations()).extracting(Operation::over).containsExactly(false);
             follower.group.starve(OptionalLong.empty());
@@ -155,12 +155,12 @@ class RolloutOperationsTest {
         try (Fleet fleet = new Fleet(base)) {
             Fleet.Node leader = fleet.host("edge-1");
             RolloutOperations operations = begun(leader);
-            String done = leader.updates().start(release(fleet, "0.1.1", 2), ADMIN);
+            String done = leader.updates().start(release(fleet, "0.1.1", 2), 0, ADMIN);
             soon(() -> assertThat(leader.rollout().state()).isEqualTo(State.DONE));
             refused(Refusal.NO_ROLLOUT, () -> operations.cancel(done, ADMIN));
 
             leader.installer.sleep(true);
-            String running = leader.updates().start(release(fleet, "0.1.2", 3), ADMIN);
+            String running = leader.updates().start(release(fleet, "0.1.2", 3), 0, ADMIN);
             refused(Refusal.NO_ROLLOUT, () -> operations.cancel(done, ADMIN));
             awaitInstalling(leader);
             operations.cancel(running, ADMIN);

@@ -44,7 +44,7 @@ class RolloutTest {
         Fleet.Node host = fleet.host("edge-1");
         Digest release = fleet.share(next());
 
-        String id = host.updates().start(release, ADMIN);
+        String id = host.updates().start(release, 0, ADMIN);
 
         soon(() -> assertThat(host.rollout().state()).isEqualTo(State.DONE));
         assertThat(host.rollout().id()).isEqualTo(id);
@@ -70,7 +70,7 @@ class RolloutTest {
                 .allMatch(host -> host.upToDate().isPresent()));
 
         UpdatePlan plan = leader.updates().plan(release);
-        leader.updates().start(release, ADMIN);
+        leader.updates().start(release, 0, ADMIN);
 
         assertThat(plan.steps()).extracting(UpdatePlan.Step::name).containsExactly("edge-2", "edge-3", "edge-1");
         assertThat(plan.steps()).extracting(UpdatePlan.Step::wave).containsExactly(0, 1, 2);

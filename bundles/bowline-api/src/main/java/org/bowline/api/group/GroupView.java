@@ -54,37 +54,6 @@ public record GroupView(
         silent = Set.copyOf(silent);
     }
 
-    /** One in which every claim counts, and all voters answer. */
-    public GroupView(
-            String id,
-            long generation,
-            HostId self,
-            boolean voter,
-            Optional<HostId> leader,
-            Set<HostId> voters,
-            List<Member> members,
-            long revision,
-            FeedState feed,
-            Optional<Duration> leaderLost,
-            Optional<Takeover> origin,
-            Optional<Takeover> challenge) {
-        this(
-                id,
-                generation,
-                self,
-                voter,
-                leader,
-                voters,
-                members,
-                revision,
-                feed,
-                leaderLost,
-                origin,
-                challenge,
-                challenge,
-                Set.of());
-    }
-
     /**
      * The same, where the claim stops nothing.
      *

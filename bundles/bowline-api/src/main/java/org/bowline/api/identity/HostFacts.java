@@ -37,7 +37,7 @@ public record HostFacts(
 
     public HostFacts {
         endpoints = List.copyOf(endpoints);
-        workload = Objects.requireNonNullElse(workload, ""); // written by an older release
+        workload = Objects.requireNonNullElse(workload, ""); // left out of the JSON if it is empty
         name = shown(name);
     }
 

@@ -49,42 +49,6 @@ public record HostRow(
         addresses = List.copyOf(addresses);
     }
 
-    /** A host whose clock is right. */
-    public HostRow(
-            HostId id,
-            String name,
-            List<String> addresses,
-            int uiPort,
-            boolean leader,
-            Optional<String> role,
-            Status status,
-            Cell content,
-            Cell health,
-            String version,
-            Optional<Instant> lastContact,
-            boolean self,
-            Optional<Moved> moved,
-            Optional<Reason> cannotUnlink,
-            Optional<Reason> cannotForget) {
-        this(
-                id,
-                name,
-                addresses,
-                uiPort,
-                leader,
-                role,
-                status,
-                content,
-                health,
-                version,
-                lastContact,
-                self,
-                Optional.empty(),
-                moved,
-                cannotUnlink,
-                cannotForget);
-    }
-
     /**
      * That a host has other addresses than before. Identity is the key, so it is trusted as before.
      *

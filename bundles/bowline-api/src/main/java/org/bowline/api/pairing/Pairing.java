@@ -103,9 +103,7 @@ public interface Pairing {
      *
      * @since 1.3
      */
-    default void newIdentity(Actor actor) throws IOException {
-        throw new RefusedException(Refusal.BEING_UPDATED, "This agent is too old for it");
-    }
+    void newIdentity(Actor actor) throws IOException;
 
     /** What an action would change and what it would not, without doing it. */
     ActionPlan plan(ActionPlan.Action action, Optional<HostId> host) throws IOException;

@@ -32,13 +32,15 @@ public interface Updates {
     /**
      * Orders a release to be rolled out to all hosts.
      *
+     * @param maxFailures how many hosts may go back or refuse it before the rollout stops, 0 or more; the same number
+     *     applies if it is rolled back
      * @return the id of the rollout
      * @throws org.bowline.api.RefusedException {@code USE_THE_LEADER}, {@code CONTENT_UNKNOWN},
      *     {@code CONTENT_NOT_HERE}, {@code NOT_A_RELEASE}, {@code RELEASE_UNSIGNED}, {@code PUBLISHER_UNKNOWN},
      *     {@code NO_PUBLISHER_KEY}, {@code RELEASE_TAMPERED}, {@code RELEASE_OLDER}, {@code RELEASE_MISMATCH},
      *     {@code RELEASE_UNFIT}, {@code ROLLOUT_UNDER_WAY}, {@code UPDATES_FROZEN}, or as the group's commit
      */
-    String start(Digest release, Actor actor) throws IOException;
+    String start(Digest release, int maxFailures, Actor actor) throws IOException;
 
     /** No further host begins; no effect if it is paused. Refused {@code NO_ROLLOUT} if none is. */
     void pause(Actor actor) throws IOException;

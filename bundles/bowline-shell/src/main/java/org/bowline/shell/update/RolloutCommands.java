@@ -14,7 +14,6 @@ import org.bowline.api.content.Digest;
 import org.bowline.api.update.RolloutView;
 import org.bowline.api.update.UpdatePlan;
 import org.bowline.api.update.Updates;
-import org.bowline.api.update.order.RolloutRequests;
 import org.bowline.shell.command.BowlineCommand;
 import org.bowline.shell.command.CommandOutput;
 import org.bowline.shell.command.Completers;
@@ -73,13 +72,12 @@ public final class RolloutCommands {
             List<String> wanted = arguments(words);
             int most = number("--max-failures", maxFailures, 0, Integer.MAX_VALUE);
             Updates updates = service(Updates.class);
-            RolloutRequests requests =
-                    services().find(RolloutRequests.class).orElseGet(() -> RolloutRequests.through(updates));
+
             Digest release = Releases.find(updates, wanted).digest();
             UpdatePlan plan = updates.plan(release);
             String question = "Roll %s out to %d hosts?"
                     .formatted(plan.title(), plan.steps().size());
-            return start(out, plan, question, () -> requests.start(release, most, out.actor()));
+            return start(out, plan, question, () -> updates.start(release, most, out.actor()));
         }
     }
 

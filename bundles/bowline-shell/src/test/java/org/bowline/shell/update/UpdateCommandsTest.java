@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import java.lang.reflect.Proxy;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -15,7 +14,6 @@ import org.bowline.api.Reason;
 import org.bowline.api.Refusal;
 import org.bowline.api.update.HostRollout;
 import org.bowline.api.update.RolloutView;
-import org.bowline.api.update.Updates;
 import org.bowline.api.update.UpdatesView;
 import org.bowline.shell.FakeContent;
 import org.bowline.shell.FakeUpdates;
@@ -164,29 +162,6 @@ class UpdateCommandsTest {
         assertThat(few.code()).isEqualTo(2);
         assertThat(some.code()).as(some.error()).isZero();
         assertThat(updates.acts).containsExactly("start a by local, may fail on 3");
-    }
-
-    @Test
-    void aModuleOfTheReleaseBeforeTakesOrdersThatLetNoHostFail(@TempDir Path other) throws Exception {
-        try (TestShell older = new TestShell(other)) {
-            older.install(COMMANDS, ofTheReleaseBefore());
-
-            Ran some = older.run("", "update:apply", "aaaaaa", "-y", "--max-failures", "3");
-            Ran none = older.run("", "update:apply", "aaaaaa", "-y");
-
-            assertThat(some.code()).isEqualTo(7);
-            assertThat(some.error()).contains("order it without failures");
-            assertThat(none.code()).as(none.error()).isZero();
-        }
-        assertThat(updates.acts).containsExactly("start a by local");
-    }
-
-    /** Has no service but {@link Updates}. */
-    private Updates ofTheReleaseBefore() {
-        return (Updates) Proxy.newProxyInstance(
-                Updates.class.getClassLoader(),
-                new Class<?>[] {Updates.class},
-                (self, method, args) -> method.invoke(updates, args));
     }
 
     @Test

@@ -78,7 +78,9 @@ final class RolloutSimulation {
                 FeedState.NONE,
                 Optional.empty(),
                 Optional.empty(),
-                Optional.empty());
+                Optional.empty(),
+                Optional.empty(),
+                Set.of());
         Duration some = Duration.ofSeconds(1);
         timing = new RolloutTiming(CANARY, some, some, some, some, some, atOnce);
         run = ordered(maxFailures);
