@@ -1,7 +1,5 @@
 package org.bowline.testkit;
 
-import com.fasterxml.jackson.databind.DeserializationFeature;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
@@ -34,6 +32,7 @@ import org.bowline.api.group.Takeover;
 import org.bowline.api.identity.HostId;
 import org.bowline.api.identity.Trust;
 import org.bowline.api.identity.TrustedHost;
+import org.bowline.base.json.Json;
 
 /**
  * A group without disk or network: hosts of one {@link World} that follow one another see each entry at once. Its
@@ -65,9 +64,6 @@ public final class MemoryGroup implements Group {
         }
     }
 
-    private final ObjectMapper json = new ObjectMapper()
-            .registerModule(MemorySlice.instants())
-            .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES);
     private final Member self;
     private final World world;
     private final UnaryOperator<byte[]> signer;
@@ -186,7 +182,7 @@ public final class MemoryGroup implements Group {
     @Override
     public <T> Slice<T> slice(String name, Class<T> type) {
         MemoryReplicatedState nothing = new MemoryReplicatedState("", self);
-        return new MemorySlice<>(name, type, json, () -> fedUpTo.isPresent() ? nothing : state);
+        return new MemorySlice<>(name, type, () -> fedUpTo.isPresent() ? nothing : state);
     }
 
     @Override
@@ -335,7 +331,7 @@ public final class MemoryGroup implements Group {
     @Override
     public void wantVoters(Set<HostId> voters) throws IOException {
         MemoryReplicatedState now = state;
-        byte[] wanted = json.writeValueAsBytes(new TreeSet<>(voters));
+        byte[] wanted = Json.MAPPER.writeValueAsBytes(new TreeSet<>(voters));
         commit(Commit.of(Actor.SYSTEM, new Change.Put("group", "wanted", wanted)));
         now.vote(self.id(), voters);
         now.watchers.forEach(Runnable::run);

@@ -53,17 +53,12 @@ final class GroupStatusReporter {
     Set<HostId> membersOf(String group) {
         return presence.heard().entrySet().stream()
                 .filter(host -> host.getValue().reachable())
-                .filter(host ->
-                        host.getValue().text(KEY).filter(at -> isIn(at, group)).isPresent())
+                .filter(host -> host.getValue()
+                        .text(KEY)
+                        .flatMap(text -> Json.parse(text, Where.class))
+                        .filter(where -> group.equals(where.id()))
+                        .isPresent())
                 .map(Map.Entry::getKey)
                 .collect(Collectors.toSet());
-    }
-
-    private boolean isIn(String place, String group) {
-        try {
-            return Json.MAPPER.readTree(place).path("id").asText().equals(group);
-        } catch (IOException e) {
-            return false; // another release's words: as if it had said nothing
-        }
     }
 }

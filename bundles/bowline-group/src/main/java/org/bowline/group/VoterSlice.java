@@ -2,7 +2,6 @@ package org.bowline.group;
 
 import com.fasterxml.jackson.core.type.TypeReference;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.util.Collections;
 import java.util.Optional;
 import java.util.Set;
@@ -99,10 +98,6 @@ final class VoterSlice {
     }
 
     private static Change put(String key, Object value) {
-        try {
-            return new Change.Put(SLICE, key, Json.MAPPER.writeValueAsBytes(value));
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        return new Change.Put(SLICE, key, Json.bytes(value));
     }
 }

@@ -1,8 +1,5 @@
 package org.bowline.identity;
 
-import com.fasterxml.jackson.databind.DeserializationFeature;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Base64;
@@ -20,6 +17,7 @@ import org.bowline.api.identity.Identity;
 import org.bowline.api.identity.Trust;
 import org.bowline.api.identity.TrustedHost;
 import org.bowline.base.file.StateFile;
+import org.bowline.base.json.Json;
 import org.osgi.framework.BundleContext;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
@@ -36,9 +34,6 @@ public final class DiskTrust implements Trust {
 
     private record Members(long revision, List<TrustedHost> members) {}
 
-    private final ObjectMapper json = JsonMapper.builder()
-            .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
-            .build();
     private final StateFile file;
     private final ChangeListeners listeners = new ChangeListeners();
     private volatile Map<HostId, TrustedHost> members;
@@ -56,7 +51,7 @@ public final class DiskTrust implements Trust {
     public DiskTrust(Path data, Identity identity) throws IOException {
         file = IdentityFolder.file(data, FILE);
         Optional<Map<HostId, TrustedHost>> stored = file.readOrDrop(
-                bytes -> byId(json.readValue(bytes, Members.class).members()));
+                bytes -> byId(Json.MAPPER.readValue(bytes, Members.class).members()));
         members = stored.orElseGet(() -> byId(List.of(itself(identity))));
     }
 
@@ -81,7 +76,7 @@ public final class DiskTrust implements Trust {
         try {
             synchronized (file) {
                 members = staying(nextById.keySet()); // a full disk keeps nobody's access
-                file.write(json.writeValueAsBytes(new Members(revision, List.copyOf(next))));
+                file.write(Json.MAPPER.writeValueAsBytes(new Members(revision, List.copyOf(next))));
                 members = nextById;
             }
         } finally {

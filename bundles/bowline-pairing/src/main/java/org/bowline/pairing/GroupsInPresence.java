@@ -1,12 +1,11 @@
 package org.bowline.pairing;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
-import java.io.IOException;
 import java.util.Map;
 import java.util.Optional;
 import org.bowline.api.identity.HostId;
 import org.bowline.api.peers.Presence;
 import org.bowline.api.peers.PresenceReport;
+import org.bowline.base.json.Json;
 
 /**
  * Which group each host says that it is in: after a takeover some may be in another one.
@@ -17,23 +16,14 @@ record GroupsInPresence(Map<HostId, PresenceReport> heard) {
     /** What the group says under this key in presence. */
     static final String KEY = "group";
 
-    private static final ObjectMapper JSON = PairingMessages.JSON;
-
     /** One host's group, its generation, and how far it holds what was decided there. */
     record HeardGroup(String id, long generation, long revision) {}
 
     /** Where that host is; empty if it has not said so. */
     static Optional<HeardGroup> of(PresenceReport said) {
-        return said.text(KEY).flatMap(GroupsInPresence::read);
-    }
-
-    private static Optional<HeardGroup> read(String text) {
-        try {
-            return Optional.ofNullable(JSON.readValue(text, HeardGroup.class))
-                    .filter(heardGroup -> heardGroup.id() != null);
-        } catch (IOException e) {
-            return Optional.empty(); // another release's words: as if it had said nothing
-        }
+        return said.text(KEY)
+                .flatMap(text -> Json.parse(text, HeardGroup.class))
+                .filter(group -> group.id() != null);
     }
 
     Optional<HeardGroup> of(HostId host) {

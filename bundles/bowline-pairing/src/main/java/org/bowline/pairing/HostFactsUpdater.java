@@ -1,9 +1,7 @@
 package org.bowline.pairing;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.NetworkInterface;
 import java.net.SocketException;
@@ -29,6 +27,7 @@ import org.bowline.api.identity.HostId;
 import org.bowline.api.identity.IpLiteral;
 import org.bowline.api.peers.Presence;
 import org.bowline.api.peers.PresenceReport;
+import org.bowline.base.json.Json;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -51,7 +50,6 @@ final class HostFactsUpdater {
     private static final Duration PAUSE = Duration.ofSeconds(5);
 
     private static final int MOST_ENDPOINTS = 32;
-    private static final ObjectMapper JSON = PairingMessages.JSON;
 
     private final PairingServices services;
     private final Slice<MovedHost> moves;
@@ -100,7 +98,7 @@ final class HostFactsUpdater {
         boolean cut = !online && isOnLoopback(facts) && !isOnLoopback(before);
         HostFacts say = cut ? facts.withEndpoints(before.endpoints()) : facts;
         lastSaid = say;
-        byte[] own = bytes(fitting(say));
+        byte[] own = Json.bytes(fitting(say));
         services.presence().say(KEY, own);
         return own;
     }
@@ -119,7 +117,7 @@ final class HostFactsUpdater {
 
     private void describe(Member member, byte[] said) {
         try {
-            HostFacts facts = JSON.readValue(said, HostFacts.class);
+            HostFacts facts = Json.MAPPER.readValue(said, HostFacts.class);
             boolean whole = LinkRules.isWhole(facts) && !facts.endpoints().isEmpty();
             if (whole && !facts.equals(member.facts())) {
                 if (isTooSoon(member.id())) {
@@ -222,17 +220,11 @@ final class HostFactsUpdater {
     static HostFacts fitting(HostFacts facts) {
         List<Endpoint> all = facts.endpoints();
         HostFacts fits = facts.withEndpoints(all.subList(0, Math.min(MOST_ENDPOINTS, all.size())));
-        for (int most = fits.endpoints().size() - 1; most >= 0 && bytes(fits).length > Presence.MAX_VALUE; most--) {
+        for (int most = fits.endpoints().size() - 1;
+                most >= 0 && Json.bytes(fits).length > Presence.MAX_VALUE;
+                most--) {
             fits = fits.withEndpoints(all.subList(0, most));
         }
         return fits;
-    }
-
-    private static byte[] bytes(HostFacts facts) {
-        try {
-            return JSON.writeValueAsBytes(facts);
-        } catch (JsonProcessingException e) {
-            throw new UncheckedIOException(e);
-        }
     }
 }

@@ -1,8 +1,6 @@
 package org.bowline.pairing;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -26,11 +24,11 @@ import org.bowline.api.peers.ClockDifference;
 import org.bowline.api.peers.HealthReport;
 import org.bowline.api.peers.Presence;
 import org.bowline.api.peers.PresenceReport;
+import org.bowline.base.json.Json;
 
 /** The table of linked hosts, out of the group's members and of what each says of itself. Never waits. */
 final class HostTable {
     private static final String WAIT = "Wait a moment; if it stays, look at the host.";
-    private static final ObjectMapper JSON = PairingMessages.JSON;
 
     private final PairingServices services;
     private final Presence presence;
@@ -87,8 +85,7 @@ final class HostTable {
 
     private static Cell content(Optional<PresenceReport> said, long newest) {
         Optional<ContentReport> read = said.flatMap(host -> host.text(ContentReport.KEY))
-                .flatMap(text -> parse(text, ContentReport.class))
-                .filter(report -> report.state() != null);
+                .flatMap(text -> Json.parse(text, ContentReport.class));
         if (read.isEmpty()) {
             return new Cell("not-synced", 0, "It has not reported yet", WAIT);
         }
@@ -101,8 +98,8 @@ final class HostTable {
         return new Cell(
                 report.state().name().toLowerCase(Locale.ROOT).replace('_', '-'),
                 synced ? 100 : report.percent(),
-                orEmpty(report.reason()),
-                orEmpty(report.fix()));
+                report.reason(),
+                report.fix());
     }
 
     private static Cell health(GroupView view, Optional<PresenceReport> said, boolean self, Instant now) {
@@ -117,11 +114,9 @@ final class HostTable {
             return otherGroup.get();
         }
         HealthReport report = said.flatMap(host -> host.text(HealthReport.KEY))
-                .flatMap(text -> parse(text, HealthReport.class))
-                .filter(told -> told.state() != null)
+                .flatMap(text -> Json.parse(text, HealthReport.class))
                 .orElse(HealthReport.HEALTHY);
-        return new Cell(
-                report.state().name().toLowerCase(Locale.ROOT), 100, orEmpty(report.reason()), orEmpty(report.fix()));
+        return new Cell(report.state().name().toLowerCase(Locale.ROOT), 100, report.reason(), report.fix());
     }
 
     private static Instant before(Instant now, Duration age) {
@@ -146,17 +141,5 @@ final class HostTable {
                         heardGroup.generation() < view.generation()
                                 ? "Wait a minute: it follows by itself, or its" + " leader asks its operator."
                                 : "Look at its Linked Edge Hosts page: another" + " host has taken over there."));
-    }
-
-    private static <T> Optional<T> parse(String text, Class<T> type) {
-        try {
-            return Optional.ofNullable(JSON.readValue(text, type));
-        } catch (IOException e) {
-            return Optional.empty(); // another release's words: as if it had said nothing
-        }
-    }
-
-    private static String orEmpty(String text) {
-        return text == null ? "" : text;
     }
 }

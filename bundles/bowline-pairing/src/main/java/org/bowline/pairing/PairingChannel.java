@@ -1,6 +1,5 @@
 package org.bowline.pairing;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.Closeable;
 import java.io.EOFException;
 import java.io.IOException;
@@ -15,6 +14,7 @@ import org.bowline.api.RefusedException;
 import org.bowline.api.transport.Channel;
 import org.bowline.api.transport.DeadlineInput;
 import org.bowline.api.transport.Frames;
+import org.bowline.base.json.Json;
 
 /**
  * Sends and receives {@link PairingMessages} on a channel: a length of four bytes, then an envelope as JSON. Remembers
@@ -32,8 +32,6 @@ final class PairingChannel implements Closeable {
     /** What a stranger has for its whole first message. */
     private static final Duration FIRST = Duration.ofSeconds(10);
 
-    private static final ObjectMapper JSON = PairingMessages.JSON;
-
     private final Channel channel;
     private final List<byte[]> transcript = new ArrayList<>();
 
@@ -48,12 +46,12 @@ final class PairingChannel implements Closeable {
 
     /** Sends a message without a MAC. */
     void send(String kind, Object body) throws IOException {
-        write(new PairingMessages.Envelope(kind, JSON.writeValueAsString(body), new byte[0]));
+        write(new PairingMessages.Envelope(kind, Json.MAPPER.writeValueAsString(body), new byte[0]));
     }
 
     /** Sends a message with its MAC, and adds it to the transcript. */
     void send(String kind, Object body, PasswordProof mac) throws IOException {
-        String text = JSON.writeValueAsString(body);
+        String text = Json.MAPPER.writeValueAsString(body);
         transcript.add(text.getBytes(StandardCharsets.UTF_8));
         write(new PairingMessages.Envelope(kind, text, mac.of(kind, transcript)));
     }
@@ -79,7 +77,7 @@ final class PairingChannel implements Closeable {
     private PairingMessages.Envelope receive(InputStream from, int most) throws IOException {
         byte[] bytes = Frames.read(channel, from, most)
                 .orElseThrow(() -> new EOFException("the other side closed the channel"));
-        PairingMessages.Envelope envelope = JSON.readValue(bytes, PairingMessages.Envelope.class);
+        PairingMessages.Envelope envelope = Json.MAPPER.readValue(bytes, PairingMessages.Envelope.class);
         if (envelope == null || envelope.kind() == null || envelope.body() == null || envelope.mac() == null) {
             throw new IOException("pairing message without kind, body or MAC");
         }
@@ -108,7 +106,7 @@ final class PairingChannel implements Closeable {
 
     /** Reads a body. */
     <T> T body(PairingMessages.Envelope envelope, Class<T> type) throws IOException {
-        T body = JSON.readValue(envelope.body(), type);
+        T body = Json.MAPPER.readValue(envelope.body(), type);
         if (body == null) { // the JSON text null
             throw new IOException(envelope.kind() + " without a body");
         }
@@ -116,7 +114,7 @@ final class PairingChannel implements Closeable {
     }
 
     private void write(PairingMessages.Envelope envelope) throws IOException {
-        byte[] bytes = JSON.writeValueAsBytes(envelope);
+        byte[] bytes = Json.MAPPER.writeValueAsBytes(envelope);
         if (bytes.length > MAX_MESSAGE) {
             throw new IOException("pairing message of " + bytes.length + " bytes is too long");
         }

@@ -1,7 +1,5 @@
 package org.bowline.pairing;
 
-import com.fasterxml.jackson.databind.DeserializationFeature;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.util.List;
 import java.util.Map;
 import org.bowline.api.Refusal;
@@ -20,8 +18,6 @@ import org.bowline.api.pairing.LinkPreview.Check;
  * {@code membership} and {@code takeover} are about the host that the channel's handshake proved.
  */
 final class PairingMessages {
-    /** Reads and writes them; what a later release adds is passed over. */
-    static final ObjectMapper JSON = new ObjectMapper().disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES);
 
     /** The question whether the asker is a member of a group, and its answer. */
     static final String MEMBERSHIP = "membership";

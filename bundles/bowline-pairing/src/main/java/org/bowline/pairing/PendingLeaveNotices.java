@@ -1,12 +1,12 @@
 package org.bowline.pairing;
 
 import com.fasterxml.jackson.core.type.TypeReference;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.bowline.base.file.StateFile;
+import org.bowline.base.json.Json;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -16,7 +16,6 @@ import org.slf4j.LoggerFactory;
  */
 final class PendingLeaveNotices {
     private static final Logger LOG = LoggerFactory.getLogger(PendingLeaveNotices.class);
-    private static final ObjectMapper JSON = PairingMessages.JSON;
     private static final TypeReference<List<LeaveNotice>> LIST = new TypeReference<>() {};
 
     private final StateFile file;
@@ -47,13 +46,13 @@ final class PendingLeaveNotices {
     }
 
     private void write(List<LeaveNotice> next) throws IOException {
-        file.write(JSON.writeValueAsBytes(next));
+        file.write(Json.MAPPER.writeValueAsBytes(next));
         open = next;
     }
 
     private static List<LeaveNotice> read(StateFile file) {
         try {
-            return file.readOrDrop(bytes -> JSON.readValue(bytes, LIST)).orElse(List.of());
+            return file.readOrDrop(bytes -> Json.MAPPER.readValue(bytes, LIST)).orElse(List.of());
         } catch (IOException e) {
             LOG.warn("Hosts left before may not learn of it", e);
             return List.of();

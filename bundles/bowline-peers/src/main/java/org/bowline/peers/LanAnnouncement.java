@@ -1,9 +1,5 @@
 package org.bowline.peers;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.DeserializationFeature;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.nio.ByteBuffer;
@@ -20,6 +16,7 @@ import org.bowline.api.identity.HostId;
 import org.bowline.api.identity.Identity;
 import org.bowline.api.identity.IpLiteral;
 import org.bowline.api.identity.TrustedHost;
+import org.bowline.base.json.Json;
 
 /**
  * The addresses of a host, announced to all hosts of its network in one datagram:
@@ -41,10 +38,6 @@ record LanAnnouncement(HostId host, List<InetAddress> addresses) {
     /** Signed with the JSON, so that no signature for another purpose is valid here, nor this one there. */
     private static final byte[] PURPOSE = "Bowline: a host tells where it is\n".getBytes(StandardCharsets.US_ASCII);
 
-    private static final ObjectMapper JSON = JsonMapper.builder()
-            .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
-            .build();
-
     private record Content(HostId host, List<String> addresses) {}
 
     LanAnnouncement {
@@ -55,17 +48,13 @@ record LanAnnouncement(HostId host, List<InetAddress> addresses) {
     static byte[] signed(Identity self, List<InetAddress> addresses) {
         List<String> first =
                 addresses.stream().limit(MOST_ADDRESSES).map(IpLiteral::of).toList();
-        try {
-            byte[] json = JSON.writeValueAsBytes(new Content(self.id(), first));
-            byte[] signature = self.sign(withPurpose(json));
-            return ByteBuffer.allocate(2 + json.length + signature.length)
-                    .putShort((short) json.length)
-                    .put(json)
-                    .put(signature)
-                    .array();
-        } catch (JsonProcessingException e) {
-            throw new IllegalStateException("an announcement is always JSON", e);
-        }
+        byte[] json = Json.bytes(new Content(self.id(), first));
+        byte[] signature = self.sign(withPurpose(json));
+        return ByteBuffer.allocate(2 + json.length + signature.length)
+                .putShort((short) json.length)
+                .put(json)
+                .put(signature)
+                .array();
     }
 
     /**
@@ -83,7 +72,7 @@ record LanAnnouncement(HostId host, List<InetAddress> addresses) {
             datagram.get(json);
             byte[] signature = new byte[datagram.remaining()];
             datagram.get(signature);
-            Content content = JSON.readValue(json, Content.class);
+            Content content = Json.MAPPER.readValue(json, Content.class);
             Optional<TrustedHost> host = wanted.apply(content.host());
             return host.isPresent() && isSigned(host.get(), json, signature)
                     ? Optional.of(new LanAnnouncement(content.host(), addresses(content)))

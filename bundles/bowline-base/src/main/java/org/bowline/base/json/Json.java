@@ -1,6 +1,7 @@
 package org.bowline.base.json;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.StreamReadFeature;
 import com.fasterxml.jackson.databind.DeserializationContext;
 import com.fasterxml.jackson.databind.DeserializationFeature;
@@ -11,6 +12,7 @@ import com.fasterxml.jackson.databind.module.SimpleModule;
 import com.fasterxml.jackson.databind.ser.std.ToStringSerializer;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Optional;
 import java.util.function.Function;
 
 /** JSON on disks and between hosts: unknown fields are ignored, null is left out, times are ISO 8601 text. */
@@ -29,6 +31,24 @@ public final class Json {
             .build();
 
     private Json() {}
+
+    /** The JSON of a value that always has one, such as a record of strings and numbers. */
+    public static byte[] bytes(Object value) {
+        try {
+            return MAPPER.writeValueAsBytes(value);
+        } catch (JsonProcessingException e) {
+            throw new IllegalStateException("no JSON for " + value.getClass(), e);
+        }
+    }
+
+    /** Reads what another host reports; empty if it is not of that type, as it may be after an update of that host. */
+    public static <T> Optional<T> parse(String json, Class<T> type) {
+        try {
+            return Optional.ofNullable(MAPPER.readValue(json, type));
+        } catch (JsonProcessingException e) {
+            return Optional.empty();
+        }
+    }
 
     private static final class FromText<T> extends FromStringDeserializer<T> {
         private static final long serialVersionUID = 1L;

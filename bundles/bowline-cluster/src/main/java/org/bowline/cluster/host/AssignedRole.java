@@ -1,10 +1,9 @@
 package org.bowline.cluster.host;
 
-import com.fasterxml.jackson.databind.DeserializationFeature;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.io.IOException;
 import java.util.Optional;
 import org.bowline.base.file.StateFile;
+import org.bowline.base.json.Json;
 import org.bowline.cluster.state.ClusterSlices;
 
 /**
@@ -16,16 +15,13 @@ import org.bowline.cluster.state.ClusterSlices;
  * @param revision of that group at which it was wanted
  */
 record AssignedRole(String cluster, String driver, String group, long revision) {
-    private static final JsonMapper JSON = JsonMapper.builder()
-            .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
-            .build();
 
     static Optional<AssignedRole> read(StateFile file) throws IOException {
-        return file.readOrSetAside(bytes -> JSON.readValue(bytes, AssignedRole.class));
+        return file.readOrSetAside(bytes -> Json.MAPPER.readValue(bytes, AssignedRole.class));
     }
 
     void write(StateFile file) throws IOException {
-        file.write(JSON.writeValueAsBytes(this));
+        file.write(Json.MAPPER.writeValueAsBytes(this));
     }
 
     /**

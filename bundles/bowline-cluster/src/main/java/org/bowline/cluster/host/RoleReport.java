@@ -1,16 +1,13 @@
 package org.bowline.cluster.host;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.DeserializationFeature;
-import com.fasterxml.jackson.databind.json.JsonMapper;
-import java.io.IOException;
-import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.Optional;
 import org.bowline.api.UntrustedText;
 import org.bowline.api.cluster.RoleState;
 import org.bowline.api.peers.Presence;
 import org.bowline.api.peers.PresenceReport;
+import org.bowline.base.json.Json;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,9 +23,6 @@ public record RoleReport(
     public static final String KEY = "cluster";
 
     private static final int LONGEST_TEXT = 200; // characters; all of it has to fit presence
-    private static final JsonMapper JSON = JsonMapper.builder()
-            .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
-            .build();
 
     /** Nothing runs here. */
     public static RoleReport idle(long left) {
@@ -64,25 +58,14 @@ public record RoleReport(
     }
 
     private byte[] write(@Nullable RoleState shown) {
-        try {
-            return JSON.writeValueAsBytes(new RoleReport(cluster, left, shown));
-        } catch (JsonProcessingException e) {
-            throw new UncheckedIOException(e);
-        }
+        return Json.bytes(new RoleReport(cluster, left, shown));
     }
 
     /** What that host says; empty if it says nothing that this release understands. */
     public static Optional<RoleReport> of(@Nullable PresenceReport said) {
-        byte[] value = said == null ? null : said.values().get(KEY);
-        if (value == null) {
-            return Optional.empty();
-        }
-        try {
-            return Optional.ofNullable(JSON.readValue(value, RoleReport.class))
-                    .filter(report -> report.cluster() != null)
-                    .filter(report -> UntrustedText.isWellFormed(report.cluster()));
-        } catch (IOException e) {
-            return Optional.empty(); // another release's words
-        }
+        return Optional.ofNullable(said)
+                .map(heard -> heard.values().get(KEY))
+                .flatMap(value -> Json.parse(new String(value, StandardCharsets.UTF_8), RoleReport.class))
+                .filter(report -> report.cluster() != null && UntrustedText.isWellFormed(report.cluster()));
     }
 }

@@ -1,8 +1,5 @@
 package org.bowline.peers.health;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -13,6 +10,7 @@ import org.bowline.api.peers.HealthCheck;
 import org.bowline.api.peers.HealthCheck.Complaint;
 import org.bowline.api.peers.HealthReport;
 import org.bowline.api.peers.Presence;
+import org.bowline.base.json.Json;
 import org.bowline.base.thread.ThreadPools;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
@@ -38,7 +36,6 @@ public final class HealthMonitor {
     volatile List<HealthCheck> checks = List.of();
 
     private final Presence presence;
-    private final ObjectMapper json = new JsonMapper();
     private final ScheduledThreadPoolExecutor timer = ThreadPools.timer("bowline-health");
 
     @Activate // wiring only; no thread runs before start
@@ -60,7 +57,7 @@ public final class HealthMonitor {
     void round() {
         try {
             presence.say(HealthReport.KEY, encode(report()));
-        } catch (JsonProcessingException | RuntimeException e) {
+        } catch (RuntimeException e) {
             LOG.warn("A round of health checks failed; the next one follows", e);
         }
     }
@@ -81,10 +78,10 @@ public final class HealthMonitor {
     }
 
     /** Cut further while it is too long: letters may take several bytes. */
-    private byte[] encode(HealthReport report) throws JsonProcessingException {
-        byte[] said = json.writeValueAsBytes(report);
+    private byte[] encode(HealthReport report) {
+        byte[] said = Json.bytes(report);
         for (int longest = LONGEST; said.length > Presence.MAX_VALUE; longest /= 2) {
-            said = json.writeValueAsBytes(
+            said = Json.bytes(
                     new HealthReport(report.state(), cut(report.reason(), longest), cut(report.fix(), longest)));
         }
         return said;

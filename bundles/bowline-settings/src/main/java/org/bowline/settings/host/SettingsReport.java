@@ -1,10 +1,6 @@
 package org.bowline.settings.host;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.DeserializationFeature;
-import com.fasterxml.jackson.databind.json.JsonMapper;
-import java.io.IOException;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -13,9 +9,8 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import org.bowline.api.peers.Presence;
 import org.bowline.api.peers.PresenceReport;
+import org.bowline.base.json.Json;
 import org.bowline.settings.system.OperatingSystem.Reach;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * What a host says of its settings in presence.
@@ -35,11 +30,7 @@ public record SettingsReport(
     /** The key in presence. */
     static final String KEY = "settings";
 
-    private static final Logger LOG = LoggerFactory.getLogger(SettingsReport.class);
     private static final int LONGEST_REASON = 200; // characters
-    private static final JsonMapper JSON = JsonMapper.builder()
-            .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
-            .build();
 
     public SettingsReport {
         Objects.requireNonNull(group, "group"); // other hosts may say anything
@@ -50,16 +41,7 @@ public record SettingsReport(
 
     /** What that host said; empty if it said nothing of settings that can be read. */
     public static Optional<SettingsReport> of(PresenceReport said) {
-        return said.text(KEY).flatMap(SettingsReport::read);
-    }
-
-    private static Optional<SettingsReport> read(String text) {
-        try {
-            return Optional.ofNullable(JSON.readValue(text, SettingsReport.class));
-        } catch (IOException e) {
-            LOG.debug("A host says of its settings what cannot be read", e);
-            return Optional.empty();
-        }
+        return said.text(KEY).flatMap(text -> Json.parse(text, SettingsReport.class));
     }
 
     /** As presence carries it: all settings are named, reasons are cut until it fits. */
@@ -75,10 +57,6 @@ public record SettingsReport(
     private byte[] bytes(int most) {
         Map<String, String> cut = new TreeMap<>();
         failed.forEach((pid, why) -> cut.put(pid, why.length() > most ? why.substring(0, most) + "…" : why));
-        try {
-            return JSON.writeValueAsBytes(new SettingsReport(group, revision, reach, kept, cut));
-        } catch (JsonProcessingException e) {
-            throw new IllegalStateException("no JSON for a report", e);
-        }
+        return Json.bytes(new SettingsReport(group, revision, reach, kept, cut));
     }
 }

@@ -1,19 +1,13 @@
 package org.bowline.settings.state;
 
-import com.fasterxml.jackson.databind.DeserializationFeature;
-import com.fasterxml.jackson.databind.json.JsonMapper;
-import com.fasterxml.jackson.datatype.jsr310.JavaTimeModule;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
 import org.bowline.base.file.StateFile;
+import org.bowline.base.json.Json;
 
 /** A record as JSON, in a file of {@code data/settings}. */
 public final class JsonFile<T> {
-    private static final JsonMapper JSON = JsonMapper.builder()
-            .addModule(new JavaTimeModule())
-            .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
-            .build();
 
     private final StateFile file;
     private final Class<T> type;
@@ -25,16 +19,16 @@ public final class JsonFile<T> {
 
     /** What is in it; empty if it was never written, or if it was damaged and set aside. */
     public Optional<T> read() throws IOException {
-        return file.readOrSetAside(bytes -> JSON.readValue(bytes, type));
+        return file.readOrSetAside(bytes -> Json.MAPPER.readValue(bytes, type));
     }
 
     /** The same for what can be had elsewhere: it is deleted if it was damaged. */
     public Optional<T> readOrDrop() throws IOException {
-        return file.readOrDrop(bytes -> JSON.readValue(bytes, type));
+        return file.readOrDrop(bytes -> Json.MAPPER.readValue(bytes, type));
     }
 
     /** Safe on the disk when it returns. */
     public void write(T value) throws IOException {
-        file.write(JSON.writeValueAsBytes(value));
+        file.write(Json.MAPPER.writeValueAsBytes(value));
     }
 }

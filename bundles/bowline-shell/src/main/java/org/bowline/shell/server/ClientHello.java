@@ -1,8 +1,5 @@
 package org.bowline.shell.server;
 
-import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.io.IOException;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
@@ -15,6 +12,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.karaf.shell.api.console.Command;
 import org.apache.karaf.shell.api.console.Registry;
+import org.bowline.base.json.Json;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,7 +27,6 @@ import org.jspecify.annotations.Nullable;
  * @param env the few variables that matter to output
  * @param command one command with its arguments, or one element that is a whole line; empty to open a session
  */
-@JsonIgnoreProperties(ignoreUnknown = true)
 record ClientHello(
         String term,
         int columns,
@@ -39,7 +36,6 @@ record ClientHello(
         String cwd,
         Map<String, String> env,
         List<String> command) {
-    private static final ObjectMapper JSON = JsonMapper.builder().build();
 
     ClientHello(
             @Nullable String term,
@@ -64,7 +60,7 @@ record ClientHello(
         if (frame.type() != ShellFrame.HELLO) {
             throw new IOException("a client began with " + frame.type() + " instead of a hello");
         }
-        return JSON.readValue(frame.bytes(), ClientHello.class);
+        return Json.MAPPER.readValue(frame.bytes(), ClientHello.class);
     }
 
     /** Whether a session is wanted, not one command. */

@@ -1,9 +1,5 @@
 package org.bowline.update.host;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.DeserializationFeature;
-import com.fasterxml.jackson.databind.json.JsonMapper;
-import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -13,6 +9,7 @@ import org.bowline.api.UntrustedText;
 import org.bowline.api.peers.Presence;
 import org.bowline.api.peers.PresenceReport;
 import org.bowline.api.update.HostRollout;
+import org.bowline.base.json.Json;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -45,9 +42,6 @@ public record HostReport(
 
     private static final int LONGEST_REASON = 240;
     private static final int MOST_KEYS = 8;
-    private static final JsonMapper JSON = JsonMapper.builder()
-            .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
-            .build();
 
     public HostReport {
         Objects.requireNonNull(rollout);
@@ -80,16 +74,10 @@ public record HostReport(
 
     /** What that host said; empty if nothing, or as another release says it. */
     public static Optional<HostReport> of(@Nullable PresenceReport said) {
-        return Optional.ofNullable(said).flatMap(heard -> heard.text(KEY)).flatMap(HostReport::read);
-    }
-
-    private static Optional<HostReport> read(String text) {
-        try {
-            return Optional.ofNullable(JSON.readValue(text, HostReport.class))
-                    .filter(report -> UntrustedText.isWellFormed(report.toString()));
-        } catch (IOException e) {
-            return Optional.empty();
-        }
+        return Optional.ofNullable(said)
+                .flatMap(heard -> heard.text(KEY))
+                .flatMap(text -> Json.parse(text, HostReport.class))
+                .filter(report -> UntrustedText.isWellFormed(report.toString()));
     }
 
     /** At most {@link Presence#MAX_VALUE} bytes: what does not fit is left out. */
@@ -98,7 +86,7 @@ public record HostReport(
         List<String> few = keys.stream().limit(MOST_KEYS).toList();
         TreeMap<String, String> fitting = new TreeMap<>(beyond);
         while (true) {
-            byte[] bytes = json(new HostReport(rollout, attempt, set, state, cut, product, fitting, few, free));
+            byte[] bytes = Json.bytes(new HostReport(rollout, attempt, set, state, cut, product, fitting, few, free));
             if (bytes.length <= Presence.MAX_VALUE) {
                 return bytes;
             }
@@ -107,14 +95,6 @@ public record HostReport(
             } else {
                 cut = cut.substring(0, cut.length() / 2);
             }
-        }
-    }
-
-    private static byte[] json(HostReport report) {
-        try {
-            return JSON.writeValueAsBytes(report);
-        } catch (JsonProcessingException e) {
-            throw new IllegalStateException("no JSON for a report", e);
         }
     }
 }

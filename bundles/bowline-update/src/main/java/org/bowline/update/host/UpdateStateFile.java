@@ -1,8 +1,6 @@
 package org.bowline.update.host;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.DeserializationFeature;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -11,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ThreadLocalRandom;
 import org.bowline.base.file.AtomicFiles;
+import org.bowline.base.json.Json;
 import org.bowline.update.state.WantedReleases;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -27,9 +26,6 @@ import org.slf4j.LoggerFactory;
 record UpdateStateFile(long count, @Nullable UpdateAttempt last, WantedReleases has, Map<String, Long> lines) {
     private static final Logger LOG = LoggerFactory.getLogger(UpdateStateFile.class);
     private static final String FILE = "host.json";
-    private static final JsonMapper JSON = JsonMapper.builder()
-            .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
-            .build();
 
     UpdateStateFile {
         lines = Map.copyOf(lines);
@@ -40,7 +36,7 @@ record UpdateStateFile(long count, @Nullable UpdateAttempt last, WantedReleases 
         Path file = folder.resolve(FILE);
         if (Files.exists(file)) {
             try {
-                return JSON.readValue(Files.readAllBytes(file), UpdateStateFile.class);
+                return Json.MAPPER.readValue(Files.readAllBytes(file), UpdateStateFile.class);
             } catch (JsonProcessingException e) {
                 LOG.warn("{} cannot be read; this host forgets what it tried and saw", file, e);
             }
@@ -52,7 +48,7 @@ record UpdateStateFile(long count, @Nullable UpdateAttempt last, WantedReleases 
 
     void write(Path folder) throws IOException {
         Files.createDirectories(folder);
-        AtomicFiles.replace(folder.resolve(FILE), JSON.writeValueAsBytes(this));
+        AtomicFiles.replace(folder.resolve(FILE), Json.MAPPER.writeValueAsBytes(this));
     }
 
     Optional<UpdateAttempt> tried() {

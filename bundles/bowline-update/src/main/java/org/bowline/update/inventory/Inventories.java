@@ -1,9 +1,6 @@
 package org.bowline.update.inventory;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.DeserializationFeature;
-import com.fasterxml.jackson.databind.json.JsonMapper;
-import java.io.DataInputStream;
 import java.io.EOFException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -19,7 +16,9 @@ import org.bowline.api.peers.Peers;
 import org.bowline.api.peers.ProtocolHandler;
 import org.bowline.api.transport.Channel;
 import org.bowline.api.transport.DeadlineInput;
+import org.bowline.api.transport.Frames;
 import org.bowline.api.update.Inventory;
+import org.bowline.base.json.Json;
 import org.osgi.framework.BundleContext;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
@@ -39,9 +38,6 @@ public final class Inventories implements ProtocolHandler {
     private static final int INVENTORY = 1; // what is asked for
     private static final int LONGEST = 1 << 20; // bytes of an answer
     private static final Duration PATIENCE = Duration.ofSeconds(10);
-    private static final JsonMapper JSON = JsonMapper.builder()
-            .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
-            .build();
 
     private static final Duration FRESH = Duration.ofSeconds(1);
 
@@ -82,24 +78,18 @@ public final class Inventories implements ProtocolHandler {
         try (Channel channel = peers.open(host, PROTOCOL)) {
             channel.output().write(INVENTORY);
             channel.output().flush();
-            return read(new DataInputStream(new DeadlineInput(channel, PATIENCE)));
+            return read(channel);
         } catch (IOException e) {
-            String name = view.member(host).map(member -> member.facts().name()).orElse("" + host);
+            String name = view.name(host);
             throw new RefusedException(Refusal.PEER_UNREACHABLE, name + " does not answer: " + e.getMessage(), e);
         }
     }
 
-    private static Inventory read(DataInputStream in) throws IOException {
-        int length = in.readInt();
-        if (length < 2 || length > LONGEST) {
-            throw new IOException("an inventory of " + length + " bytes");
-        }
-        byte[] json = in.readNBytes(length);
-        if (json.length < length) {
-            throw new EOFException("an inventory that is cut");
-        }
+    private static Inventory read(Channel channel) throws IOException {
+        byte[] json = Frames.read(channel, new DeadlineInput(channel, PATIENCE), LONGEST)
+                .orElseThrow(() -> new EOFException("no inventory"));
         try {
-            return Optional.ofNullable(JSON.readValue(json, Inventory.class))
+            return Optional.ofNullable(Json.MAPPER.readValue(json, Inventory.class))
                     .orElseThrow(() -> new IOException("an inventory without a value"));
         } catch (JsonProcessingException e) { // whose message holds what the host said
             throw new IOException("an inventory that cannot be read", e);
@@ -125,7 +115,7 @@ public final class Inventories implements ProtocolHandler {
     private synchronized byte[] answer() throws IOException {
         long now = System.nanoTime();
         if (answer.length == 0 || now - answeredAt > FRESH.toNanos()) {
-            byte[] json = JSON.writeValueAsBytes(own.get());
+            byte[] json = Json.MAPPER.writeValueAsBytes(own.get());
             if (json.length > LONGEST) {
                 throw new IOException(json.length + " bytes of inventory are too long to send");
             }

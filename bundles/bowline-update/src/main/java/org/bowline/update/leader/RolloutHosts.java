@@ -1,8 +1,6 @@
 package org.bowline.update.leader;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
@@ -15,6 +13,7 @@ import org.bowline.api.identity.HostId;
 import org.bowline.api.peers.Presence;
 import org.bowline.api.peers.PresenceReport;
 import org.bowline.api.update.HostRollout;
+import org.bowline.base.json.Json;
 import org.bowline.update.host.HostReport;
 import org.bowline.update.state.HostRolloutValue;
 import org.bowline.update.state.Rollout;
@@ -38,8 +37,6 @@ final class RolloutHosts {
 
     /** A host reports once a second. */
     private static final Duration REPORTS = Duration.ofSeconds(2);
-
-    private static final JsonMapper JSON = new JsonMapper();
 
     private final Presence presence;
     private final HostId self;
@@ -92,20 +89,16 @@ final class RolloutHosts {
     private boolean fetches(HostId host, Rollout run) {
         return Optional.ofNullable(heard.get(host))
                 .flatMap(said -> said.text(ContentReport.KEY))
+                .flatMap(text -> Json.parse(text, JsonNode.class))
                 .filter(report -> run.set().releases().anyMatch(one -> fetches(report, one)))
                 .isPresent();
     }
 
-    private boolean fetches(String report, Digest release) {
-        try {
-            JsonNode said = JSON.readTree(report);
-            JsonNode named = said.path("missing").path(release.value());
-            boolean unnamed = named.isMissingNode() && lacks(said, release);
-            JsonNode there = unnamed ? said : named; // all that is missing counts for it
-            return there.path("state").asText().equals("syncing");
-        } catch (JsonProcessingException e) {
-            return false; // a report of another release
-        }
+    private boolean fetches(JsonNode said, Digest release) {
+        JsonNode named = said.path("missing").path(release.value());
+        boolean unnamed = named.isMissingNode() && lacks(said, release);
+        JsonNode there = unnamed ? said : named; // all that is missing counts for it
+        return there.path("state").asText().equals("syncing");
     }
 
     /**

@@ -1,9 +1,7 @@
 package org.bowline.update.state;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -15,6 +13,7 @@ import org.bowline.api.group.Group;
 import org.bowline.api.group.GroupView;
 import org.bowline.api.group.Precondition;
 import org.bowline.api.group.Slice;
+import org.bowline.base.json.Json;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -30,9 +29,6 @@ public final class ReleaseSlice {
     public static final int MOST_PAST = 100;
 
     private static final Logger LOG = LoggerFactory.getLogger(ReleaseSlice.class);
-    private static final JsonMapper JSON = JsonMapper.builder()
-            .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
-            .build();
 
     private final Group group;
     private final Slice<JsonNode> slice;
@@ -113,7 +109,7 @@ public final class ReleaseSlice {
 
     private static <T> Optional<Entry<T>> read(String key, Entry<JsonNode> entry, Class<T> type) {
         try {
-            T value = JSON.treeToValue(entry.value(), type);
+            T value = Json.MAPPER.treeToValue(entry.value(), type);
             return value == null
                     ? Optional.empty()
                     : Optional.of(new Entry<>(value, entry.revision(), entry.actor(), entry.host(), entry.time()));
@@ -124,7 +120,7 @@ public final class ReleaseSlice {
     }
 
     public Change put(String key, Object value) {
-        return slice.put(key, JSON.valueToTree(value));
+        return slice.put(key, Json.MAPPER.valueToTree(value));
     }
 
     public Change remove(String key) {

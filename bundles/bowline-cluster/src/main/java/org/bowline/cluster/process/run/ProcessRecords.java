@@ -1,20 +1,19 @@
 package org.bowline.cluster.process.run;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.Optional;
+import org.bowline.base.json.Json;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** What was started and is not known to have ended, in files: the next agent reads them. */
 final class ProcessRecords {
     private static final Logger LOG = LoggerFactory.getLogger(ProcessRecords.class);
-    private static final ObjectMapper JSON = new ObjectMapper();
     private static final String KIND = ".json";
 
     private final Path folder;
@@ -43,7 +42,7 @@ final class ProcessRecords {
     /** Replaces a record as a whole. It need not survive the machine: nor does the process. */
     void write(Path record, Object value) throws IOException {
         Path written = record.resolveSibling(record.getFileName() + ".new");
-        JSON.writeValue(written.toFile(), value);
+        Json.MAPPER.writeValue(written.toFile(), value);
         Files.move(written, record, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
     }
 
@@ -55,7 +54,7 @@ final class ProcessRecords {
     /** A record that a power cut damaged is about a process that went with the machine. */
     private static <T> Optional<T> read(Path record, Class<T> type) throws IOException {
         try {
-            return Files.exists(record) ? Optional.of(JSON.readValue(record.toFile(), type)) : Optional.empty();
+            return Files.exists(record) ? Optional.of(Json.MAPPER.readValue(record.toFile(), type)) : Optional.empty();
         } catch (JsonProcessingException e) {
             LOG.info("{} is damaged: the machine went down while it was written", record);
             Files.delete(record);
