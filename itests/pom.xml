@@ -81,7 +81,6 @@
       <groupId>org.bowline</groupId>
       <artifactId>bowline-identity</artifactId>
       <version>${project.version}</version>
-      <scope>runtime</scope>
     </dependency>
     <dependency>
       <groupId>org.bowline</groupId>

@@ -4,15 +4,12 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.security.SecureRandom;
 import java.util.Base64;
-import java.util.HexFormat;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.bouncycastle.crypto.generators.Argon2BytesGenerator;
-import org.bouncycastle.crypto.params.Argon2Parameters;
+import org.bowline.base.hash.Sha256;
+import org.bowline.identity.password.Argon2idPasswords;
 
 /**
  * Writes {@code etc/bowline.yaml} for an agent that is started by a program: linkable, on loopback, with a provisioned
@@ -37,8 +34,6 @@ public record AgentFiles(String name, String ip, int ui, int tls, String adminHa
     private static final Pattern SSH = Pattern.compile("ssh: (\\d+)");
 
     private static final SecureRandom RANDOM = new SecureRandom();
-    private static final int MEMORY_KIB = 19456; // OWASP's first choice for Argon2id
-    private static final int PASSES = 2;
 
     /** Default ports on that address if they are free, else others that are. */
     public static AgentFiles on(String name, String ip, String adminHash) throws IOException {
@@ -59,7 +54,8 @@ public record AgentFiles(String name, String ip, int ui, int tls, String adminHa
         String yaml = "name: %s\nports: {ui: %d, tls: %d%s}\n".formatted(name, ui, tls, ssh())
                 + (TRANSPORT.isEmpty() || more.contains("transport") ? "" : "transport: " + TRANSPORT + "\n")
                 + (more.contains("bind") ? "" : "bind: %s\naddresses: [%s]\n".formatted(ip, ip))
-                + "apiTokens: [{name: script, role: admin, sha256: \"%s\"}]\n".formatted(sha256(token))
+                + "apiTokens: [{name: script, role: admin, sha256: \"%s\"}]\n"
+                        .formatted(Sha256.hex(token.getBytes(StandardCharsets.UTF_8)))
                 + admin
                 + (more.contains("stylus") ? "" : "stylus: {enableMultiNode: true, installationMode: airgap}\n")
                 + more;
@@ -90,29 +86,6 @@ public record AgentFiles(String name, String ip, int ui, int tls, String adminHa
 
     /** The Argon2id hash of a password, in the PHC string format. */
     public static String hash(String password) {
-        byte[] salt = new byte[16];
-        RANDOM.nextBytes(salt);
-        Argon2BytesGenerator argon2 = new Argon2BytesGenerator();
-        argon2.init(new Argon2Parameters.Builder(Argon2Parameters.ARGON2_id)
-                .withVersion(Argon2Parameters.ARGON2_VERSION_13)
-                .withMemoryAsKB(MEMORY_KIB)
-                .withIterations(PASSES)
-                .withParallelism(1)
-                .withSalt(salt)
-                .build());
-        byte[] hash = new byte[32];
-        argon2.generateBytes(password.getBytes(StandardCharsets.UTF_8), hash);
-        Base64.Encoder base64 = Base64.getEncoder().withoutPadding();
-        return "$argon2id$v=19$m=%d,t=%d,p=1$%s$%s"
-                .formatted(MEMORY_KIB, PASSES, base64.encodeToString(salt), base64.encodeToString(hash));
-    }
-
-    private static String sha256(String text) {
-        try {
-            byte[] hash = MessageDigest.getInstance("SHA-256").digest(text.getBytes(StandardCharsets.UTF_8));
-            return HexFormat.of().formatHex(hash);
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every Java platform has SHA-256", e);
-        }
+        return new Argon2idPasswords().hash(password.toCharArray());
     }
 }

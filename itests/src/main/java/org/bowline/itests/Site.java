@@ -3,18 +3,16 @@ package org.bowline.itests;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
 import java.nio.file.Path;
-import java.security.DigestInputStream;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
+import org.bowline.base.hash.Sha256;
 
 /** Several packed agents on this machine, and what an operator does with them through REST. */
 public class Site implements AutoCloseable {
@@ -214,13 +212,7 @@ public class Site implements AutoCloseable {
 
     /** SHA-256 of a stream, as {@code sha256:} and hex digits. */
     public static String sha256(InputStream in) throws IOException {
-        try {
-            MessageDigest digest = MessageDigest.getInstance("SHA-256");
-            new DigestInputStream(in, digest).transferTo(java.io.OutputStream.nullOutputStream());
-            return "sha256:" + HexFormat.of().formatHex(digest.digest());
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every Java platform has SHA-256", e);
-        }
+        return "sha256:" + Sha256.copy(in, Long.MAX_VALUE, OutputStream.nullOutputStream());
     }
 
     /** A condition to wait for. */

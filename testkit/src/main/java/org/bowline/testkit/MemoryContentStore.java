@@ -2,9 +2,6 @@ package org.bowline.testkit;
 
 import java.io.ByteArrayInputStream;
 import java.io.InputStream;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
-import java.util.HexFormat;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -13,6 +10,7 @@ import org.bowline.api.Refusal;
 import org.bowline.api.RefusedException;
 import org.bowline.api.content.ContentStore;
 import org.bowline.api.content.Digest;
+import org.bowline.base.hash.Sha256;
 
 /** A store with the content that a test has put there. */
 public final class MemoryContentStore implements ContentStore {
@@ -20,14 +18,9 @@ public final class MemoryContentStore implements ContentStore {
 
     /** Is held from now on, under its digest. */
     public Digest put(byte[] bytes) {
-        try {
-            byte[] hash = MessageDigest.getInstance("SHA-256").digest(bytes);
-            Digest digest = new Digest(Digest.PREFIX + HexFormat.of().formatHex(hash));
-            contents.put(digest, bytes);
-            return digest;
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every Java has SHA-256", e);
-        }
+        Digest digest = new Digest(Digest.PREFIX + Sha256.hex(bytes));
+        contents.put(digest, bytes);
+        return digest;
     }
 
     /** Has other bytes under that name from now on. */

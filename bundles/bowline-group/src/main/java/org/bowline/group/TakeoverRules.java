@@ -1,13 +1,7 @@
 package org.bowline.group;
 
-import java.security.GeneralSecurityException;
-import java.security.KeyFactory;
-import java.security.PublicKey;
-import java.security.Signature;
-import java.security.spec.X509EncodedKeySpec;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -258,22 +252,9 @@ final class TakeoverRules {
     /** Signed by another member, with the key in this host's own last list. */
     private boolean isSigned(Membership now, Takeover takeover) {
         Member signer = now.state().members().get(takeover.by().value());
-        if (signer == null || signer.id().equals(identity.id())) {
-            return false;
-        }
-        try {
-            byte[] key = Base64.getDecoder().decode(signer.key());
-            if (!HostId.of(key).equals(takeover.by())) {
-                return false;
-            }
-            PublicKey known = KeyFactory.getInstance("EC").generatePublic(new X509EncodedKeySpec(key));
-            Signature check = Signature.getInstance("SHA256withECDSA");
-            check.initVerify(known);
-            check.update(takeover.message());
-            return check.verify(takeover.signature());
-        } catch (GeneralSecurityException | IllegalArgumentException e) {
-            return false; // what cannot be checked is not believed
-        }
+        return signer != null
+                && !signer.id().equals(identity.id())
+                && takeover.by().hasSigned(signer.key(), takeover.message(), takeover.signature());
     }
 
     private static RefusedException refused(String detail) {

@@ -4,11 +4,6 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
-import java.security.GeneralSecurityException;
-import java.security.KeyFactory;
-import java.security.Signature;
-import java.security.spec.X509EncodedKeySpec;
-import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -74,10 +69,10 @@ record LanAnnouncement(HostId host, List<InetAddress> addresses) {
             datagram.get(signature);
             Content content = Json.MAPPER.readValue(json, Content.class);
             Optional<TrustedHost> host = wanted.apply(content.host());
-            return host.isPresent() && isSigned(host.get(), json, signature)
+            return host.isPresent() && content.host().hasSigned(host.get().key(), withPurpose(json), signature)
                     ? Optional.of(new LanAnnouncement(content.host(), addresses(content)))
                     : Optional.empty();
-        } catch (IOException | GeneralSecurityException | RuntimeException e) {
+        } catch (IOException | RuntimeException e) {
             return Optional.empty(); // anybody may send anything: it is not even worth a log line
         }
     }
@@ -97,14 +92,6 @@ record LanAnnouncement(HostId host, List<InetAddress> addresses) {
     /** Whether another host may be there: link-local addresses need a zone, which nobody stores. */
     static boolean isDiallable(InetAddress address) {
         return IpLiteral.isUnicast(address) && !address.isLoopbackAddress() && !address.isLinkLocalAddress();
-    }
-
-    private static boolean isSigned(TrustedHost host, byte[] json, byte[] signature) throws GeneralSecurityException {
-        byte[] spki = Base64.getDecoder().decode(host.key());
-        Signature check = Signature.getInstance("SHA256withECDSA");
-        check.initVerify(KeyFactory.getInstance("EC").generatePublic(new X509EncodedKeySpec(spki)));
-        check.update(withPurpose(json));
-        return check.verify(signature);
     }
 
     private static byte[] withPurpose(byte[] json) {

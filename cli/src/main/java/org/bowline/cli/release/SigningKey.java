@@ -53,7 +53,7 @@ public record SigningKey(PrivateKey key, PublisherKey publisher) {
      *
      * @throws IllegalArgumentException if there are too many others
      */
-    Envelope sign(Envelope envelope) {
+    public Envelope sign(Envelope envelope) {
         List<Envelope.Signed> all = new ArrayList<>(envelope.signatures());
         all.removeIf(signed -> signed.keyid().equals(publisher.id()));
         all.add(new Envelope.Signed(publisher.id(), sign(envelope.toSign())));

@@ -2,10 +2,15 @@ package org.bowline.api.identity;
 
 import com.fasterxml.jackson.annotation.JsonCreator;
 import com.fasterxml.jackson.annotation.JsonValue;
+import java.security.GeneralSecurityException;
+import java.security.KeyFactory;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.security.PublicKey;
+import java.security.Signature;
 import java.security.interfaces.ECPublicKey;
+import java.security.spec.X509EncodedKeySpec;
+import java.util.Base64;
 import java.util.Optional;
 
 /**
@@ -71,6 +76,23 @@ public record HostId(@JsonValue String value) implements Comparable<HostId> {
             letters.append(ALPHABET.charAt(two >> 11 - bit % 8 & 31));
         }
         return new HostId(letters.toString());
+    }
+
+    /**
+     * Whether this host made that signature with {@link Identity#sign}.
+     *
+     * @param key its public key in base64, as the member list has it; false for the key of another host
+     */
+    public boolean hasSigned(String key, byte[] message, byte[] signature) {
+        try {
+            byte[] spki = Base64.getDecoder().decode(key);
+            Signature check = Signature.getInstance("SHA256withECDSA");
+            check.initVerify(KeyFactory.getInstance("EC").generatePublic(new X509EncodedKeySpec(spki)));
+            check.update(message);
+            return equals(of(spki)) && check.verify(signature);
+        } catch (GeneralSecurityException | IllegalArgumentException e) {
+            return false; // no key, or no signature
+        }
     }
 
     @Override

@@ -1,9 +1,7 @@
 package org.bowline.local.ui;
 
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
-import java.util.HexFormat;
 import java.util.Map;
+import org.bowline.base.hash.Sha256;
 
 /**
  * One file of the Local UI.
@@ -22,15 +20,7 @@ record Asset(byte[] bytes, String type, String etag) {
 
     static Asset of(String name, byte[] bytes) {
         String type = TYPES.get(name.substring(name.lastIndexOf('.') + 1));
-        return new Asset(bytes, type == null ? "application/octet-stream" : type, etag(bytes));
-    }
-
-    private static String etag(byte[] bytes) {
-        try {
-            byte[] hash = MessageDigest.getInstance("SHA-256").digest(bytes);
-            return '"' + HexFormat.of().formatHex(hash, 0, 16) + '"';
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every Java platform has SHA-256", e);
-        }
+        String etag = '"' + Sha256.hex(bytes).substring(0, 32) + '"';
+        return new Asset(bytes, type == null ? "application/octet-stream" : type, etag);
     }
 }

@@ -2,10 +2,9 @@ package org.bowline.rest.auth;
 
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.security.SecureRandom;
 import java.util.Base64;
-import java.util.HexFormat;
+import org.bowline.base.hash.Sha256;
 
 /** Makes random secrets, and the SHA-256 by which they are stored. */
 final class RandomSecrets {
@@ -36,12 +35,7 @@ final class RandomSecrets {
 
     /** The SHA-256 of the text's UTF-8, as 64 lower-case hex digits. */
     static String sha256(String text) {
-        try {
-            MessageDigest hash = MessageDigest.getInstance("SHA-256");
-            return HexFormat.of().formatHex(hash.digest(text.getBytes(StandardCharsets.UTF_8)));
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every Java platform has SHA-256", e);
-        }
+        return Sha256.hex(text.getBytes(StandardCharsets.UTF_8));
     }
 
     /** Whether two texts are the same, in a time that does not tell where they differ. */

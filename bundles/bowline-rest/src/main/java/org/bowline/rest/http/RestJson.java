@@ -23,10 +23,9 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.security.DigestOutputStream;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
-import java.util.HexFormat;
 import java.util.Optional;
 import java.util.Set;
+import org.bowline.base.hash.Sha256;
 
 /**
  * JSON of this API: camelCase, times in RFC 3339, unknown fields ignored, an absent value {@code null}. What it reads
@@ -76,14 +75,14 @@ public final class RestJson {
      */
     public static String fingerprint(Object value, String... restless) {
         try {
-            MessageDigest hash = MessageDigest.getInstance("SHA-256");
+            MessageDigest hash = Sha256.digest();
             OutputStream hashed = new DigestOutputStream(OutputStream.nullOutputStream(), hash);
             PropertyFilter filter = new PresenceFilter(Set.of(restless));
             Lazy.FINGERPRINTS
                     .with(new SimpleFilterProvider().addFilter(PresenceFilter.ID, filter))
                     .writeValue(hashed, value);
-            return HexFormat.of().formatHex(hash.digest());
-        } catch (IOException | NoSuchAlgorithmException e) {
+            return Sha256.hex(hash);
+        } catch (IOException e) {
             throw new IllegalStateException("no fingerprint of " + value.getClass(), e);
         }
     }

@@ -4,17 +4,15 @@ import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
 import java.util.ArrayList;
 import java.util.Base64;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import org.bowline.base.hash.Sha256;
 import org.bowline.settings.form.FieldTexts;
 import org.bowline.settings.form.FormValues;
 
@@ -78,11 +76,11 @@ final class CaCertificates implements SystemDriver {
     private static Map<String, String> files(String pem) throws IOException {
         Map<String, String> files = new TreeMap<>();
         try {
-            MessageDigest sha256 = MessageDigest.getInstance("SHA-256");
+
             Base64.Encoder lines = Base64.getMimeEncoder(64, new byte[] {'\n'});
             for (X509Certificate one : FieldTexts.certificates(pem)) {
                 byte[] der = one.getEncoded();
-                String name = HexFormat.of().formatHex(sha256.digest(der), 0, 8);
+                String name = Sha256.hex(der).substring(0, 16);
                 files.put(
                         "bowline-" + name + ".crt",
                         "-----BEGIN CERTIFICATE-----\n" + lines.encodeToString(der) + "\n-----END CERTIFICATE-----\n");
@@ -90,8 +88,6 @@ final class CaCertificates implements SystemDriver {
             return files;
         } catch (CertificateException e) {
             throw new IOException("A certificate cannot be read", e);
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every Java platform has SHA-256", e);
         }
     }
 }

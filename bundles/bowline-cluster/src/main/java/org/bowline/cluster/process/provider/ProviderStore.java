@@ -10,7 +10,6 @@ import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.security.DigestInputStream;
 import java.security.MessageDigest;
-import java.util.HexFormat;
 import java.util.Optional;
 import org.bowline.api.Refusal;
 import org.bowline.api.RefusedException;
@@ -126,7 +125,7 @@ public final class ProviderStore {
             }
             in.transferTo(OutputStream.nullOutputStream());
         }
-        if (!HexFormat.of().formatHex(hash.digest()).equals(content.hex())) {
+        if (!Sha256.hex(hash).equals(content.hex())) {
             throw new IOException("the store gave other bytes than those of " + content);
         }
         AtomicFiles.force(unfinished.resolve(MANIFEST));
