@@ -16,7 +16,7 @@ export type {
   Actor,
   AsideView as Aside,
   AuditLine,
-  AuditLines as AuditPage,
+  AuditSearchResult as AuditPage,
   AuditVerdict,
   CatalogShortage as Shortage,
   ContentItem,

@@ -10,6 +10,7 @@ import org.bowline.api.Refusal;
 import org.bowline.api.audit.Audit;
 import org.bowline.api.audit.AuditLine;
 import org.bowline.api.audit.AuditPage;
+import org.bowline.api.audit.AuditSearch;
 import org.bowline.api.identity.HostId;
 import org.bowline.rest.http.Exchange;
 import org.bowline.rest.http.Problem;
@@ -27,7 +28,6 @@ import org.slf4j.LoggerFactory;
  */
 record AuditExport(Audit audit, AuditQuery query) {
     private static final Logger LOG = LoggerFactory.getLogger(AuditExport.class);
-    static final int PAGE = 1000;
 
     /** Pages of one file: for each of them every host is asked, and may take its time. */
     static final int MOST_PAGES = 500;
@@ -41,7 +41,7 @@ record AuditExport(Audit audit, AuditQuery query) {
     private record End(Map<HostId, String> missing, Optional<Instant> next) {}
 
     void answer(Exchange exchange) throws IOException {
-        AuditPage page = query.read(audit, PAGE, query.before());
+        AuditPage page = query.search().read(audit, AuditSearch.PAGE, query.before());
         var response = exchange.response();
         response.setContentType("application/jsonl");
         response.setHeader("Content-Disposition", "attachment; filename=\"audit.jsonl\"");
@@ -54,14 +54,14 @@ record AuditExport(Audit audit, AuditQuery query) {
         Optional<AuditPage> page = Optional.of(first);
         Optional<Instant> next = query.before();
         for (int pages = 1; page.isPresent(); pages++) {
-            query.missing(page.get()).forEach(missing::putIfAbsent);
+            page.get().missing().forEach(missing::putIfAbsent);
             Optional<Instant> earlier = next;
             next = page.get().before();
             for (AuditLine line : page.get().lines()) {
                 if (left == 0) {
                     break;
                 }
-                if (query.fits(line)) {
+                if (query.search().fits(line)) {
                     line(out, line);
                     left--;
                     next = left == 0 ? Optional.of(line.time()) : next;
@@ -76,7 +76,7 @@ record AuditExport(Audit audit, AuditQuery query) {
     /** Empty if it cannot be read; then the reader was told. */
     private Optional<AuditPage> read(Optional<Instant> earlier, OutputStream out) throws IOException {
         try {
-            return Optional.of(query.read(audit, PAGE, earlier));
+            return Optional.of(query.search().read(audit, AuditSearch.PAGE, earlier));
         } catch (IOException e) {
             LOG.error("The audit could not be read to its end", e);
             line(out, Problem.of(Refusal.INTERNAL, "The log could not be read to its end"));

@@ -7,10 +7,12 @@ import org.bowline.api.Refusal;
 import org.bowline.api.RefusedException;
 import org.bowline.api.content.Catalog;
 import org.bowline.api.content.CatalogItem;
+import org.bowline.api.content.ContentItem;
 import org.bowline.api.content.ContentStore;
 import org.bowline.api.content.Digest;
 import org.bowline.rest.http.ApiServlet;
 import org.bowline.rest.http.Exchange;
+import org.bowline.rest.http.ListAnswer;
 import org.bowline.rest.http.RestServlet;
 import org.bowline.rest.http.Role;
 import org.bowline.rest.http.Route;
@@ -46,11 +48,11 @@ public final class ContentServlet extends ApiServlet {
     }
 
     private void list(Exchange exchange) throws IOException {
-        exchange.answer(RestViews.content(catalog));
+        exchange.answer(new ListAnswer<>(ContentItem.all(catalog)));
     }
 
     private void show(Exchange exchange) throws IOException {
-        exchange.answer(RestViews.ContentItem.of(item(exchange)));
+        exchange.answer(ContentItem.of(item(exchange)));
     }
 
     private void retire(Exchange exchange) throws IOException {

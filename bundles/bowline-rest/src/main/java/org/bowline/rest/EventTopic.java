@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.function.Function;
 import org.bowline.api.cluster.Clusters;
 import org.bowline.api.content.Catalog;
+import org.bowline.api.content.ContentItem;
 import org.bowline.api.group.Group;
 import org.bowline.api.pairing.Pairing;
 import org.bowline.api.settings.Settings;
@@ -45,7 +46,7 @@ record EventTopic(String name, Function<EventAudience, Object> content, String f
     static List<EventTopic> ofContent(Catalog catalog) {
         RestViews.Unsynced unsynced = RestViews.unsynced(catalog);
         return List.of(
-                of("content", RestViews.content(catalog)),
+                of("content", new ListAnswer<>(ContentItem.all(catalog))),
                 new EventTopic(
                         "sync",
                         audience -> audience.brief() ? unsynced : RestViews.sync(catalog),

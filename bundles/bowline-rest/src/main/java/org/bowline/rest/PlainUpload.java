@@ -13,6 +13,7 @@ import java.util.regex.Pattern;
 import org.bowline.api.Refusal;
 import org.bowline.api.RefusedException;
 import org.bowline.api.content.Catalog;
+import org.bowline.api.content.ContentItem;
 import org.bowline.api.content.Digest;
 import org.bowline.api.content.Uploads;
 import org.bowline.rest.http.Exchange;
@@ -57,7 +58,7 @@ final class PlainUpload {
                         RestContext.PATH + "/content/" + taken.item().digest());
         exchange.answer(
                 HttpServletResponse.SC_CREATED,
-                new RestViews.Taken(RestViews.ContentItem.of(taken.item()), catalog.shortages(taken.added())));
+                new RestViews.Taken(ContentItem.of(taken.item()), catalog.shortages(taken.added())));
     }
 
     /**

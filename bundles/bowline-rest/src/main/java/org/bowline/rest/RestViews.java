@@ -3,16 +3,14 @@ package org.bowline.rest;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 import org.bowline.api.content.Catalog;
-import org.bowline.api.content.CatalogItem;
+import org.bowline.api.content.ContentItem;
 import org.bowline.api.content.Digest;
 import org.bowline.api.content.HostContentStatus;
-import org.bowline.api.content.Kind;
 import org.bowline.api.group.Group;
 import org.bowline.api.group.SetAsideChanges;
 import org.bowline.api.identity.HostId;
@@ -31,29 +29,6 @@ final class RestViews {
      * @param ready whether this host can link and hold content now
      */
     record Hosts(List<HostRow> items, boolean ready) {}
-
-    /** One content bundle. */
-    record ContentItem(
-            Digest digest,
-            String name,
-            int revision,
-            long size,
-            Kind kind,
-            String addedBy,
-            HostId addedOn,
-            Instant addedAt) {
-        static ContentItem of(CatalogItem item) {
-            return new ContentItem(
-                    item.digest(),
-                    item.name(),
-                    item.revision(),
-                    item.size(),
-                    item.kind(),
-                    item.addedBy().name(),
-                    item.addedOn(),
-                    item.addedAt());
-        }
-    }
 
     /**
      * A file that was taken in.
@@ -99,15 +74,6 @@ final class RestViews {
 
     static ListAnswer<SetAsideRow> aside(Group group) {
         return new ListAnswer<>(group.aside().stream().map(SetAsideRow::of).toList());
-    }
-
-    /** Content with several names is listed under each. */
-    static ListAnswer<ContentItem> content(Catalog catalog) {
-        return new ListAnswer<>(catalog.items().stream()
-                .flatMap(item -> item.named().stream())
-                .sorted(Comparator.comparing(CatalogItem::name).thenComparing(CatalogItem::revision))
-                .map(ContentItem::of)
-                .toList());
     }
 
     /** The whole matrix: thousands of rows in a large group. */

@@ -3,12 +3,8 @@ package org.bowline.rest;
 import jakarta.servlet.Servlet;
 import java.io.IOException;
 import java.util.List;
-import java.util.Set;
-import java.util.TreeMap;
-import java.util.TreeSet;
 import org.bowline.api.RefusedException;
 import org.bowline.api.audit.AuditEvent;
-import org.bowline.api.identity.HostId;
 import org.bowline.api.peers.Transports;
 import org.bowline.rest.auth.SignInAudit;
 import org.bowline.rest.http.ApiServlet;
@@ -30,26 +26,6 @@ import org.osgi.service.component.annotations.Reference;
 public final class TransportServlet extends ApiServlet {
     private static final String ACTION = "transport.prefer";
 
-    /** What this host offers, and over what channels with each host are open now. */
-    private record TransportsView(Set<String> offered, String preferred, List<InUse> hosts) {
-        static TransportsView of(Transports transports) {
-            List<String> offered = transports.offered();
-            return new TransportsView(
-                    new TreeSet<>(offered),
-                    offered.get(0),
-                    new TreeMap<>(transports.inUse())
-                            .entrySet().stream()
-                                    .map(host -> new InUse(host.getKey(), host.getValue()))
-                                    .toList());
-        }
-    }
-
-    private record InUse(HostId host, Set<String> transports) {
-        InUse {
-            transports = new TreeSet<>(transports);
-        }
-    }
-
     private record Wanted(@Nullable String preferred) {}
 
     private final Transports transports;
@@ -69,7 +45,7 @@ public final class TransportServlet extends ApiServlet {
     }
 
     private void show(Exchange exchange) throws IOException {
-        exchange.answer(TransportsView.of(transports));
+        exchange.answer(transports.view());
     }
 
     private void prefer(Exchange exchange) throws IOException {

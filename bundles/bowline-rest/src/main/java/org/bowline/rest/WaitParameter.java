@@ -5,17 +5,16 @@ import java.io.InterruptedIOException;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.Semaphore;
-import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import org.bowline.api.ConditionWait;
 import org.bowline.api.Subscription;
 import org.bowline.rest.http.HttpsListener;
 
-/** How {@code ?wait=30s} waits for something that a module tells of. */
+/** How {@code ?wait=30s} waits for a module. */
 final class WaitParameter {
-    // Who takes the place of a module that is replaced knows nothing of its watches.
-    private static final long LOOK_AGAIN = TimeUnit.MILLISECONDS.toNanos(500);
 
     /** Each of them holds a thread of the {@link HttpsListener}, which others need too. */
     static final int MOST_WAITING = 8;
@@ -42,34 +41,16 @@ final class WaitParameter {
         if (wait.isZero() || !FREE.tryAcquire()) {
             return first;
         }
+        AtomicReference<T> now = new AtomicReference<>(first);
         try {
-            return watched(ended, watch, look, first, wait);
-        } finally {
-            FREE.release();
-        }
-    }
-
-    private static <T> T watched(
-            Predicate<T> ended,
-            Function<Runnable, Subscription> watch,
-            Supplier<Optional<T>> look,
-            T first,
-            Duration wait)
-            throws IOException {
-        long end = System.nanoTime() + wait.toNanos();
-        Semaphore changed = new Semaphore(0);
-        try (Subscription watching = watch.apply(changed::release)) {
-            T now = look.get().orElse(first);
-            for (long left = wait.toNanos(); !ended.test(now) && left > 0; ) {
-                changed.tryAcquire(Math.min(left, LOOK_AGAIN), TimeUnit.NANOSECONDS);
-                changed.drainPermits();
-                now = look.get().orElse(now);
-                left = end - System.nanoTime();
-            }
-            return now;
+            ConditionWait.until(
+                    watch, () -> ended.test(now.updateAndGet(last -> look.get().orElse(last))), wait);
+            return now.get();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new InterruptedIOException("interrupted while a request waited");
+        } finally {
+            FREE.release();
         }
     }
 }

@@ -17,6 +17,7 @@ import org.bowline.api.audit.Audit;
 import org.bowline.api.audit.AuditEvent;
 import org.bowline.api.audit.AuditLine;
 import org.bowline.api.audit.AuditPage;
+import org.bowline.api.audit.AuditSearch;
 import org.bowline.api.audit.AuditVerdict;
 import org.bowline.api.identity.HostId;
 import org.junit.jupiter.api.Test;
@@ -80,13 +81,14 @@ class AuditQueryTest {
 
     private static AuditQuery query(int most, Optional<Instant> before, String act) {
         return new AuditQuery(
-                false,
-                Optional.empty(),
+                new AuditSearch(
+                        false,
+                        Optional.empty(),
+                        Optional.of(act).filter(word -> !word.isEmpty()),
+                        Optional.empty(),
+                        Optional.empty()),
                 Optional.of(most),
-                before,
-                Optional.of(act).filter(word -> !word.isEmpty()),
-                Optional.empty(),
-                Optional.empty());
+                before);
     }
 
     /** Every line that somebody sees who follows {@code next} to the end. */
@@ -94,7 +96,7 @@ class AuditQueryTest {
         List<Long> seen = new ArrayList<>();
         Optional<Instant> next = Optional.empty();
         do {
-            AuditQuery.AuditLines page = query(most, next, act).page(log);
+            AuditSearch.Result page = query(most, next, act).page(log);
             assertThat(page.items()).hasSizeLessThanOrEqualTo(most);
             page.items().forEach(line -> seen.add(line.number()));
             next = page.next();
@@ -124,7 +126,7 @@ class AuditQueryTest {
         log.add(2, "link.join");
         log.add(3, "link.join");
 
-        AuditQuery.AuditLines first = query(2, Optional.empty(), "link").page(log);
+        AuditSearch.Result first = query(2, Optional.empty(), "link").page(log);
 
         assertThat(first.items()).extracting(AuditLine::number).containsExactly(4L);
         assertThat(numbers(2, "link")).containsExactly(4L, 3L, 2L, 1L);
@@ -134,7 +136,7 @@ class AuditQueryTest {
     void looksThroughSoMuchAndThenTellsWhereToGoOn() throws IOException {
         IntStream.range(0, 30_000).forEach(second -> log.add(second, "link.join"));
 
-        AuditQuery.AuditLines page = query(10, Optional.empty(), "leader").page(log);
+        AuditSearch.Result page = query(10, Optional.empty(), "leader").page(log);
 
         assertThat(page.items()).isEmpty();
         assertThat(page.next()).hasValue(Instant.ofEpochSecond(10_000));
@@ -145,11 +147,7 @@ class AuditQueryTest {
     void namesTheHostsWhoseLinesAreMissing() throws IOException {
         log.add(1, "link.join");
         AuditQuery all = new AuditQuery(
-                true,
-                Optional.empty(),
-                Optional.empty(),
-                Optional.empty(),
-                Optional.empty(),
+                new AuditSearch(true, Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty()),
                 Optional.empty(),
                 Optional.empty());
 
@@ -227,11 +225,7 @@ class AuditQueryTest {
 
     private static AuditQuery of(HostId host) {
         return new AuditQuery(
-                true,
-                Optional.of(host),
-                Optional.empty(),
-                Optional.empty(),
-                Optional.empty(),
+                new AuditSearch(true, Optional.of(host), Optional.empty(), Optional.empty(), Optional.empty()),
                 Optional.empty(),
                 Optional.empty());
     }
@@ -239,17 +233,13 @@ class AuditQueryTest {
     private String exported(boolean all) throws IOException {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         AuditQuery query = everything(all);
-        new AuditExport(log, query).send(query.read(log, AuditExport.PAGE, Optional.empty()), out);
+        new AuditExport(log, query).send(query.search().read(log, AuditSearch.PAGE, Optional.empty()), out);
         return out.toString(StandardCharsets.UTF_8);
     }
 
     private static AuditQuery everything(boolean all) {
         return new AuditQuery(
-                all,
-                Optional.empty(),
-                Optional.empty(),
-                Optional.empty(),
-                Optional.empty(),
+                new AuditSearch(all, Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty()),
                 Optional.empty(),
                 Optional.empty());
     }

@@ -1,9 +1,12 @@
 package org.bowline.api.peers;
 
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
 import org.bowline.api.identity.HostId;
 import org.osgi.annotation.versioning.ProviderType;
 
@@ -36,4 +39,18 @@ public interface Transports {
      * @throws IOException if the disk fails; nothing is changed then
      */
     void prefer(String transport) throws IOException;
+
+    /** What REST and the shell show. */
+    default View view() {
+        List<String> offered = offered();
+        List<InUse> hosts = new ArrayList<>();
+        new TreeMap<>(inUse()).forEach((host, used) -> hosts.add(new InUse(host, new TreeSet<>(used))));
+        return new View(new TreeSet<>(offered), offered.get(0), hosts);
+    }
+
+    /** The transports of this host, and those over which it is connected now. */
+    record View(Set<String> offered, String preferred, List<InUse> hosts) {}
+
+    /** Over which transports channels with one host are open. */
+    record InUse(HostId host, Set<String> transports) {}
 }

@@ -21,6 +21,7 @@ import org.jspecify.annotations.Nullable;
 final class ApiTypes {
     /** The records that routes answer; those in their fields follow from them. */
     private static final List<String> ANSWERS = List.of(
+            "org.bowline.api.audit.AuditSearch$Result",
             "org.bowline.api.audit.AuditVerdict",
             "org.bowline.api.cluster.ClusterPlan",
             "org.bowline.api.cluster.ClusterView",
@@ -31,19 +32,18 @@ final class ApiTypes {
             "org.bowline.api.pairing.LinkPreview",
             "org.bowline.api.pairing.LinkView",
             "org.bowline.api.pairing.ReachabilityCheck",
+            "org.bowline.api.peers.Transports$View",
             "org.bowline.api.settings.SettingChange",
             "org.bowline.api.settings.SettingPlan",
             "org.bowline.api.update.Inventory",
             "org.bowline.api.update.UpdatePlan",
             "org.bowline.api.update.UpdatesView",
-            "org.bowline.rest.AuditQuery$AuditLines",
             "org.bowline.rest.ConfigServlet$StaleSetting",
             "org.bowline.rest.RestViews$Hosts",
             "org.bowline.rest.RestViews$SetAsideRow",
             "org.bowline.rest.RestViews$Taken",
             "org.bowline.rest.RestViews$Unsynced",
             "org.bowline.rest.SetAsideServlet$AsideView",
-            "org.bowline.rest.TransportServlet$TransportsView",
             "org.bowline.rest.UploadsServlet$UploadRow",
             "org.bowline.rest.auth.SessionServlet$SessionView",
             "org.bowline.rest.auth.SetupServlet$SetupView",

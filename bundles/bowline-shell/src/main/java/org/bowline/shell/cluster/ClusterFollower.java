@@ -3,6 +3,7 @@ package org.bowline.shell.cluster;
 import java.time.Duration;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import org.bowline.api.ConditionWait;
 import org.bowline.api.cluster.ClusterView;
 import org.bowline.api.cluster.ClusterView.Node;
 import org.bowline.api.cluster.ClusterView.NodeState;
@@ -11,7 +12,6 @@ import org.bowline.api.pairing.HostRow;
 import org.bowline.shell.command.BowlineCommand;
 import org.bowline.shell.command.ColouredText;
 import org.bowline.shell.command.CommandOutput;
-import org.bowline.shell.command.ConditionWait;
 import org.bowline.shell.command.LinkedHosts;
 
 /**

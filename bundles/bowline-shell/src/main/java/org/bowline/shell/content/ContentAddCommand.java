@@ -18,6 +18,7 @@ import org.apache.karaf.shell.support.completers.FileCompleter;
 import org.bowline.api.RefusedException;
 import org.bowline.api.content.Catalog;
 import org.bowline.api.content.CatalogItem;
+import org.bowline.api.content.ContentItem;
 import org.bowline.api.content.Digest;
 import org.bowline.api.content.Uploads;
 import org.bowline.shell.command.ByteSizeText;
@@ -69,7 +70,7 @@ public final class ContentAddCommand extends DetailCommand {
         CatalogItem item = upload(out, uploads, path, file);
         print(
                 out,
-                ItemView.of(item),
+                ContentItem.of(item),
                 () -> out.line(
                         "Added %s, revision %d, %s, %s",
                         item.name(), item.revision(), ByteSizeText.text(item.size()), item.digest()));

@@ -10,6 +10,7 @@ import org.apache.karaf.shell.api.action.Completion;
 import org.apache.karaf.shell.api.action.lifecycle.Service;
 import org.bowline.api.content.Catalog;
 import org.bowline.api.content.CatalogItem;
+import org.bowline.api.content.ContentItem;
 import org.bowline.shell.command.ByteSizeText;
 import org.bowline.shell.command.CommandOutput;
 import org.bowline.shell.command.Completers;
@@ -30,7 +31,7 @@ public final class ContentInfoCommand extends DetailCommand {
         CatalogItem item = ContentLookup.find(catalog, required(words, "content bundle"));
         List<SyncRow> hosts = SyncRow.of(catalog, Optional.of(item.digest()));
         Map<String, Object> all = new LinkedHashMap<>();
-        all.put("item", ItemView.of(item));
+        all.put("item", ContentItem.of(item));
         all.put("hosts", hosts);
         print(out, all, () -> show(out, item, hosts, SyncedCount.of(catalog, item.digest(), hostNames())));
         return OK;

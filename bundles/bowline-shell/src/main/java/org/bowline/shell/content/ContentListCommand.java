@@ -1,11 +1,10 @@
 package org.bowline.shell.content;
 
-import java.util.Comparator;
 import java.util.List;
 import org.apache.karaf.shell.api.action.Command;
 import org.apache.karaf.shell.api.action.lifecycle.Service;
 import org.bowline.api.content.Catalog;
-import org.bowline.api.content.CatalogItem;
+import org.bowline.api.content.ContentItem;
 import org.bowline.shell.command.ByteSizeText;
 import org.bowline.shell.command.ColouredText;
 import org.bowline.shell.command.CommandOutput;
@@ -21,26 +20,22 @@ public final class ContentListCommand extends ListingCommand {
     protected int run(CommandOutput out) throws Exception {
         Catalog catalog = service(Catalog.class);
         LinkedHosts hosts = hostNames();
-        List<ItemView> items = catalog.items().stream()
-                .flatMap(item -> item.named().stream())
-                .sorted(Comparator.comparing(CatalogItem::name).thenComparing(CatalogItem::revision))
-                .map(ItemView::of)
-                .toList();
-        Table<ItemView> table = new Table<ItemView>()
-                .column("name", ItemView::name)
-                .column("revision", ItemView::revision)
-                .column("kind", ItemView::kind)
+        List<ContentItem> items = ContentItem.all(catalog);
+        Table<ContentItem> table = new Table<ContentItem>()
+                .column("name", ContentItem::name)
+                .column("revision", ContentItem::revision)
+                .column("kind", ContentItem::kind)
                 .column("size", item -> ByteSizeText.text(item.size()))
                 .column("synced", item -> {
                     SyncedCount synced = SyncedCount.of(catalog, item.digest(), hosts);
                     return ColouredText.state(synced, synced.everywhere(), true);
                 })
                 .column("short", item -> item.digest().hex().substring(0, 12))
-                .wide("digest", ItemView::digest)
-                .wide("bytes", ItemView::size)
-                .wide("added", ItemView::addedAt)
-                .wide("by", ItemView::addedBy)
-                .wide("on", ItemView::addedOn);
+                .wide("digest", ContentItem::digest)
+                .wide("bytes", ContentItem::size)
+                .wide("added", ContentItem::addedAt)
+                .wide("by", ContentItem::addedBy)
+                .wide("on", ContentItem::addedOn);
         print(out, table, items, "There is no content.");
         return OK;
     }

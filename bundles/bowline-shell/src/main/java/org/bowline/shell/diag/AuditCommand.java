@@ -3,8 +3,6 @@ package org.bowline.shell.diag;
 import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.time.format.DateTimeParseException;
-import java.util.LinkedHashMap;
-import java.util.Map;
 import java.util.Optional;
 import org.apache.karaf.shell.api.action.Command;
 import org.apache.karaf.shell.api.action.Option;
@@ -12,7 +10,7 @@ import org.apache.karaf.shell.api.action.lifecycle.Service;
 import org.bowline.api.audit.Audit;
 import org.bowline.api.audit.AuditEvent;
 import org.bowline.api.audit.AuditLine;
-import org.bowline.api.audit.AuditPage;
+import org.bowline.api.audit.AuditSearch;
 import org.bowline.api.pairing.HostRow;
 import org.bowline.shell.command.ColouredText;
 import org.bowline.shell.command.CommandOutput;
@@ -51,23 +49,19 @@ public final class AuditCommand extends ListingCommand {
     protected int run(CommandOutput out) throws Exception {
         int lines = number("--most", most, 1, AuditSearch.PAGE);
         Optional<Instant> limit = time(before);
-        Audit audit = service(Audit.class);
-        int pages = all ? AuditSearch.MERGED_PAGES : AuditSearch.OWN_PAGES;
-        AuditPage page = new AuditSearch(pages, lines, act, actor).in(all ? audit::merged : audit::own, limit);
+        AuditSearch search = new AuditSearch(
+                all, Optional.empty(), Optional.ofNullable(act), Optional.ofNullable(actor), Optional.empty());
+        AuditSearch.Result page = search.find(service(Audit.class), lines, limit);
         LinkedHosts names = hostNames();
         if (isTree()) {
-            Map<String, Object> tree = new LinkedHashMap<>(); // the same form as in REST
-            tree.put("items", page.lines());
-            tree.put("next", page.before());
-            tree.put("missing", page.missing());
-            tree(out, tree);
+            tree(out, page);
         } else {
-            String none = page.before().isEmpty() ? "There is no such line." : "None was found yet.";
-            print(out, table(names), page.lines(), none);
+            String none = page.next().isEmpty() ? "There is no such line." : "None was found yet.";
+            print(out, table(names), page.items(), none);
         }
-        if (page.lines().size() < lines && page.before().isPresent()) {
+        if (page.items().size() < lines && page.next().isPresent()) {
             out.warn("There may be older ones: go on with --before "
-                    + page.before().get());
+                    + page.next().get());
         }
         page.missing().forEach((host, cause) -> out.warn(names.name(host) + " is missing: " + cause));
         return page.missing().isEmpty() ? OK : PARTLY;

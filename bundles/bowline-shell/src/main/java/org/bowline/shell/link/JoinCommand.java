@@ -8,6 +8,7 @@ import org.apache.karaf.shell.api.action.Argument;
 import org.apache.karaf.shell.api.action.Command;
 import org.apache.karaf.shell.api.action.Option;
 import org.apache.karaf.shell.api.action.lifecycle.Service;
+import org.bowline.api.ConditionWait;
 import org.bowline.api.Refusal;
 import org.bowline.api.RefusedException;
 import org.bowline.api.pairing.LinkPreview;
@@ -17,7 +18,6 @@ import org.bowline.api.pairing.Pairing;
 import org.bowline.shell.command.BowlineCommand;
 import org.bowline.shell.command.ColouredText;
 import org.bowline.shell.command.CommandOutput;
-import org.bowline.shell.command.ConditionWait;
 import org.bowline.shell.command.UsageException;
 
 /** {@code link:join}: Link this device to another, with the token that the other shows. */

@@ -1,11 +1,7 @@
 package org.bowline.shell.link;
 
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
-import java.util.TreeMap;
-import java.util.TreeSet;
 import org.apache.karaf.shell.api.action.Argument;
 import org.apache.karaf.shell.api.action.Command;
 import org.apache.karaf.shell.api.action.Completion;
@@ -13,8 +9,8 @@ import org.apache.karaf.shell.api.action.lifecycle.Service;
 import org.bowline.api.Actor;
 import org.bowline.api.RefusedException;
 import org.bowline.api.audit.AuditEvent;
-import org.bowline.api.identity.HostId;
 import org.bowline.api.peers.Transports;
+import org.bowline.api.peers.Transports.InUse;
 import org.bowline.shell.command.CommandOutput;
 import org.bowline.shell.command.Completers;
 import org.bowline.shell.command.LinkedHosts;
@@ -29,18 +25,6 @@ import org.bowline.shell.command.Table;
         description = "Shows over which transports this host talks with others, or prefers one.")
 public final class TransportCommand extends ListingCommand {
     private static final String ACTION = "transport.prefer";
-
-    /** The same record as in REST. */
-    private record View(Set<String> offered, String preferred, List<InUse> hosts) {
-        static View of(Transports transports) {
-            List<InUse> hosts = new ArrayList<>();
-            new TreeMap<>(transports.inUse()).forEach((host, used) -> hosts.add(new InUse(host, new TreeSet<>(used))));
-            return new View(
-                    new TreeSet<>(transports.offered()), transports.offered().get(0), hosts);
-        }
-    }
-
-    private record InUse(HostId host, Set<String> transports) {}
 
     @Argument(
             name = "transport",
@@ -58,7 +42,7 @@ public final class TransportCommand extends ListingCommand {
             requireFormat();
             prefer(transports, preferred, out.actor());
         }
-        View view = View.of(transports);
+        Transports.View view = transports.view();
         if (isTree()) {
             tree(out, view);
             return OK;

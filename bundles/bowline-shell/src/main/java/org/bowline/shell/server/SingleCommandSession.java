@@ -9,7 +9,7 @@ import org.apache.felix.service.command.Converter;
 import org.apache.felix.service.command.Job;
 import org.apache.karaf.shell.api.console.Session;
 import org.apache.karaf.shell.api.console.SessionFactory;
-import org.bowline.shell.command.ConditionWait;
+import org.bowline.api.ConditionWait;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

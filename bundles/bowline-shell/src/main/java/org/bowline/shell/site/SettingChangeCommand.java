@@ -11,11 +11,11 @@ import java.util.TreeSet;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import org.apache.karaf.shell.api.action.Option;
+import org.bowline.api.ConditionWait;
 import org.bowline.api.settings.Setting;
 import org.bowline.api.settings.SettingPlan;
 import org.bowline.api.settings.Settings;
 import org.bowline.shell.command.CommandOutput;
-import org.bowline.shell.command.ConditionWait;
 import org.bowline.shell.command.ConfirmedCommand;
 import org.bowline.shell.command.UsageException;
 

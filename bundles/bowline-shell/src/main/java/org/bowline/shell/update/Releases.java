@@ -4,13 +4,13 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
+import org.bowline.api.ConditionWait;
 import org.bowline.api.Refusal;
 import org.bowline.api.RefusedException;
 import org.bowline.api.update.ReleaseView;
 import org.bowline.api.update.UpdatePlan;
 import org.bowline.api.update.Updates;
 import org.bowline.shell.command.CommandOutput;
-import org.bowline.shell.command.ConditionWait;
 import org.bowline.shell.command.UsageException;
 import org.bowline.shell.content.ContentLookup;
 

@@ -4,13 +4,13 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import org.bowline.api.ConditionWait;
 import org.bowline.api.update.HostRollout;
 import org.bowline.api.update.RolloutView;
 import org.bowline.api.update.Updates;
 import org.bowline.shell.command.BowlineCommand;
 import org.bowline.shell.command.ColouredText;
 import org.bowline.shell.command.CommandOutput;
-import org.bowline.shell.command.ConditionWait;
 import org.bowline.shell.command.ModuleServices;
 
 /**

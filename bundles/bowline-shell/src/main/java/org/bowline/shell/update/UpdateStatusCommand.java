@@ -9,6 +9,7 @@ import java.util.Optional;
 import org.apache.karaf.shell.api.action.Command;
 import org.apache.karaf.shell.api.action.Option;
 import org.apache.karaf.shell.api.action.lifecycle.Service;
+import org.bowline.api.ConditionWait;
 import org.bowline.api.Refusal;
 import org.bowline.api.RefusedException;
 import org.bowline.api.identity.HostId;
@@ -19,7 +20,6 @@ import org.bowline.api.update.UpdatesView;
 import org.bowline.api.update.UpdatesView.HostState;
 import org.bowline.shell.command.ColouredText;
 import org.bowline.shell.command.CommandOutput;
-import org.bowline.shell.command.ConditionWait;
 import org.bowline.shell.command.ListingCommand;
 import org.bowline.shell.command.Table;
 

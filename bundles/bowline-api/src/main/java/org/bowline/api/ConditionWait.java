@@ -1,15 +1,14 @@
-package org.bowline.shell.command;
+package org.bowline.api;
 
 import java.time.Duration;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
-import org.bowline.api.Subscription;
 
-/** Waits for something that a module tells of. */
+/** Lets a command or a request wait until the state of a module meets a condition. */
 public final class ConditionWait {
-    // What changes by the clock alone, such as a rate, is shown at least this often.
+    // No watch reports what changes with time alone, or in a module that has replaced the watched one.
     private static final long LOOK_AGAIN = 500; // milliseconds
 
     private ConditionWait() {}
@@ -21,7 +20,7 @@ public final class ConditionWait {
      * @param done asked at once and after each change; may print
      * @param limit how long at most
      * @return whether it is done
-     * @throws InterruptedException on Ctrl-C, or when the client is gone
+     * @throws InterruptedException if the thread is interrupted, as by Ctrl-C
      */
     public static boolean until(Function<Runnable, Subscription> watch, BooleanSupplier done, Duration limit)
             throws InterruptedException {

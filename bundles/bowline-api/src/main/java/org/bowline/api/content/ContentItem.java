@@ -1,0 +1,39 @@
+package org.bowline.api.content;
+
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import org.bowline.api.identity.HostId;
+
+/** One name of a content bundle, as REST and the shell show it. */
+public record ContentItem(
+        Digest digest,
+        String name,
+        int revision,
+        long size,
+        Kind kind,
+        String addedBy,
+        HostId addedOn,
+        Instant addedAt) {
+    /** The first name of that item. */
+    public static ContentItem of(CatalogItem item) {
+        return new ContentItem(
+                item.digest(),
+                item.name(),
+                item.revision(),
+                item.size(),
+                item.kind(),
+                item.addedBy().name(),
+                item.addedOn(),
+                item.addedAt());
+    }
+
+    /** All content by name and revision. Content with several names is listed under each. */
+    public static List<ContentItem> all(Catalog catalog) {
+        return catalog.items().stream()
+                .flatMap(item -> item.named().stream())
+                .map(ContentItem::of)
+                .sorted(Comparator.comparing(ContentItem::name).thenComparing(ContentItem::revision))
+                .toList();
+    }
+}
