@@ -5,7 +5,6 @@ import type {
   ActionPlan,
   AuditEvent,
   ClusterPlan,
-  LinkOperation,
   ListAnswer,
   Operation as AnyOperation,
   SyncRow,
@@ -46,7 +45,6 @@ export type {
   UploadRow as OpenUpload,
 } from 'rest';
 
-export type LinkStatus = LinkOperation['status'];
 export type OperationStatus = AnyOperation['status'];
 export type Outcome = AuditEvent['outcome'];
 

@@ -9,9 +9,9 @@ import java.util.function.LongSupplier;
 import org.bowline.api.Reason;
 import org.bowline.api.Refusal;
 import org.bowline.api.identity.HostId;
+import org.bowline.api.operation.Operation.Status;
 import org.bowline.api.pairing.LeaderView.Joining;
 import org.bowline.api.pairing.LinkPreview.Check;
-import org.bowline.api.pairing.LinkStatus;
 
 /** The links that hosts are making with this leader, for its page; those that ended are shown for a while. */
 final class IncomingLinks {
@@ -32,14 +32,14 @@ final class IncomingLinks {
 
     /** A host previews what a link would do; no effect while it links. */
     void previewed(HostId host, String name, String address, List<Check> checks) {
-        if (find(host).filter(was -> was.status() == LinkStatus.IN_PROGRESS).isEmpty()) {
-            put(new Joining(host, name, address, LinkStatus.PENDING, checks, Optional.empty()));
+        if (find(host).filter(was -> was.status() == Status.IN_PROGRESS).isEmpty()) {
+            put(new Joining(host, name, address, Status.PENDING, checks, Optional.empty()));
         }
     }
 
     /** A host begins to link. */
     void begun(HostId host, String name, String address) {
-        put(new Joining(host, name, address, LinkStatus.IN_PROGRESS, List.of(), Optional.empty()));
+        put(new Joining(host, name, address, Status.IN_PROGRESS, List.of(), Optional.empty()));
     }
 
     /** Both hosts checked the rules; no effect for a host that is not known. */
@@ -49,29 +49,29 @@ final class IncomingLinks {
 
     /** A link that is known was made for good; no effect for a host that is not. */
     void completed(HostId host) {
-        find(host).ifPresent(was -> put(with(was, LinkStatus.COMPLETED, was.checks(), Optional.empty())));
+        find(host).ifPresent(was -> put(with(was, Status.COMPLETED, was.checks(), Optional.empty())));
     }
 
     /** A link that is known failed; no effect for a host that is not. */
     void failed(HostId host, Reason why) {
-        find(host).ifPresent(was -> put(with(was, LinkStatus.FAILED, was.checks(), Optional.of(why))));
+        find(host).ifPresent(was -> put(with(was, Status.FAILED, was.checks(), Optional.of(why))));
     }
 
     /** A host was taken out while it linked; no effect for a link that has ended. */
     void gone(HostId host) {
-        if (find(host).filter(was -> was.status() == LinkStatus.IN_PROGRESS).isPresent()) {
+        if (find(host).filter(was -> was.status() == Status.IN_PROGRESS).isPresent()) {
             failed(host, new Reason(Refusal.PAIRING_INTERRUPTED, "It was taken out before it confirmed"));
         }
     }
 
-    private static Joining with(Joining was, LinkStatus status, List<Check> checks, Optional<Reason> reason) {
+    private static Joining with(Joining was, Status status, List<Check> checks, Optional<Reason> reason) {
         return new Joining(was.host(), was.name(), was.address(), status, checks, reason);
     }
 
     synchronized List<Joining> all() {
         long now = nanos.getAsLong();
         entries.values().removeIf(entry -> {
-            boolean underWay = entry.joining.status() == LinkStatus.IN_PROGRESS;
+            boolean underWay = entry.joining.status() == Status.IN_PROGRESS;
             return now - entry.nanos > (underWay ? UNDER_WAY : SHOWN).toNanos();
         });
         return entries.values().stream().map(Entry::joining).toList();

@@ -10,7 +10,6 @@ import org.bowline.api.Subscription;
 import org.bowline.api.operation.Operation;
 import org.bowline.api.operation.Operation.Status;
 import org.bowline.api.operation.Operations;
-import org.bowline.api.pairing.LinkStatus;
 import org.bowline.api.pairing.LinkView;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
@@ -35,7 +34,7 @@ public final class LinkOperations implements Operations {
         LinkView.Operation link = run.view();
         List<Operation.Step> steps =
                 link.steps().stream().map(LinkOperations::step).toList();
-        Status status = status(link.status());
+        Status status = link.status();
         return new Operation(
                 link.id(),
                 "link",
@@ -49,11 +48,7 @@ public final class LinkOperations implements Operations {
     }
 
     private static Operation.Step step(LinkView.Step step) {
-        return new Operation.Step(Optional.empty(), step.title(), status(step.status()), step.at(), "");
-    }
-
-    private static Status status(LinkStatus status) {
-        return Status.valueOf(status.name());
+        return new Operation.Step(Optional.empty(), step.title(), step.status(), step.at(), "");
     }
 
     private static Instant lastTaken(List<Operation.Step> steps) {

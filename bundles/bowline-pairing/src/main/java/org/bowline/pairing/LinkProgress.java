@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.UUID;
 import org.bowline.api.Reason;
 import org.bowline.api.RefusedException;
-import org.bowline.api.pairing.LinkStatus;
+import org.bowline.api.operation.Operation.Status;
 import org.bowline.api.pairing.LinkView.Operation;
 import org.bowline.api.pairing.LinkView.Step;
 
@@ -43,7 +43,7 @@ final class LinkProgress {
     // Guarded by this.
     private final List<Step> steps = new ArrayList<>();
     private String leader;
-    private LinkStatus status = LinkStatus.PENDING;
+    private Status status = Status.PENDING;
     private Optional<Reason> reason = Optional.empty();
 
     /**
@@ -57,7 +57,7 @@ final class LinkProgress {
         this.since = clock.instant();
         this.changed = changed;
         for (Stage stage : stages) {
-            steps.add(new Step(stage.title, LinkStatus.PENDING, since));
+            steps.add(new Step(stage.title, Status.PENDING, since));
         }
     }
 
@@ -71,7 +71,7 @@ final class LinkProgress {
     }
 
     synchronized boolean isOver() {
-        return status == LinkStatus.COMPLETED || status == LinkStatus.FAILED;
+        return status.over();
     }
 
     /** The leader has said what it calls itself. */
@@ -82,29 +82,29 @@ final class LinkProgress {
     /** That stage is under way, and all before it are done. */
     void at(Stage stage) {
         synchronized (this) {
-            status = LinkStatus.IN_PROGRESS;
+            status = Status.IN_PROGRESS;
             int now = stages.indexOf(stage);
             for (int i = 0; i <= now; i++) {
-                mark(i, i < now ? LinkStatus.COMPLETED : LinkStatus.IN_PROGRESS);
+                mark(i, i < now ? Status.COMPLETED : Status.IN_PROGRESS);
             }
         }
         changed.run();
     }
 
     void completed() {
-        end(LinkStatus.COMPLETED, Optional.empty());
+        end(Status.COMPLETED, Optional.empty());
     }
 
     void failed(RefusedException why) {
-        end(LinkStatus.FAILED, Optional.of(why.reason()));
+        end(Status.FAILED, Optional.of(why.reason()));
     }
 
-    private void end(LinkStatus how, Optional<Reason> why) {
+    private void end(Status how, Optional<Reason> why) {
         synchronized (this) {
             status = how;
             reason = why;
             for (int i = 0; i < steps.size(); i++) {
-                if (steps.get(i).status() == LinkStatus.IN_PROGRESS) {
+                if (steps.get(i).status() == Status.IN_PROGRESS) {
                     mark(i, how);
                 }
             }
@@ -112,7 +112,7 @@ final class LinkProgress {
         changed.run();
     }
 
-    private void mark(int index, LinkStatus next) {
+    private void mark(int index, Status next) {
         Step step = steps.get(index);
         if (step.status() != next) {
             Instant now = clock.instant();

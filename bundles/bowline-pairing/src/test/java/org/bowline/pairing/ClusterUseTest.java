@@ -22,8 +22,8 @@ import org.bowline.api.cluster.Cluster.Phase;
 import org.bowline.api.cluster.NodeRole;
 import org.bowline.api.cluster.RoleRemoval;
 import org.bowline.api.group.Commit;
+import org.bowline.api.operation.Operation.Status;
 import org.bowline.api.pairing.HostRow;
-import org.bowline.api.pairing.LinkStatus;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -87,7 +87,7 @@ class ClusterUseTest {
     void everyControlPlaneNodeTakesHostsInAndNobodyElseDoes() throws IOException {
         TestAgent late = lan.host("late");
 
-        assertThat(late.link(b.token()).status()).isEqualTo(LinkStatus.COMPLETED);
+        assertThat(late.link(b.token()).status()).isEqualTo(Status.COMPLETED);
 
         assertThat(a.pairing().hosts()).extracting(HostRow::name).contains("late");
         assertThat(a.pairing().hosts())
@@ -124,7 +124,7 @@ class ClusterUseTest {
         assertThat(lost.link(token).reason()).map(Reason::refusal).hasValue(Refusal.IN_USE);
 
         wanted(Phase.RUNNING, a);
-        assertThat(lost.link(token).status()).isEqualTo(LinkStatus.COMPLETED);
+        assertThat(lost.link(token).status()).isEqualTo(Status.COMPLETED);
     }
 
     @Test
@@ -155,7 +155,7 @@ class ClusterUseTest {
         assertThat(row(a, "worker").status()).isEqualTo(HostRow.Status.DELETING);
         inUse(() -> b.pairing().unlink(worker.id(), TestAgent.OPERATOR));
         assertThat(row(a, "a").status()).isEqualTo(HostRow.Status.READY);
-        assertThat(lan.host("late").link(dead).status()).isEqualTo(LinkStatus.FAILED);
+        assertThat(lan.host("late").link(dead).status()).isEqualTo(Status.FAILED);
     }
 
     @Test
@@ -174,7 +174,7 @@ class ClusterUseTest {
         assertThat(row(free, "free").cannotUnlink()).as("it may go by itself").isEmpty();
         assertThat(late.link(copied).reason()).map(Reason::refusal).contains(Refusal.MAJORITY_LOST);
         a.group.loseLeader(Optional.empty());
-        assertThat(late.link(a.token()).status()).isEqualTo(LinkStatus.COMPLETED);
+        assertThat(late.link(a.token()).status()).isEqualTo(Status.COMPLETED);
     }
 
     private static void inUse(ThrowingCallable action) {

@@ -9,8 +9,8 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.bowline.api.Reason;
 import org.bowline.api.Refusal;
 import org.bowline.api.group.MembershipStatus;
+import org.bowline.api.operation.Operation.Status;
 import org.bowline.api.pairing.HostRow;
-import org.bowline.api.pairing.LinkStatus;
 import org.bowline.api.peers.ProtocolHandler;
 import org.bowline.api.transport.Channel;
 import org.junit.jupiter.api.BeforeEach;
@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 class GroupLeaveTest extends TwoHosts {
     @BeforeEach
     void leaderAndFollower() throws IOException {
-        assertThat(b.link(a.lead()).status()).isEqualTo(LinkStatus.COMPLETED);
+        assertThat(b.link(a.lead()).status()).isEqualTo(Status.COMPLETED);
     }
 
     @Test
@@ -56,7 +56,7 @@ class GroupLeaveTest extends TwoHosts {
         lan.network.isolate(a.id());
         b.pairing().unlink(TestAgent.OPERATOR);
         lan.network.heal();
-        assertThat(b.link(a.token()).status()).isEqualTo(LinkStatus.COMPLETED);
+        assertThat(b.link(a.token()).status()).isEqualTo(Status.COMPLETED);
 
         await().untilAsserted(() -> {
             b.time.pass(31);
@@ -165,7 +165,7 @@ class GroupLeaveTest extends TwoHosts {
     void anUnlinkedHostCanBeLinkedAgain() throws IOException {
         b.pairing().unlink(TestAgent.OPERATOR);
 
-        assertThat(b.link(a.token()).status()).isEqualTo(LinkStatus.COMPLETED);
+        assertThat(b.link(a.token()).status()).isEqualTo(Status.COMPLETED);
         assertThat(a.pairing().hosts()).hasSize(2);
     }
 
@@ -181,7 +181,7 @@ class GroupLeaveTest extends TwoHosts {
         assertThat(a.pairing().leader().leading()).isFalse();
         assertThat(a.pairing().leader().token()).isEmpty();
         assertThat(refusal(() -> a.pairing().stopLeading(TestAgent.OPERATOR))).isEqualTo(Refusal.NOT_LEADING);
-        assertThat(a.link(b.lead()).status()).isEqualTo(LinkStatus.COMPLETED);
+        assertThat(a.link(b.lead()).status()).isEqualTo(Status.COMPLETED);
         assertThat(a.pairing().link().leader()).contains(b.id());
     }
 

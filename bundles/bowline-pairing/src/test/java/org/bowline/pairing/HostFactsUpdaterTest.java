@@ -12,9 +12,9 @@ import org.bowline.api.Reason;
 import org.bowline.api.Refusal;
 import org.bowline.api.identity.Endpoint;
 import org.bowline.api.identity.HostFacts;
+import org.bowline.api.operation.Operation.Status;
 import org.bowline.api.pairing.ActionPlan;
 import org.bowline.api.pairing.HostRow;
-import org.bowline.api.pairing.LinkStatus;
 import org.bowline.api.pairing.ReachabilityCheck;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -37,7 +37,7 @@ class HostFactsUpdaterTest {
         lan = new Lan(data);
         a = lan.host("a");
         b = lan.hostAt("b", List.of(HOME));
-        assertThat(b.link(a.lead()).status()).isEqualTo(LinkStatus.COMPLETED);
+        assertThat(b.link(a.lead()).status()).isEqualTo(Status.COMPLETED);
     }
 
     @AfterEach
@@ -173,7 +173,7 @@ class HostFactsUpdaterTest {
         b.pairing().unlink(TestAgent.OPERATOR);
         b.host.describe(b.host.facts().withEndpoints(home));
         b.restart();
-        assertThat(b.link(a.token()).status()).isEqualTo(LinkStatus.COMPLETED);
+        assertThat(b.link(a.token()).status()).isEqualTo(Status.COMPLETED);
 
         assertThat(row(a).moved()).isEmpty();
     }

@@ -14,7 +14,6 @@ import org.bowline.api.RefusedException;
 import org.bowline.api.operation.Operation.Status;
 import org.bowline.api.pairing.HostRow;
 import org.bowline.api.pairing.LinkPreview;
-import org.bowline.api.pairing.LinkStatus;
 import org.bowline.api.pairing.LinkView.Operation;
 import org.bowline.api.pairing.LinkView.Step;
 import org.junit.jupiter.api.Test;
@@ -27,8 +26,8 @@ class LinkTest extends TwoHosts {
         Operation first = b.link(a.lead());
         Operation second = c.link(a.token());
 
-        assertThat(List.of(first.status(), second.status())).containsOnly(LinkStatus.COMPLETED);
-        assertThat(first.steps()).extracting(Step::status).containsOnly(LinkStatus.COMPLETED);
+        assertThat(List.of(first.status(), second.status())).containsOnly(Status.COMPLETED);
+        assertThat(first.steps()).extracting(Step::status).containsOnly(Status.COMPLETED);
         for (TestAgent agent : List.of(a, b, c)) {
             assertThat(agent.pairing().hosts()).extracting(HostRow::name).containsExactly("a", "b", "c");
             assertThat(agent.pairing().hosts()).extracting(HostRow::leader).containsExactly(true, false, false);
@@ -37,7 +36,7 @@ class LinkTest extends TwoHosts {
         assertThat(b.pairing().link().leader()).contains(a.id());
         assertThat(a.pairing().leader().joining())
                 .extracting(joining -> joining.status())
-                .containsExactly(LinkStatus.COMPLETED, LinkStatus.COMPLETED);
+                .containsExactly(Status.COMPLETED, Status.COMPLETED);
     }
 
     @Test
@@ -64,7 +63,7 @@ class LinkTest extends TwoHosts {
     void ofManyAddressesTheOneThatAHostCameFromGetsMostOfTheTime() throws IOException {
         TestAgent many = lan.hostAt("many", List.of("192.0.2.1", "192.0.2.2", "192.0.2.3", "127.0.0.1"));
 
-        assertThat(many.link(a.lead()).status()).isEqualTo(LinkStatus.COMPLETED);
+        assertThat(many.link(a.lead()).status()).isEqualTo(Status.COMPLETED);
 
         assertThat(a.limits)
                 .containsExactly(Map.entry(many.host.facts().endpoints().get(3), Duration.ofSeconds(2)));
@@ -72,7 +71,7 @@ class LinkTest extends TwoHosts {
 
     @Test
     void theOnlyAddressOfAHostGetsAllOfTheTime() throws IOException {
-        assertThat(b.link(a.lead()).status()).isEqualTo(LinkStatus.COMPLETED);
+        assertThat(b.link(a.lead()).status()).isEqualTo(Status.COMPLETED);
 
         assertThat(a.limits.values()).containsExactly(LinkServer.REACH);
     }
@@ -119,7 +118,7 @@ class LinkTest extends TwoHosts {
 
         Operation link = joining.start(Joiner.read(token), TestAgent.OPERATOR);
 
-        assertThat(link.status()).isEqualTo(LinkStatus.FAILED);
+        assertThat(link.status()).isEqualTo(Status.FAILED);
         assertThat(link.reason().orElseThrow().detail()).contains("No thread", "native thread");
         assertThat(joining.isRunning()).isFalse();
         assertThat(b.recorded()).containsExactly("link.join refused internal");
@@ -136,6 +135,6 @@ class LinkTest extends TwoHosts {
         b.beforeDialling = () -> {};
 
         assertThat(broken.reason().orElseThrow().detail()).contains("org/bowline/Gone");
-        assertThat(b.link(token).status()).isEqualTo(LinkStatus.COMPLETED);
+        assertThat(b.link(token).status()).isEqualTo(Status.COMPLETED);
     }
 }

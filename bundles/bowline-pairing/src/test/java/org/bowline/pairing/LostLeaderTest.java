@@ -9,8 +9,8 @@ import java.time.Duration;
 import java.util.Optional;
 import org.bowline.api.Refusal;
 import org.bowline.api.RefusedException;
+import org.bowline.api.operation.Operation.Status;
 import org.bowline.api.pairing.LinkPreview;
-import org.bowline.api.pairing.LinkStatus;
 import org.bowline.api.pairing.LinkView.Operation;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -50,12 +50,12 @@ class LostLeaderTest {
 
         assertThat(preview.leaderName()).isEqualTo("a");
         assertThat(preview.passed()).isTrue();
-        assertThat(found.status()).isEqualTo(LinkStatus.COMPLETED);
+        assertThat(found.status()).isEqualTo(Status.COMPLETED);
         assertThat(found.leader()).isEqualTo("a");
         assertThat(found.steps()).hasSize(1);
         b.group.loseLeader(LOST);
         assertThat(a.state() + b.state()).isEqualTo(before);
-        assertThat(lan.host("c").link(token).status()).isEqualTo(LinkStatus.COMPLETED);
+        assertThat(lan.host("c").link(token).status()).isEqualTo(Status.COMPLETED);
     }
 
     @Test

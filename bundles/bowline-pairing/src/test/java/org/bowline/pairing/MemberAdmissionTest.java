@@ -15,9 +15,9 @@ import org.bowline.api.Actor;
 import org.bowline.api.Reason;
 import org.bowline.api.Refusal;
 import org.bowline.api.identity.HostId;
+import org.bowline.api.operation.Operation.Status;
 import org.bowline.api.pairing.HostRow;
 import org.bowline.api.pairing.LinkParticipant;
-import org.bowline.api.pairing.LinkStatus;
 import org.bowline.api.pairing.LinkView.Operation;
 import org.junit.jupiter.api.Test;
 
@@ -40,9 +40,9 @@ class MemberAdmissionTest extends TwoHosts {
             wave.forEach(agent -> ends.add(agent.ended()));
         }
 
-        assertThat(ends).filteredOn(end -> end.status() == LinkStatus.COMPLETED).hasSize(1);
+        assertThat(ends).filteredOn(end -> end.status() == Status.COMPLETED).hasSize(1);
         assertThat(ends)
-                .filteredOn(end -> end.status() == LinkStatus.FAILED)
+                .filteredOn(end -> end.status() == Status.FAILED)
                 .extracting(end -> end.reason().map(Reason::refusal).orElseThrow())
                 .hasSize(99)
                 .containsOnly(Refusal.TOKEN_USED);
@@ -65,8 +65,8 @@ class MemberAdmissionTest extends TwoHosts {
         assertThat(a.pairing().hosts()).extracting(HostRow::name).containsExactly("a");
         assertThat(a.pairing().leader().joining())
                 .extracting(joining -> joining.status())
-                .containsExactly(LinkStatus.FAILED);
-        assertThat(b.link(a.token()).status()).isEqualTo(LinkStatus.COMPLETED);
+                .containsExactly(Status.FAILED);
+        assertThat(b.link(a.token()).status()).isEqualTo(Status.COMPLETED);
     }
 
     @Test
@@ -87,7 +87,7 @@ class MemberAdmissionTest extends TwoHosts {
 
         Operation operation = b.link(token);
 
-        assertThat(operation.status()).isEqualTo(LinkStatus.COMPLETED);
+        assertThat(operation.status()).isEqualTo(Status.COMPLETED);
         assertThat(calls).hasValue(3); // lost, asked again, confirmed
         assertThat(a.pairing().hosts()).hasSize(2);
     }
@@ -150,7 +150,7 @@ class MemberAdmissionTest extends TwoHosts {
             assertThat(refusal(() -> Joiner.look(liar, flipped))).isEqualTo(Refusal.PAIRING_THROTTLED);
         }
 
-        assertThat(b.link(token).status()).isEqualTo(LinkStatus.COMPLETED);
+        assertThat(b.link(token).status()).isEqualTo(Status.COMPLETED);
         a.time.pass(61);
         PairingToken next = Joiner.flipped(a.token());
         assertThat(refusal(() -> Joiner.look(liar, next))).isEqualTo(Refusal.TOKEN_REFUSED);
@@ -171,7 +171,7 @@ class MemberAdmissionTest extends TwoHosts {
         loud.channel().output().write(new byte[] {0x7f, -1, -1, -1});
 
         assertThatThrownBy(loud::receive).isInstanceOf(IOException.class);
-        assertThat(b.link(token).status()).isEqualTo(LinkStatus.COMPLETED);
+        assertThat(b.link(token).status()).isEqualTo(Status.COMPLETED);
     }
 
     @Test
@@ -182,7 +182,7 @@ class MemberAdmissionTest extends TwoHosts {
             b.pairing().preview(token);
         }
 
-        assertThat(b.link(token).status()).isEqualTo(LinkStatus.COMPLETED);
+        assertThat(b.link(token).status()).isEqualTo(Status.COMPLETED);
     }
 
     @Test
@@ -220,7 +220,7 @@ class MemberAdmissionTest extends TwoHosts {
         assertThat(operation.reason().map(Reason::refusal)).contains(Refusal.PAIRING_INTERRUPTED);
         assertThat(a.pairing().hosts()).hasSize(1);
         own.goods = "";
-        assertThat(b.link(a.token()).status()).isEqualTo(LinkStatus.COMPLETED);
+        assertThat(b.link(a.token()).status()).isEqualTo(Status.COMPLETED);
     }
 
     @Test
@@ -230,7 +230,7 @@ class MemberAdmissionTest extends TwoHosts {
 
         Operation operation = b.link(a.lead());
 
-        assertThat(operation.status()).isEqualTo(LinkStatus.FAILED);
+        assertThat(operation.status()).isEqualTo(Status.FAILED);
         assertThat(operation.reason().orElseThrow().detail()).contains("the shelf is full");
         assertThat(a.pairing().hosts()).hasSize(1);
         assertThat(b.pairing().link().follower()).isFalse();

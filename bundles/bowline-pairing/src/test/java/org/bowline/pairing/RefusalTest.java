@@ -14,7 +14,7 @@ import org.bowline.api.Refusal;
 import org.bowline.api.RefusedException;
 import org.bowline.api.identity.DeploymentMode;
 import org.bowline.api.identity.HostFacts;
-import org.bowline.api.pairing.LinkStatus;
+import org.bowline.api.operation.Operation.Status;
 import org.bowline.api.pairing.LinkView.Operation;
 import org.bowline.testkit.TestHost;
 import org.junit.jupiter.api.Test;
@@ -55,7 +55,7 @@ class RefusalTest extends TwoHosts {
         a.describe(facts(a.host.facts(), "0.1.0", DeploymentMode.APPLIANCE, "debian", "12"));
         b.describe(facts(b.host.facts(), "0.1.0", DeploymentMode.APPLIANCE, "ubuntu", "24.04"));
 
-        assertThat(b.link(a.lead()).status()).isEqualTo(LinkStatus.COMPLETED);
+        assertThat(b.link(a.lead()).status()).isEqualTo(Status.COMPLETED);
     }
 
     @Test
@@ -177,7 +177,7 @@ class RefusalTest extends TwoHosts {
         assertThat(refusal(() -> b.pairing().startLeading(TestAgent.OPERATOR))).isEqualTo(Refusal.LINK_IN_PROGRESS);
         assertThat(b.pairing().link().cannotLink().map(Reason::refusal)).contains(Refusal.LINK_IN_PROGRESS);
         go.countDown();
-        assertThat(b.ended().status()).isEqualTo(LinkStatus.COMPLETED);
+        assertThat(b.ended().status()).isEqualTo(Status.COMPLETED);
     }
 
     @Test
@@ -202,7 +202,7 @@ class RefusalTest extends TwoHosts {
         b.time.pass(500);
         a.time.pass(119);
 
-        assertThat(b.link(token).status()).isEqualTo(LinkStatus.COMPLETED);
+        assertThat(b.link(token).status()).isEqualTo(Status.COMPLETED);
     }
 
     @Test
@@ -311,9 +311,9 @@ class RefusalTest extends TwoHosts {
     }
 
     private static void assertFailed(Operation operation, Refusal expected) {
-        assertThat(operation.status()).isEqualTo(LinkStatus.FAILED);
+        assertThat(operation.status()).isEqualTo(Status.FAILED);
         assertThat(operation.reason().map(Reason::refusal)).contains(expected);
-        assertThat(operation.steps()).anyMatch(step -> step.status() == LinkStatus.FAILED);
+        assertThat(operation.steps()).anyMatch(step -> step.status() == Status.FAILED);
     }
 
     private static HostFacts facts(HostFacts base, String version, DeploymentMode mode, String os, String osVersion) {

@@ -9,9 +9,9 @@ import java.time.Duration;
 import java.util.Optional;
 import org.bowline.api.Reason;
 import org.bowline.api.Refusal;
+import org.bowline.api.operation.Operation.Status;
 import org.bowline.api.pairing.ActionPlan;
 import org.bowline.api.pairing.HostRow;
-import org.bowline.api.pairing.LinkStatus;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -23,8 +23,8 @@ class TakeoverAnnouncerTest extends TwoHosts {
     @BeforeEach
     void aLeaderWithTwoFollowers() throws IOException {
         c = lan.host("c");
-        assertThat(b.link(a.lead()).status()).isEqualTo(LinkStatus.COMPLETED);
-        assertThat(c.link(a.token()).status()).isEqualTo(LinkStatus.COMPLETED);
+        assertThat(b.link(a.lead()).status()).isEqualTo(Status.COMPLETED);
+        assertThat(c.link(a.token()).status()).isEqualTo(Status.COMPLETED);
         await().until(() -> joiningIsOver(b) && joiningIsOver(c));
     }
 
@@ -113,7 +113,7 @@ class TakeoverAnnouncerTest extends TwoHosts {
 
         assertThat(a.pairing().leader().cannotStart()).as("what pages ask").isEmpty();
         assertThat(a.pairing().leader().token()).isPresent();
-        assertThat(lan.host("d").link(a.token()).status()).isEqualTo(LinkStatus.COMPLETED);
+        assertThat(lan.host("d").link(a.token()).status()).isEqualTo(Status.COMPLETED);
         assertThat(cannotTakeOver(a)).isEmpty();
 
         a.pairing().yield(TestAgent.OPERATOR);

@@ -17,7 +17,7 @@ import org.bowline.api.group.Member;
 import org.bowline.api.identity.Endpoint;
 import org.bowline.api.identity.HostFacts;
 import org.bowline.api.identity.HostId;
-import org.bowline.api.pairing.LinkStatus;
+import org.bowline.api.operation.Operation.Status;
 import org.bowline.api.pairing.LinkView.Operation;
 import org.bowline.api.peers.Peers;
 import org.bowline.api.peers.ProtocolHandler;
@@ -122,7 +122,7 @@ final class TestAgent implements Closeable {
     }
 
     private static boolean ended(Operation operation) {
-        return operation.status() == LinkStatus.COMPLETED || operation.status() == LinkStatus.FAILED;
+        return operation.status() == Status.COMPLETED || operation.status() == Status.FAILED;
     }
 
     /** What was asked of it and how that ended, as {@code act outcome cause}. */

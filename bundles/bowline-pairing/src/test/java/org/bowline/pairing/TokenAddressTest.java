@@ -7,7 +7,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import org.bowline.api.RefusedException;
-import org.bowline.api.pairing.LinkStatus;
+import org.bowline.api.operation.Operation.Status;
 import org.bowline.api.pairing.TokenView;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -72,7 +72,7 @@ class TokenAddressTest {
         assertThat(read(shown).id()).isEqualTo(usual.id());
         assertThat(read(shown).otp()).isEqualTo(usual.otp());
         assertThat(shown("192.0.2.5").text()).isEqualTo(shown.text());
-        assertThat(lan.host("b").link(shown.text()).status()).isEqualTo(LinkStatus.COMPLETED);
+        assertThat(lan.host("b").link(shown.text()).status()).isEqualTo(Status.COMPLETED);
         assertThat(read(shown("192.0.2.5")).id()).isNotEqualTo(usual.id());
     }
 

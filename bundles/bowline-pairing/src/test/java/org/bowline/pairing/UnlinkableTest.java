@@ -15,8 +15,8 @@ import org.bowline.api.cluster.Cluster.Node;
 import org.bowline.api.cluster.NodeRole;
 import org.bowline.api.group.Commit;
 import org.bowline.api.identity.HostFacts;
+import org.bowline.api.operation.Operation.Status;
 import org.bowline.api.pairing.LeaderView;
-import org.bowline.api.pairing.LinkStatus;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -90,7 +90,7 @@ class UnlinkableTest {
         assertNoToken(Refusal.MULTI_NODE_DISABLED);
         assertThat(a.pairing().leader().leading()).isFalse();
         a.describe(linkable);
-        assertThat(lan.host("b").link(a.token()).status()).isEqualTo(LinkStatus.COMPLETED);
+        assertThat(lan.host("b").link(a.token()).status()).isEqualTo(Status.COMPLETED);
     }
 
     @Test

@@ -7,7 +7,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import org.bowline.api.pairing.ActionPlan;
-import org.bowline.api.pairing.LinkStatus;
 import org.bowline.api.pairing.LinkView;
 import org.bowline.api.pairing.Pairing;
 import org.bowline.rest.http.ApiServlet;
@@ -64,9 +63,10 @@ public final class LinkServlet extends ApiServlet {
         }
         Duration wait = exchange.waiting();
         LinkView.Operation begun = pairing.link(token(exchange), exchange.actor());
-        LinkView.Operation now = await(begun, wait);
+        LinkView.Operation now =
+                WaitParameter.until(link -> link.status().over(), pairing::watch, () -> known(begun.id()), begun, wait);
         exchange.goesOn(begun.id());
-        exchange.answer(ended(now) ? HttpServletResponse.SC_OK : 202, now);
+        exchange.answer(now.status().over() ? HttpServletResponse.SC_OK : 202, now);
     }
 
     private static String token(Exchange exchange) throws IOException {
@@ -96,13 +96,5 @@ public final class LinkServlet extends ApiServlet {
         return pairing.link().operations().stream()
                 .filter(operation -> operation.id().equals(id))
                 .findFirst();
-    }
-
-    private LinkView.Operation await(LinkView.Operation begun, Duration wait) throws IOException {
-        return WaitParameter.until(LinkServlet::ended, pairing::watch, () -> known(begun.id()), begun, wait);
-    }
-
-    private static boolean ended(LinkView.Operation operation) {
-        return operation.status() == LinkStatus.COMPLETED || operation.status() == LinkStatus.FAILED;
     }
 }

@@ -13,12 +13,12 @@ import org.bowline.api.Refusal;
 import org.bowline.api.RefusedException;
 import org.bowline.api.Subscription;
 import org.bowline.api.identity.HostId;
+import org.bowline.api.operation.Operation.Status;
 import org.bowline.api.pairing.ActionPlan;
 import org.bowline.api.pairing.HostRow;
 import org.bowline.api.pairing.HostRow.Cell;
 import org.bowline.api.pairing.LeaderView;
 import org.bowline.api.pairing.LinkPreview;
-import org.bowline.api.pairing.LinkStatus;
 import org.bowline.api.pairing.LinkView;
 import org.bowline.api.pairing.Pairing;
 import org.bowline.api.pairing.ReachabilityCheck;
@@ -87,7 +87,7 @@ public final class FakePairing implements Pairing {
                         was.cannotForget()));
     }
 
-    void end(LinkStatus status) {
+    void end(Status status) {
         LinkView.Operation now = operations.get(0);
         operations.set(0, new LinkView.Operation(now.id(), now.leader(), status, now.steps(), now.reason()));
         changed();
@@ -181,11 +181,11 @@ public final class FakePairing implements Pairing {
             throw new RefusedException(Refusal.TOKEN_EMPTY, "Nothing was pasted");
         }
         acts.add("link " + token);
-        LinkView.Step step = new LinkView.Step("Ask", LinkStatus.IN_PROGRESS, Instant.EPOCH);
+        LinkView.Step step = new LinkView.Step("Ask", Status.IN_PROGRESS, Instant.EPOCH);
         var begun = new LinkView.Operation(
                 "op" + (operations.size() + 1),
                 "192.0.2.8",
-                LinkStatus.PENDING,
+                Status.PENDING,
                 new ArrayList<>(List.of(step)),
                 Optional.empty());
         operations.add(0, begun);
@@ -196,6 +196,11 @@ public final class FakePairing implements Pairing {
     @Override
     public void unlink(Actor actor) throws IOException {
         acts.add("unlink self");
+    }
+
+    @Override
+    public void newIdentity(Actor actor) throws RefusedException {
+        throw new RefusedException(Refusal.BEING_UPDATED, "Its services start again");
     }
 
     @Override

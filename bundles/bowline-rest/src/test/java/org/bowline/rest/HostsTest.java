@@ -8,9 +8,9 @@ import java.util.List;
 import java.util.Optional;
 import org.bowline.api.Reason;
 import org.bowline.api.Refusal;
+import org.bowline.api.operation.Operation.Status;
 import org.bowline.api.pairing.LeaderView;
 import org.bowline.api.pairing.LinkPreview;
-import org.bowline.api.pairing.LinkStatus;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -189,7 +189,7 @@ class HostsTest {
         api.pairing.leading = true;
         var check = new LinkPreview.Check("Same system", "debian 12", Optional.empty());
         api.pairing.joining.add(new LeaderView.Joining(
-                FakePairing.OTHER, "other", "192.0.2.8", LinkStatus.PENDING, List.of(check), Optional.empty()));
+                FakePairing.OTHER, "other", "192.0.2.8", Status.PENDING, List.of(check), Optional.empty()));
 
         var leader = api.get("viewer", "/leader");
 

@@ -7,7 +7,7 @@ import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import org.bowline.api.pairing.LinkStatus;
+import org.bowline.api.operation.Operation.Status;
 import org.bowline.testkit.AwaitDefaults;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -47,7 +47,7 @@ class LinkTest {
         CompletableFuture<HttpResponse<String>> answer = CompletableFuture.supplyAsync(() -> link("?wait=30s"));
         await().until(() -> !api.pairing.watchers.isEmpty());
 
-        api.pairing.end(LinkStatus.COMPLETED);
+        api.pairing.end(Status.COMPLETED);
 
         HttpResponse<String> ended = answer.get(AwaitDefaults.LIMIT.toSeconds(), TimeUnit.SECONDS);
         assertThat(ended.statusCode()).isEqualTo(200);
@@ -88,7 +88,7 @@ class LinkTest {
     @Test
     void listsEveryLinkSinceTheStart() throws Exception {
         link("");
-        api.pairing.end(LinkStatus.FAILED);
+        api.pairing.end(Status.FAILED);
         link("");
 
         var all = TestApi.json(api.get("viewer", "/link")).path("operations");

@@ -11,11 +11,11 @@ import org.bowline.api.Refusal;
 import org.bowline.api.RefusedException;
 import org.bowline.api.Subscription;
 import org.bowline.api.identity.HostId;
+import org.bowline.api.operation.Operation.Status;
 import org.bowline.api.pairing.ActionPlan;
 import org.bowline.api.pairing.HostRow;
 import org.bowline.api.pairing.LeaderView;
 import org.bowline.api.pairing.LinkPreview;
-import org.bowline.api.pairing.LinkStatus;
 import org.bowline.api.pairing.LinkView;
 import org.bowline.api.pairing.Pairing;
 import org.bowline.api.pairing.ReachabilityCheck;
@@ -174,9 +174,8 @@ public final class FakePairing implements Pairing {
         LinkView.Operation done = new LinkView.Operation(
                 "op-1",
                 "beta",
-                LinkStatus.COMPLETED,
-                List.of(new LinkView.Step(
-                        "Prove the token", LinkStatus.COMPLETED, Instant.parse("2026-11-24T10:01:00Z"))),
+                Status.COMPLETED,
+                List.of(new LinkView.Step("Prove the token", Status.COMPLETED, Instant.parse("2026-11-24T10:01:00Z"))),
                 Optional.empty());
         last = Optional.of(done);
         return done;

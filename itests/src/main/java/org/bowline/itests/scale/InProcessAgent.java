@@ -18,7 +18,6 @@ import java.util.function.UnaryOperator;
 import org.bowline.api.Actor;
 import org.bowline.api.group.Group;
 import org.bowline.api.identity.HostId;
-import org.bowline.api.pairing.LinkStatus;
 import org.bowline.api.pairing.LinkView.Operation;
 import org.bowline.api.pairing.Pairing;
 import org.bowline.api.peers.Presence;
@@ -129,13 +128,8 @@ final class InProcessAgent implements AutoCloseable {
 
     /** How the last link ended; waits for that. */
     Operation linked(Duration limit) throws IOException {
-        Site.await(name + " ends its link", limit, this::hasLinked);
+        Site.await(name + " ends its link", limit, () -> last().status().over());
         return last();
-    }
-
-    private boolean hasLinked() {
-        LinkStatus status = last().status();
-        return status == LinkStatus.COMPLETED || status == LinkStatus.FAILED;
     }
 
     private Operation last() {

@@ -18,7 +18,7 @@ import org.bowline.api.cluster.ClusterView;
 import org.bowline.api.cluster.Clusters;
 import org.bowline.api.cluster.NodeRole;
 import org.bowline.api.identity.HostId;
-import org.bowline.api.pairing.LinkStatus;
+import org.bowline.api.operation.Operation.Status;
 import org.bowline.api.pairing.LinkView.Operation;
 import org.bowline.api.transport.Transport;
 import org.bowline.itests.Site;
@@ -121,7 +121,7 @@ final class ManyHosts implements AutoCloseable {
         for (int i = 0; i < TRIES; i++) {
             host.link(leader.token());
             ended = host.linked(SOON);
-            if (ended.status() == LinkStatus.COMPLETED) {
+            if (ended.status() == Status.COMPLETED) {
                 return;
             }
             System.out.println(host.name() + " did not link at once: " + ended.reason());

@@ -10,8 +10,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.bowline.api.Refusal;
+import org.bowline.api.operation.Operation.Status;
 import org.bowline.api.pairing.HostRow;
-import org.bowline.api.pairing.LinkStatus;
 import org.bowline.api.pairing.LinkView.Operation;
 import org.bowline.itests.Site;
 import org.junit.jupiter.api.Test;
@@ -58,7 +58,7 @@ class ManyHostsSlowIT {
         List<InProcessAgent> in = new ArrayList<>();
         for (InProcessAgent host : hosts) {
             Operation ended = host.linked(SOON);
-            if (ended.status() == LinkStatus.COMPLETED) {
+            if (ended.status() == Status.COMPLETED) {
                 in.add(host);
             } else {
                 assertThat(ended.reason().orElseThrow().refusal())

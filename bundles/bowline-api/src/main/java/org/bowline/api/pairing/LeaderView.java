@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import org.bowline.api.Reason;
 import org.bowline.api.identity.HostId;
+import org.bowline.api.operation.Operation.Status;
 
 /**
  * Whether this host leads, and what it may do about it.
@@ -42,7 +43,7 @@ public record LeaderView(
             HostId host,
             String name,
             String address,
-            LinkStatus status,
+            Status status,
             List<LinkPreview.Check> checks,
             Optional<Reason> reason) {
         public Joining {

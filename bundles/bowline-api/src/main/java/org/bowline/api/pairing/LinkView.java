@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import org.bowline.api.Reason;
 import org.bowline.api.identity.HostId;
+import org.bowline.api.operation.Operation.Status;
 
 /**
  * Whether this host follows a leader, and its links.
@@ -39,7 +40,7 @@ public record LinkView(
      * @param steps in order
      * @param reason why it failed; empty unless it did
      */
-    public record Operation(String id, String leader, LinkStatus status, List<Step> steps, Optional<Reason> reason) {
+    public record Operation(String id, String leader, Status status, List<Step> steps, Optional<Reason> reason) {
         public Operation {
             steps = List.copyOf(steps);
         }
@@ -52,5 +53,5 @@ public record LinkView(
      * @param status how far it is
      * @param at when that status was reached, by this host's clock
      */
-    public record Step(String title, LinkStatus status, Instant at) {}
+    public record Step(String title, Status status, Instant at) {}
 }

@@ -11,8 +11,8 @@ import org.apache.karaf.shell.api.action.lifecycle.Service;
 import org.bowline.api.ConditionWait;
 import org.bowline.api.Refusal;
 import org.bowline.api.RefusedException;
+import org.bowline.api.operation.Operation.Status;
 import org.bowline.api.pairing.LinkPreview;
-import org.bowline.api.pairing.LinkStatus;
 import org.bowline.api.pairing.LinkView;
 import org.bowline.api.pairing.Pairing;
 import org.bowline.shell.command.BowlineCommand;
@@ -133,7 +133,7 @@ public final class JoinCommand extends BowlineCommand {
             return TIMEOUT;
         }
         LinkView.Operation last = now(pairing, begun);
-        if (last.status() == LinkStatus.COMPLETED) {
+        if (last.status() == Status.COMPLETED) {
             out.line(done);
             return OK;
         }
@@ -151,14 +151,10 @@ public final class JoinCommand extends BowlineCommand {
     /** Tells each step once, when it has ended. */
     private static boolean ended(CommandOutput out, LinkView.Operation now, Set<String> told) {
         for (LinkView.Step step : now.steps()) {
-            if (isOver(step.status()) && told.add(step.title())) {
-                out.line("  %s %s", mark(step.status() == LinkStatus.COMPLETED), step.title());
+            if (step.status().over() && told.add(step.title())) {
+                out.line("  %s %s", mark(step.status() == Status.COMPLETED), step.title());
             }
         }
-        return isOver(now.status());
-    }
-
-    private static boolean isOver(LinkStatus status) {
-        return status == LinkStatus.COMPLETED || status == LinkStatus.FAILED;
+        return now.status().over();
     }
 }

@@ -10,8 +10,8 @@ import java.util.Optional;
 import org.apache.karaf.shell.api.action.Command;
 import org.apache.karaf.shell.api.action.lifecycle.Service;
 import org.bowline.api.Reason;
+import org.bowline.api.operation.Operation.Status;
 import org.bowline.api.pairing.LeaderView;
-import org.bowline.api.pairing.LinkStatus;
 import org.bowline.api.pairing.LinkView;
 import org.bowline.api.pairing.Pairing;
 import org.bowline.shell.command.ApiJson;
@@ -105,7 +105,7 @@ public final class LinkStatusCommand extends DetailCommand {
                         : "No changes are accepted until this host follows it (link:follow) or takes over (link:takeover).");
     }
 
-    private static String state(LinkStatus status, Optional<Reason> reason) {
+    private static String state(Status status, Optional<Reason> reason) {
         return CommandOutput.title(status)
                 + reason.map(why -> ". " + CommandOutput.text(why)).orElse("");
     }

@@ -9,10 +9,10 @@ import java.util.List;
 import java.util.Optional;
 import org.bowline.api.Reason;
 import org.bowline.api.Refusal;
+import org.bowline.api.operation.Operation.Status;
 import org.bowline.api.pairing.HostRow;
 import org.bowline.api.pairing.LeaderView;
 import org.bowline.api.pairing.LinkPreview;
-import org.bowline.api.pairing.LinkStatus;
 import org.bowline.api.pairing.LinkView;
 import org.bowline.shell.FakePairing;
 import org.bowline.shell.server.TestShell;
@@ -246,7 +246,7 @@ class LinkCommandsTest {
         pairing.last = Optional.of(new LinkView.Operation(
                 "op-2",
                 "beta",
-                LinkStatus.FAILED,
+                Status.FAILED,
                 List.of(),
                 Optional.of(new Reason(Refusal.TOKEN_EXPIRED, "It did 12 s ago."))));
 
