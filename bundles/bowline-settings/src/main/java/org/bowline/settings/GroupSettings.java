@@ -15,6 +15,8 @@ import org.bowline.api.Subscription;
 import org.bowline.api.audit.Audit;
 import org.bowline.api.group.Group;
 import org.bowline.api.identity.Host;
+import org.bowline.api.peers.HealthCheck;
+import org.bowline.api.peers.HealthCheck.Complaint;
 import org.bowline.api.peers.Presence;
 import org.bowline.api.settings.Setting;
 import org.bowline.api.settings.Setting.Scope;
@@ -51,11 +53,11 @@ import org.osgi.service.metatype.annotations.ObjectClassDefinition;
  */
 @Component(
         immediate = true,
-        service = {Settings.class, GroupSettings.class},
+        service = {Settings.class, HealthCheck.class},
         configurationPid = "bowline.settings",
         configurationPolicy = ConfigurationPolicy.REQUIRE)
 @Designate(ocd = GroupSettings.Config.class)
-public final class GroupSettings implements Settings {
+public final class GroupSettings implements Settings, HealthCheck {
     /** What the operator's file says about the operating system. */
     @ObjectClassDefinition(name = "Bowline settings")
     public @interface Config {
@@ -240,11 +242,19 @@ public final class GroupSettings implements Settings {
         return listeners.watch(changed);
     }
 
-    /** The first setting that could not be applied to this host, with the reason. */
-    Optional<String> fault() {
-        return views.hosts().faults().entrySet().stream()
-                .map(fault ->
-                        forms.find(fault.getKey()).map(Form::name).orElse(fault.getKey()) + ": " + fault.getValue())
-                .findFirst();
+    @Override
+    public String name() {
+        return "settings";
+    }
+
+    /** Reports a setting that this host could not apply. */
+    @Override
+    public Optional<Complaint> complaint() {
+        return views.hosts().faults().entrySet().stream().findFirst().map(fault -> {
+            String name = forms.find(fault.getKey()).map(Form::name).orElse(fault.getKey());
+            return new Complaint(
+                    "A setting is not applied here. " + name + ": " + fault.getValue(),
+                    "Mend the cause, or change the setting on the Configuration page.");
+        });
     }
 }

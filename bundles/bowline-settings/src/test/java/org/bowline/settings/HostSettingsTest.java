@@ -216,7 +216,7 @@ class HostSettingsTest {
         assertThat(leader.on(other, NTP).reason()).isNotBlank();
         assertThat(leader.on(other, NTP).fix()).isNotBlank();
         leader.awaitState(other, "bowline.tags", Setting.State.APPLIED);
-        assertThat(other.settings.fault()).isPresent();
-        assertThat(leader.settings.fault()).isEmpty();
+        assertThat(other.settings.complaint()).isPresent();
+        assertThat(leader.settings.complaint()).isEmpty();
     }
 }

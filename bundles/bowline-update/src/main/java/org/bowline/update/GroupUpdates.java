@@ -24,13 +24,15 @@ import org.bowline.api.content.Kind;
 import org.bowline.api.group.Group;
 import org.bowline.api.identity.Host;
 import org.bowline.api.identity.HostId;
+import org.bowline.api.peers.HealthCheck;
+import org.bowline.api.peers.HealthCheck.Complaint;
 import org.bowline.api.peers.Presence;
+import org.bowline.api.update.HostRollout;
 import org.bowline.api.update.Inventory;
 import org.bowline.api.update.UpdatePlan;
 import org.bowline.api.update.Updates;
 import org.bowline.api.update.UpdatesView;
 import org.bowline.base.thread.ReconcileLoop;
-import org.bowline.update.host.HostReport;
 import org.bowline.update.host.InstallerFiles;
 import org.bowline.update.host.ReleaseReconciler;
 import org.bowline.update.inventory.Inventories;
@@ -63,10 +65,10 @@ import org.slf4j.LoggerFactory;
  */
 @Component(
         immediate = true,
-        service = {Updates.class, GroupUpdates.class},
+        service = {Updates.class, HealthCheck.class, GroupUpdates.class},
         configurationPid = UpdateSettings.PID)
 @Designate(ocd = UpdateSettings.class)
-public final class GroupUpdates implements Updates {
+public final class GroupUpdates implements Updates, HealthCheck {
     private static final Logger LOG = LoggerFactory.getLogger(GroupUpdates.class);
 
     private final Group group;
@@ -328,13 +330,24 @@ public final class GroupUpdates implements Updates {
         return views;
     }
 
-    /** What this host reports of itself; empty until its first round. */
-    Optional<HostReport> report() {
-        return host.report();
+    @Override
+    public String name() {
+        return "release";
     }
 
-    /** Key files that cannot be read, a sentence each. */
-    List<String> keyFaults() {
-        return verifier.publishers().faults();
+    /** Complains while this host cannot get the release that the group wants, or cannot read a publisher's key. */
+    @Override
+    public Optional<Complaint> complaint() {
+        Optional<Complaint> failed = host.report()
+                .filter(said -> said.state() == HostRollout.State.RETURNED || said.state() == HostRollout.State.REFUSED)
+                .map(said -> new Complaint(
+                        "It does not have the group's release: " + said.reason(),
+                        "Look at the Updates page: once the cause is gone, resume the rollout, or order the release"
+                                + " again if it has ended; or roll it back."));
+        return failed.or(() -> verifier.publishers().faults().stream()
+                .findFirst()
+                .map(fault -> new Complaint(
+                        "A publisher's key cannot be read: " + fault,
+                        "Put an Ed25519 public key in PEM form there, or delete the file.")));
     }
 }

@@ -267,11 +267,10 @@ class LateHostsTest {
         soon(() -> assertThat(leader.state(follower).reason()).contains("it stopped"));
         assertThat(leader.state(follower).upToDate()).contains(false);
         assertThat(leader.rollout().state()).as("it has ended").isEqualTo(State.DONE);
-        assertThat(UpdateHealth.complaint(follower.updates().report(), List.of()))
-                .hasValueSatisfying(complaint -> {
-                    assertThat(complaint.reason()).contains("it stopped");
-                    assertThat(complaint.fix()).contains("order the release again");
-                });
+        assertThat(follower.updates().complaint()).hasValueSatisfying(complaint -> {
+            assertThat(complaint.reason()).contains("it stopped");
+            assertThat(complaint.fix()).contains("order the release again");
+        });
         follower.restart();
         soon(() -> assertThat(follower.state(follower).reason()).contains("it stopped"));
         assertThat(follower.installer.orders()).as("not by itself").hasSize(1);
