@@ -2,9 +2,8 @@ package org.bowline.group;
 
 import java.io.Closeable;
 import java.time.Duration;
-import java.util.List;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BooleanSupplier;
+import org.bowline.api.ChangeListeners;
 import org.bowline.api.Subscription;
 import org.bowline.base.thread.ReconcileLoop;
 import org.slf4j.Logger;
@@ -20,7 +19,7 @@ final class ChangeSignal implements Closeable {
     private static final long RECHECK = 20; // ms: not all that is waited for says that it changed
 
     private final Runnable reconcile;
-    private final List<Watcher> watchers = new CopyOnWriteArrayList<>();
+    private final ChangeListeners watchers = new ChangeListeners();
     private final ReconcileLoop calls = new ReconcileLoop("bowline-group-watch", this::callWatchers);
 
     /** @param reconcile called after each change; must not block */
@@ -65,13 +64,17 @@ final class ChangeSignal implements Closeable {
     }
 
     Subscription watch(Runnable changed) {
-        Watcher watcher = new Watcher(changed);
-        watchers.add(watcher);
-        return watcher;
+        return watchers.watch(() -> {
+            try {
+                changed.run();
+            } catch (RuntimeException e) {
+                LOG.warn("A watcher of the group failed; it is told of the next change", e);
+            }
+        });
     }
 
     private Duration callWatchers() {
-        watchers.forEach(Watcher::call);
+        watchers.wake();
         return ReconcileLoop.IDLE;
     }
 
@@ -79,32 +82,5 @@ final class ChangeSignal implements Closeable {
     @Override
     public void close() {
         calls.close(Duration.ofSeconds(5));
-    }
-
-    /** Its monitor makes sure that no call arrives after close returned. */
-    private final class Watcher implements Subscription {
-        private final Runnable changed;
-        private boolean ended; // guarded by this
-
-        Watcher(Runnable changed) {
-            this.changed = changed;
-        }
-
-        synchronized void call() {
-            if (ended) {
-                return;
-            }
-            try {
-                changed.run();
-            } catch (RuntimeException e) {
-                LOG.warn("A watcher of the group failed; it is told of the next change", e);
-            }
-        }
-
-        @Override
-        public synchronized void close() {
-            ended = true;
-            watchers.remove(this);
-        }
     }
 }

@@ -2,13 +2,12 @@ package org.bowline.installer;
 
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
 import javax.management.JMException;
 import javax.management.ObjectName;
+import org.bowline.base.file.AtomicFiles;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -45,9 +44,8 @@ final class ClassArchive {
                     });
             if (Files.exists(part)) {
                 // the JVM made it read-only, which binds everybody but root
-                try (FileChannel written = FileChannel.open(part, StandardOpenOption.READ)) {
-                    written.force(true); // a JVM does not start with one that a power cut tore
-                }
+                AtomicFiles.force(part); // a JVM does not start with one that a power cut tore
+
                 Files.move(part, file, StandardCopyOption.ATOMIC_MOVE);
             } else {
                 LOG.info("This JVM keeps no classes for the next start: {}", answer);

@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import org.bowline.base.thread.Backoff;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -21,16 +22,14 @@ final class FailedComponents {
     private static final String CONSEQUENCE = "Unable to get service for reference";
 
     private final InstalledFeatures karaf;
-    private final InstallerClock time;
     private final Path base;
-    private Duration pause = FIRST_PAUSE;
-    private Duration next = Duration.ZERO;
+    private final Backoff backoff;
     private String logged = "";
 
     /** @param base the agent's folder, for advice about its disk */
     FailedComponents(InstalledFeatures karaf, InstallerClock time, Path base) {
         this.karaf = karaf;
-        this.time = time;
+        this.backoff = new Backoff(() -> time.elapsed().toNanos(), FIRST_PAUSE, LONGEST_PAUSE);
         this.base = base;
     }
 
@@ -53,13 +52,10 @@ final class FailedComponents {
                 FailureReasons.withFix(causes.values().stream().distinct().collect(Collectors.joining("; ")), base);
         log(reasons, causes);
         if (failed.isEmpty()) {
-            pause = FIRST_PAUSE;
-            next = Duration.ZERO;
-        } else if (time.elapsed().compareTo(next) >= 0) {
+            backoff.reset();
+        } else if (backoff.isDue()) {
             karaf.restart(causes.isEmpty() ? failed.keySet() : causes.keySet());
-            next = time.elapsed().plus(pause);
-            pause = pause.multipliedBy(2);
-            pause = pause.compareTo(LONGEST_PAUSE) < 0 ? pause : LONGEST_PAUSE;
+            backoff.failed();
         }
         return reasons;
     }

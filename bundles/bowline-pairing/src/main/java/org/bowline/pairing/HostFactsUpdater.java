@@ -66,10 +66,7 @@ final class HostFactsUpdater {
     Duration round() {
         byte[] own = say();
         GroupView view = services.group().view();
-        boolean writes = view.voter()
-                && view.challenge().isEmpty()
-                && view.leader().filter(view.self()::equals).isPresent();
-        if (!writes) {
+        if (!view.leads()) {
             written.clear();
             return EVERY;
         }

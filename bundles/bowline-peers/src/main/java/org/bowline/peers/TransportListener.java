@@ -4,6 +4,7 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.time.Duration;
 import org.bowline.api.transport.Transport;
+import org.bowline.base.thread.Backoff;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -17,7 +18,7 @@ final class TransportListener implements Closeable {
     private final Transport transport;
     private final Transport.Acceptor acceptor;
     private final ChannelRegistry registry;
-    private Duration pause = FIRST_PAUSE; // guarded by this
+    private final Backoff backoff = new Backoff(System::nanoTime, FIRST_PAUSE, LONGEST_PAUSE); // guarded by this
     private String lastFailure = ""; // why the port could not be had, as it was logged; guarded by this
     private @Nullable Closeable listener; // guarded by this
     private boolean closed; // guarded by this
@@ -39,9 +40,7 @@ final class TransportListener implements Closeable {
             LOG.info("Other hosts reach this one over {}, port {}", name(), transport.port());
         } catch (IOException e) {
             logFailure(String.valueOf(e.getMessage()));
-            registry.later(this::begin, pause);
-            Duration twice = pause.multipliedBy(2);
-            pause = twice.compareTo(LONGEST_PAUSE) < 0 ? twice : LONGEST_PAUSE;
+            registry.later(this::begin, backoff.failed());
         }
     }
 

@@ -13,6 +13,7 @@ import org.bowline.api.Refusal;
 import org.bowline.api.RefusedException;
 import org.bowline.api.Subscription;
 import org.bowline.api.audit.Audit;
+import org.bowline.api.group.Attempt;
 import org.bowline.api.group.Group;
 import org.bowline.api.identity.Host;
 import org.bowline.api.peers.HealthCheck;
@@ -69,8 +70,6 @@ public final class GroupSettings implements Settings, HealthCheck {
         @AttributeDefinition(name = "Root folder", description = "Where the files of the operating system are.")
         String root() default "/";
     }
-
-    private static final int ATTEMPTS = 5; // others change other settings at the same time
 
     private final Group group;
     private final Presence presence;
@@ -206,22 +205,17 @@ public final class GroupSettings implements Settings, HealthCheck {
     /** Answers what has changed; nothing if all values were so already. */
     private List<FieldChange> write(Form form, Actor actor, Edit edit) throws IOException {
         SettingStore store = views.store(form.scope());
-        for (int attempt = 1; ; attempt++) {
-            RefusedException.throwIf(store.cannotChange());
-            Stored stored = store.get(form.pid());
-            Form.Draft next = edit.of(form, stored);
-            List<StoredFieldChange> differences = StoredFieldChange.between(stored.values(), next.values());
-            try {
-                if (!differences.isEmpty()) {
-                    store.write(form, stored, next, actor);
-                }
-                return SettingViews.fields(form, differences);
-            } catch (RefusedException e) {
-                if (e.refusal() != Refusal.STALE_REVISION || attempt == ATTEMPTS) {
-                    throw e;
-                }
-            }
-        }
+        return Attempt.untilFresh(
+                () -> { // others may change other settings at the same time
+                    RefusedException.throwIf(store.cannotChange());
+                    Stored stored = store.get(form.pid());
+                    Form.Draft next = edit.of(form, stored);
+                    List<StoredFieldChange> differences = StoredFieldChange.between(stored.values(), next.values());
+                    if (!differences.isEmpty()) {
+                        store.write(form, stored, next, actor);
+                    }
+                    return SettingViews.fields(form, differences);
+                });
     }
 
     private static String text(List<FieldChange> fields) {

@@ -1,7 +1,6 @@
 package org.bowline.itests.scale;
 
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -14,6 +13,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.bowline.itests.Agent;
+import org.bowline.itests.Command;
 
 /**
  * What a process holds, as Linux and its JVM tell it.
@@ -142,19 +142,7 @@ public record ProcessUsage(Map<String, Integer> threads, int files, int sockets,
 
     /** What the JDK's {@code jcmd} says to that command. */
     public static String jcmd(long pid, String command) throws IOException {
-        Path jcmd = Path.of(System.getProperty("java.home"), "bin", "jcmd");
-        Process process = new ProcessBuilder(jcmd.toString(), Long.toString(pid), command)
-                .redirectErrorStream(true)
-                .start();
-        String answer = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        try {
-            if (process.waitFor() != 0) {
-                throw new IOException("jcmd " + command + " failed: " + answer);
-            }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new IOException("interrupted", e);
-        }
-        return answer;
+        return Command.run(
+                Path.of(System.getProperty("java.home"), "bin", "jcmd").toString(), Long.toString(pid), command);
     }
 }

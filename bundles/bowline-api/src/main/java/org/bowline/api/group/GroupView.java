@@ -180,4 +180,9 @@ public record GroupView(
     public boolean alone() {
         return members.size() == 1;
     }
+
+    /** Whether this host orders the changes now: it is Raft's leader, and no takeover stops it. */
+    public boolean leads() {
+        return voter && challenge.isEmpty() && leader.equals(Optional.of(self));
+    }
 }

@@ -3,11 +3,9 @@ package org.bowline.audit.log;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.channels.ClosedByInterruptException;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.FileAttribute;
 import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -123,8 +121,8 @@ final class LogFiles {
 
     /** Whether it was done before an interrupt came. */
     private boolean forced() throws IOException {
-        try (FileChannel channel = FileChannel.open(directory, StandardOpenOption.READ)) {
-            channel.force(true);
+        try {
+            AtomicFiles.force(directory);
             return true;
         } catch (ClosedByInterruptException e) {
             return false;

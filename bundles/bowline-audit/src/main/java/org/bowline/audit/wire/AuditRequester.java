@@ -11,7 +11,6 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Future;
 import org.bowline.api.audit.AuditLine;
 import org.bowline.api.identity.HostId;
 import org.bowline.api.peers.Peers;
@@ -19,6 +18,8 @@ import org.bowline.api.transport.Channel;
 import org.bowline.audit.log.AuditLogReader;
 import org.bowline.audit.log.ChainCheck;
 import org.bowline.audit.log.LineCodec;
+import org.bowline.base.connection.ConnectionDeadlines;
+import org.bowline.base.connection.ConnectionDeadlines.Deadline;
 import org.jspecify.annotations.Nullable;
 
 /** The asking side of {@code audit/1}. What a host answers is believed only of itself. */
@@ -29,7 +30,7 @@ public final class AuditRequester {
     private static final int BUFFER = 16 << 10; // bytes
 
     private final Peers peers;
-    private final ChannelTimeouts timeouts = new ChannelTimeouts("bowline-audit-limit");
+    private final ConnectionDeadlines timeouts = new ConnectionDeadlines("bowline-audit-limit");
 
     /**
      * Lines of one host, the newest first.
@@ -78,7 +79,7 @@ public final class AuditRequester {
 
     /** Ends the thread. */
     public void stop() {
-        timeouts.stop();
+        timeouts.close();
     }
 
     /**
@@ -108,24 +109,20 @@ public final class AuditRequester {
     }
 
     private AuditFrame.End ask(HostId host, AuditFrame question, Duration longest, Taker taker) throws IOException {
-        try (Channel channel = peers.open(host, AuditResponder.PROTOCOL)) {
-            Future<?> timeout = timeouts.closeAfter(longest, channel);
-            long asked = System.nanoTime();
+        try (Channel channel = peers.open(host, AuditResponder.PROTOCOL);
+                Deadline deadline = timeouts.closeAfter(longest, channel::close)) {
             try {
                 channel.readTimeout(SILENCE);
                 question.write(channel.output());
                 return take(channel, taker);
             } catch (SocketTimeoutException e) {
                 throw new IOException("it does not answer", e);
-            } catch (JsonProcessingException e) { // whose message holds what the host said
+            } catch (JsonProcessingException e) { // its message would quote what the host said
                 throw new IOException("it answers what cannot be read", e);
             } catch (IOException e) {
-                if (System.nanoTime() - asked >= longest.toNanos()) {
-                    throw new IOException("its answer takes longer than " + longest.toSeconds() + " s", e);
-                }
-                throw e;
-            } finally {
-                timeout.cancel(false);
+                throw deadline.expired()
+                        ? new IOException("its answer takes longer than " + longest.toSeconds() + " s", e)
+                        : e;
             }
         }
     }

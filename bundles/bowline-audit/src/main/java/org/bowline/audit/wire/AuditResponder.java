@@ -9,13 +9,14 @@ import java.io.OutputStream;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.Future;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import org.bowline.api.identity.HostId;
 import org.bowline.api.transport.Channel;
 import org.bowline.audit.log.AuditLogReader;
 import org.bowline.audit.log.StoredLine;
+import org.bowline.base.connection.ConnectionDeadlines;
+import org.bowline.base.connection.ConnectionDeadlines.Deadline;
 
 /**
  * The answering side of {@code audit/1}. Holds a page or a block of a file per channel. A peer has one whole log and
@@ -35,7 +36,7 @@ public final class AuditResponder {
     private final Semaphore checks = new Semaphore(4); // each a disk that reads all
 
     private final Map<HostId, Turns> peers = new ConcurrentHashMap<>(); // members alone get here
-    private final ChannelTimeouts timeouts = new ChannelTimeouts("bowline-audit-answer");
+    private final ConnectionDeadlines timeouts = new ConnectionDeadlines("bowline-audit-answer");
     private final Duration longestPage;
     private final Duration longestCheck;
 
@@ -58,7 +59,7 @@ public final class AuditResponder {
 
     /** Ends the thread. */
     public void stop() {
-        timeouts.stop();
+        timeouts.close();
     }
 
     /** Answers until the asker goes. */
@@ -102,12 +103,9 @@ public final class AuditResponder {
 
     /** Gives up on a peer that does not read, so that it keeps nobody else's turn. */
     private void within(Duration longest, Channel channel, Answer answer, OutputStream out) throws IOException {
-        Future<?> timeout = timeouts.closeAfter(longest, channel);
-        try {
+        try (Deadline deadline = timeouts.closeAfter(longest, channel::close)) {
             answer.give();
             out.flush();
-        } finally {
-            timeout.cancel(false);
         }
     }
 

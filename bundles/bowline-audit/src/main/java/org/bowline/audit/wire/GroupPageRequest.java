@@ -9,12 +9,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
-import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.bowline.api.identity.HostId;
-import org.bowline.base.thread.NamedThreads;
+import org.bowline.base.thread.ThreadPools;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -25,12 +24,10 @@ public final class GroupPageRequest {
     private static final int THREADS = 16;
 
     private final AuditRequester requester;
-    private final ThreadPoolExecutor threads = new ThreadPoolExecutor(
-            THREADS, THREADS, 10, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), new NamedThreads("bowline-audit-ask"));
+    private final ThreadPoolExecutor threads = ThreadPools.queued("bowline-audit-ask", THREADS);
 
     public GroupPageRequest(AuditRequester requester) {
         this.requester = requester;
-        threads.allowCoreThreadTimeOut(true);
     }
 
     /** Ends the threads. */
@@ -59,7 +56,7 @@ public final class GroupPageRequest {
             into.missing(host, "it was not waited for");
         } catch (ExecutionException e) {
             LOG.warn("Asking {} for its audit log failed", host, e);
-            into.missing(host, "requester it failed: " + e.getCause());
+            into.missing(host, "asking it failed: " + e.getCause());
         }
     }
 

@@ -72,7 +72,7 @@ public final class RolloutReconciler {
         ReleaseSlice.Snapshot now = slice.snapshot();
         Optional<Entry<Rollout>> entry =
                 now.rollout().filter(run -> !run.value().over());
-        if (entry.isEmpty() || !now.known() || !decides(now.view())) {
+        if (entry.isEmpty() || !now.known() || !now.view().leads()) {
             return RolloutTiming.AT_REST;
         }
         Rollout run = ofMembers(entry.get().value(), now.view());
@@ -93,12 +93,6 @@ public final class RolloutReconciler {
             LOG.warn("The rollout does not go on for now; trying again", e);
             return AFTER_A_FAULT;
         }
-    }
-
-    private static boolean decides(GroupView view) {
-        return view.voter()
-                && view.challenge().isEmpty()
-                && view.leader().filter(view.self()::equals).isPresent();
     }
 
     /**
