@@ -30,10 +30,7 @@ public final class ClusterChangeCommands {
 
     /** The base of these commands. */
     abstract static class ClusterChangeCommand extends ConfirmedCommand {
-        @Option(
-                name = "--wait",
-                description = "Seconds to wait until no host comes or goes; then exit code 8.",
-                valueToShowInHelp = "0")
+        @Option(name = "--wait", description = "Seconds to wait until no host comes or goes; then exit code 8.")
         String wait = "0";
 
         /** @param begun what is true once the change was ordered */

@@ -44,10 +44,7 @@ public final class ClusterStatusCommand extends ListingCommand {
         }
     }
 
-    @Option(
-            name = "--wait",
-            description = "Seconds to wait until no host comes or goes; then exit code 8.",
-            valueToShowInHelp = "0")
+    @Option(name = "--wait", description = "Seconds to wait until no host comes or goes; then exit code 8.")
     String wait = "0";
 
     @Override

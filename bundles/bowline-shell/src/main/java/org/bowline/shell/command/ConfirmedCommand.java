@@ -4,29 +4,17 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
-import org.apache.karaf.shell.api.action.Completion;
 import org.apache.karaf.shell.api.action.Option;
-import org.apache.karaf.shell.support.completers.StringsCompleter;
 import org.bowline.api.Reason;
 import org.bowline.api.RefusedException;
 
 /** A command that shows its plan first, and then asks. */
-public abstract class ConfirmedCommand extends BowlineCommand {
+public abstract class ConfirmedCommand extends DetailCommand {
     @Option(name = "-y", aliases = "--yes", description = "Does not ask.")
     boolean yes;
 
     @Option(name = "--dry-run", description = "Only shows the plan.")
     boolean dry;
-
-    @Option(
-            name = "-o",
-            aliases = "--output",
-            description = "The plan as table, json or yaml.",
-            valueToShowInHelp = "table")
-    @Completion(
-            value = StringsCompleter.class,
-            values = {"table", "json", "yaml"})
-    String format = "table";
 
     /**
      * What is to be confirmed.
@@ -87,14 +75,6 @@ public abstract class ConfirmedCommand extends BowlineCommand {
 
     /** Shows the plan alone. */
     protected final void show(CommandOutput out, Plan plan) throws UsageException {
-        if (isForPeople()) {
-            plan.lines().forEach(out::line);
-        } else {
-            out.tree(format, plan.record());
-        }
-    }
-
-    private boolean isForPeople() {
-        return "table".equals(format);
+        print(out, plan.record(), () -> plan.lines().forEach(out::line));
     }
 }

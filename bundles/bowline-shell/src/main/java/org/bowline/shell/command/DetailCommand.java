@@ -7,7 +7,7 @@ import org.apache.karaf.shell.support.completers.StringsCompleter;
 
 /** A command that shows one record. */
 public abstract class DetailCommand extends BowlineCommand {
-    @Option(name = "-o", aliases = "--output", description = "table, json or yaml.", valueToShowInHelp = "table")
+    @Option(name = "-o", aliases = "--output", description = "table, json or yaml.")
     @Completion(
             value = StringsCompleter.class,
             values = {"table", "json", "yaml"})
@@ -19,11 +19,15 @@ public abstract class DetailCommand extends BowlineCommand {
      * @param forPeople prints the lines that people read
      */
     protected final void print(CommandOutput out, Object record, Runnable forPeople) throws UsageException {
-        if ("table".equals(format)) {
+        if (isForPeople()) {
             forPeople.run();
         } else {
             out.tree(format, record);
         }
+    }
+
+    final boolean isForPeople() {
+        return "table".equals(format);
     }
 
     /** For a command that changes something before it prints: refuses an unknown format first. */

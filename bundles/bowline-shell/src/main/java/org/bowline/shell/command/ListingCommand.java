@@ -8,11 +8,7 @@ import org.jspecify.annotations.Nullable;
 
 /** A command that lists records. */
 public abstract class ListingCommand extends BowlineCommand {
-    @Option(
-            name = "-o",
-            aliases = "--output",
-            description = "table, wide (all columns), json, yaml or csv.",
-            valueToShowInHelp = "table")
+    @Option(name = "-o", aliases = "--output", description = "table, wide (all columns), json, yaml or csv.")
     @Completion(
             value = StringsCompleter.class,
             values = {"table", "wide", "json", "yaml", "csv"})

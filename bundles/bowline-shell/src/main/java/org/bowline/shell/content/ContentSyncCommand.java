@@ -34,10 +34,7 @@ public final class ContentSyncCommand extends ListingCommand {
     @Option(name = "--retry", description = "Tries at once what waits here for another attempt.")
     boolean retry;
 
-    @Option(
-            name = "--wait",
-            description = "Seconds to wait until every host holds it; then exit code 8.",
-            valueToShowInHelp = "0")
+    @Option(name = "--wait", description = "Seconds to wait until every host holds it; then exit code 8.")
     String wait = "0";
 
     @Override

@@ -30,7 +30,7 @@ public final class AuditCommand extends ListingCommand {
     @Option(name = "--all", description = "Of all hosts of the group that can be reached.")
     boolean all;
 
-    @Option(name = "--most", description = "Lines, 1 to 1000.", valueToShowInHelp = "50")
+    @Option(name = "--most", description = "Lines, 1 to 1000.")
     String most = "50";
 
     @Option(name = "--before", description = "Only older lines, such as 2026-11-24T10:00:00Z.")

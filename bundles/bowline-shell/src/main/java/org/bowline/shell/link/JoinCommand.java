@@ -52,10 +52,7 @@ public final class JoinCommand extends BowlineCommand {
     @Option(name = "--dry-run", description = "Only runs the checks; nothing is used up.")
     boolean dry;
 
-    @Option(
-            name = "--wait",
-            description = "Seconds to wait for the end; 0 leaves it to link:status.",
-            valueToShowInHelp = "60")
+    @Option(name = "--wait", description = "Seconds to wait for the end; 0 leaves it to link:status.")
     String wait = "60";
 
     @Override

@@ -139,7 +139,7 @@ public final class OperationCommands {
         @Completion(Completers.OperationId.class)
         List<String> words = List.of();
 
-        @Option(name = "--wait", description = "Seconds to wait at most; then exit code 8.", valueToShowInHelp = "3600")
+        @Option(name = "--wait", description = "Seconds to wait at most; then exit code 8.")
         String wait = "3600";
 
         /** What a step is of: hosts may share a name. */

@@ -24,8 +24,7 @@ abstract class SettingChangeCommand extends ConfirmedCommand {
     @Option(
             name = "--wait",
             description = "Seconds to wait for the hosts: exit code 9 if one could not apply it, 8 if one"
-                    + " has not answered.",
-            valueToShowInHelp = "0")
+                    + " has not answered.")
     String wait = "0";
 
     /** Shows the plans, asks, changes, and waits as long as it was asked for. */

@@ -26,10 +26,7 @@ public final class RolloutCommands {
 
     /** The base of the commands that begin a rollout: they show its plan first, and then ask. */
     abstract static class RolloutCommand extends ConfirmedCommand {
-        @Option(
-                name = "--wait",
-                description = "Seconds to wait until it has ended; then exit code 8.",
-                valueToShowInHelp = "0")
+        @Option(name = "--wait", description = "Seconds to wait until it has ended; then exit code 8.")
         String wait = "0";
 
         /** @param start returns the id of the rollout */
@@ -61,10 +58,7 @@ public final class RolloutCommands {
         @Completion(Completers.Release.class)
         List<String> words = List.of();
 
-        @Option(
-                name = "--max-failures",
-                description = "Hosts that may fail; one more stops the rollout.",
-                valueToShowInHelp = "0")
+        @Option(name = "--max-failures", description = "Hosts that may fail; one more stops the rollout.")
         String maxFailures = "0";
 
         @Override

@@ -53,10 +53,7 @@ public final class UpdateStatusCommand extends ListingCommand {
             .wide("since", row -> row.lane().map(HostRollout::since))
             .wide("id", Row::host);
 
-    @Option(
-            name = "--wait",
-            description = "Seconds to wait until the rollout has ended; then exit code 8.",
-            valueToShowInHelp = "0")
+    @Option(name = "--wait", description = "Seconds to wait until the rollout has ended; then exit code 8.")
     String wait = "0";
 
     @Override
