@@ -49,7 +49,7 @@ export type OperationStatus = AnyOperation['status'];
 export type Outcome = AuditEvent['outcome'];
 
 /** What an action would do, before Confirm. Only plans of the cluster have warnings, and all that is missing. */
-export type Plan = Omit<ActionPlan, 'act'> & Partial<Pick<ClusterPlan, 'warnings' | 'missing'>>;
+export type Plan = Omit<ActionPlan, 'action'> & Partial<Pick<ClusterPlan, 'warnings' | 'missing'>>;
 
 /** The matrix of content; with `brief`, each of those hosts holds all digests without a row. */
 export type Sync = ListAnswer<SyncRow> & Partial<Unsynced>;

@@ -873,10 +873,10 @@ paths:
         - {name: host, in: query, schema: {type: string, default: self}, description: 'self, all, or the id of a host.'}
         - {name: most, in: query, schema: {type: integer, minimum: 1, maximum: 1000}, description: '50 if it is not given; with jsonl all.'}
         - {name: before, in: query, schema: {type: string, format: date-time}, description: Only older lines; `next` of the page before.}
-        - {name: act, in: query, schema: {type: string}, description: 'An act such as link.join, or its module: link.'}
+        - {name: action, in: query, schema: {type: string}, description: 'An action such as link.join, or its module: link.'}
         - {name: actor, in: query, schema: {type: string}, description: The name of who asked for it.}
         - {name: outcome, in: query, schema: {$ref: '#/components/schemas/Outcome'}}
-        - {name: format, in: query, schema: {enum: [json, jsonl], default: json}, description: 'jsonl: a file with a line for each act, to the oldest that is kept or half a million; its last line is an AuditEnd, before it a problem if the log could not be read on.'}
+        - {name: format, in: query, schema: {enum: [json, jsonl], default: json}, description: 'jsonl: a file with a line for each action, to the oldest that is kept or half a million; its last line is an AuditEnd, before it a problem if the log could not be read on.'}
       responses:
         '200':
           description: The lines.
@@ -998,7 +998,7 @@ components:
       description: Refused, with what to do about it.
       content: {application/problem+json: {schema: {$ref: '#/components/schemas/Problem'}}}
     Plan:
-      description: What the act would do; nothing was done.
+      description: What the action would do; nothing was done.
       content: {application/json: {schema: {$ref: '#/components/schemas/Plan'}}}
     UpdatePlan:
       description: What the rollout would do; nothing was done.
@@ -1159,9 +1159,9 @@ components:
           what: {type: string}
     Plan:
       type: object
-      required: [act, changes, stays, refused]
+      required: [action, changes, stays, refused]
       properties:
-        act: {enum: [unlink, forget, take-over, yield, stop-leading, new-identity, drop-aside]}
+        action: {enum: [unlink, forget, take-over, yield, stop-leading, new-identity, drop-aside]}
         changes: {$ref: '#/components/schemas/Changes'}
         stays: {type: array, items: {type: string}}
         refused: {$ref: '#/components/schemas/MaybeReason'}
@@ -1378,10 +1378,10 @@ components:
         config: {$ref: '#/components/schemas/Config'}
     Actor:
       type: object
-      required: [name, face]
+      required: [name, via]
       properties:
         name: {type: string}
-        face: {type: string}
+        via: {type: string}
     Outcome: {enum: [done, refused, failed]}
     AuditPage:
       type: object
@@ -1405,17 +1405,17 @@ components:
         next: {type: [string, 'null'], format: date-time, description: Ask with it as `before` to go on; null if there are no more.}
     AuditLine:
       type: object
-      required: [host, number, time, act, hash]
+      required: [host, number, time, event, hash]
       properties:
         host: {$ref: '#/components/schemas/HostId'}
         number: {type: integer, minimum: 1}
         time: {type: string, format: date-time, description: 'By that host''s clock.'}
-        act:
+        event:
           type: object
-          required: [actor, act, subject, outcome, cause, detail]
+          required: [actor, action, subject, outcome, cause, detail]
           properties:
             actor: {$ref: '#/components/schemas/Actor'}
-            act: {type: string, description: 'Module and verb, such as link.join.'}
+            action: {type: string, description: 'Module and verb, such as link.join.'}
             subject: {type: string}
             outcome: {$ref: '#/components/schemas/Outcome'}
             cause: {type: string, description: The problem's name; empty if it was done.}

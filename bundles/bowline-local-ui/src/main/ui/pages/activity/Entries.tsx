@@ -17,12 +17,12 @@ const LOOKS: Record<Outcome, [Tone, IconName, string]> = {
 };
 
 /** One line of a host's audit log. */
-export function ActEntry({ line }: { line: AuditLine }) {
+export function AuditEntry({ line }: { line: AuditLine }) {
   const state = useStore();
   const [open, setOpen] = useState(false);
-  const { act } = line;
-  const [tone, icon, word] = LOOKS[act.outcome];
-  const subject = state.hosts.find((host) => host.id === act.subject)?.name ?? act.subject;
+  const { event } = line;
+  const [tone, icon, word] = LOOKS[event.outcome];
+  const subject = state.hosts.find((host) => host.id === event.subject)?.name ?? event.subject;
   return (
     <li>
       <time>{clock(Date.parse(line.time))}</time>
@@ -31,17 +31,17 @@ export function ActEntry({ line }: { line: AuditLine }) {
       </span>
       <div class="told">
         <p class="what">
-          <strong>{titleOf(act.act)}</strong> <span>{act.detail}</span>
-          {act.outcome !== 'done' && <Chip tone={tone} text={cause(word, act.cause)} />}
+          <strong>{titleOf(event.action)}</strong> <span>{event.detail}</span>
+          {event.outcome !== 'done' && <Chip tone={tone} text={cause(word, event.cause)} />}
         </p>
         <p class="hint">
-          by {actorName(state, act.actor.name)} ({act.actor.face}) on {nameOf(state, line.host)} ·{' '}
-          <code>{act.act}</code>
+          by {actorName(state, event.actor.name)} ({event.actor.via}) on{' '}
+          {nameOf(state, line.host)} · <code>{event.action}</code>
         </p>
         {open && (
           <dl class="facts">
             <dt>Outcome</dt>
-            <dd>{cause(word, act.cause)}</dd>
+            <dd>{cause(word, event.cause)}</dd>
             <dt>Subject</dt>
             <dd>{subject || 'the host itself'}</dd>
             <dt>Line</dt>

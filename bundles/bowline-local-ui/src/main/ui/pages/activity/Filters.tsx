@@ -22,10 +22,11 @@ const OUTCOMES: Option[] = [
 export function Filters({ filter, onFilter, lines }: Props) {
   const state = useStore();
   // The word before the dot is the module, and selects all of its actions.
-  const acts = useSeen(lines.flatMap(({ act }) => [act.act.split('.')[0], act.act])).map(
-    ([act]): Option => [act, act.includes('.') ? act : `all of ${act}`],
+  const seen = lines.flatMap(({ event }) => [event.action.split('.')[0], event.action]);
+  const actions = useSeen(seen).map(
+    ([action]): Option => [action, action.includes('.') ? action : `all of ${action}`],
   );
-  const actors = useSeen(lines.map((line) => line.act.actor.name)).map(([actor]): Option => [
+  const actors = useSeen(lines.map((line) => line.event.actor.name)).map(([actor]): Option => [
     actor,
     actorName(state, actor),
   ]);
@@ -41,7 +42,13 @@ export function Filters({ filter, onFilter, lines }: Props) {
         options={names}
         onPick={pick('host')}
       />
-      <Select label="Act" all="All acts" value={filter.act} options={acts} onPick={pick('act')} />
+      <Select
+        label="Action"
+        all="All actions"
+        value={filter.action}
+        options={actions}
+        onPick={pick('action')}
+      />
       <Select
         label="Actor"
         all="Everyone"

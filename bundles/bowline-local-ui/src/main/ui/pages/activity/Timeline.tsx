@@ -3,7 +3,7 @@ import { day } from '../../format';
 import { Icon } from '../../parts/Icon';
 import { self, useStore, type State } from '../../store';
 import { idOf, lastOf, type Filter } from './audit';
-import { ActEntry, OperationEntry } from './Entries';
+import { AuditEntry, OperationEntry } from './Entries';
 
 interface Props {
   filter: Filter;
@@ -43,7 +43,7 @@ export function Timeline(props: Props) {
           <ol class="entries timeline">
             {entries.map((moment) =>
               moment.line ? (
-                <ActEntry key={moment.key} line={moment.line} />
+                <AuditEntry key={moment.key} line={moment.line} />
               ) : (
                 <OperationEntry
                   key={moment.key}
@@ -60,7 +60,7 @@ export function Timeline(props: Props) {
 }
 
 function ordered({ filter, lines, operations, more }: Props, state: State): Moment[] {
-  const acts = lines
+  const actions = lines
     .filter((line) => !filter.host || line.host === filter.host)
     .map((line): Moment => ({ key: idOf(line), time: line.time, line }));
   const oldest = more && lines.length > 0 ? lines[lines.length - 1].time : '';
@@ -68,12 +68,12 @@ function ordered({ filter, lines, operations, more }: Props, state: State): Mome
     .map((operation): Moment => ({ key: operation.id, time: lastOf(operation), operation }))
     .filter((moment) => fits(moment, filter, state))
     .filter((moment) => Date.parse(moment.time) >= (oldest ? Date.parse(oldest) : 0));
-  return acts.concat(work).sort((a, b) => Date.parse(b.time) - Date.parse(a.time));
+  return actions.concat(work).sort((a, b) => Date.parse(b.time) - Date.parse(a.time));
 }
 
 /** Operations are this host's; the lines tell who asked for them. */
 function fits({ operation }: Moment, filter: Filter, state: State): boolean {
-  if (filter.act || filter.actor) return false;
+  if (filter.action || filter.actor) return false;
   if (filter.host && filter.host !== self(state)?.id) return false;
   if (filter.outcome === '') return true;
   return operation?.status === (filter.outcome === 'done' ? 'completed' : 'failed');

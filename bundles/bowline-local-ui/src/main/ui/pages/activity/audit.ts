@@ -8,12 +8,12 @@ const MOST = 50;
 /** What of the log is shown; empty for all of it. */
 export interface Filter {
   host: string;
-  act: string;
+  action: string;
   actor: string;
   outcome: Outcome | '';
 }
 
-export const ALL: Filter = { host: '', act: '', actor: '', outcome: '' };
+export const ALL: Filter = { host: '', action: '', actor: '', outcome: '' };
 
 interface Log {
   lines: AuditLine[];
@@ -36,7 +36,7 @@ const NONE: Log = {
 /** Of the list and of the export alike. */
 export function query(filter: Filter): string {
   const asked = new URLSearchParams({ host: filter.host || 'all' });
-  if (filter.act) asked.set('act', filter.act);
+  if (filter.action) asked.set('action', filter.action);
   if (filter.actor) asked.set('actor', filter.actor);
   if (filter.outcome) asked.set('outcome', filter.outcome);
   return asked.toString();
@@ -82,7 +82,7 @@ export function useLog(filter: Filter): [Log, () => Promise<void>, () => Promise
   const all = async () => {
     await Promise.all([load(null), operations()]);
   };
-  useEffect(() => void load(null), [filter.host, filter.act, filter.actor, filter.outcome]);
+  useEffect(() => void load(null), [filter.host, filter.action, filter.actor, filter.outcome]);
   useEffect(() => void operations(), [link, updates, cluster]);
   return [log, all, () => load(log.before)];
 }

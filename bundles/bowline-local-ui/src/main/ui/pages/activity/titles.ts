@@ -49,4 +49,4 @@ const TITLES: Record<string, string> = {
   'update.unfreeze': 'Updates unfrozen',
 };
 
-export const titleOf = (act: string) => TITLES[act] ?? act;
+export const titleOf = (action: string) => TITLES[action] ?? action;

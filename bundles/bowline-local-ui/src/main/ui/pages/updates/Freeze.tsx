@@ -65,7 +65,7 @@ function FrozenBy({ frozen }: { frozen: Freeze }) {
       <Notice kind="warn">
         <strong>Updates are frozen: {frozen.reason}</strong>
         <p>
-          By {who} ({frozen.by.face}) on {dateTime(frozen.at)}. No rollout begins or goes on.
+          By {who} ({frozen.by.via}) on {dateTime(frozen.at)}. No rollout begins or goes on.
         </p>
         <div class="notice-actions">
           <Button icon="play" reason={cannotFreeze(state)} onClick={() => ask(true)}>

@@ -47,7 +47,7 @@ export function History({ updates }: { updates: Updates }) {
                 ))}
               </td>
               <td data-label="Ordered by">
-                {actorName(state, line.orderedBy.name)} <small>{line.orderedBy.face}</small>
+                {actorName(state, line.orderedBy.name)} <small>{line.orderedBy.via}</small>
               </td>
               <td class="number" data-label="When">
                 {dateTime(line.at)}

@@ -45,7 +45,7 @@ export function RolloutCard({ rollout }: { rollout: Rollout }) {
             {rollout.title} <RolloutChip state={rollout.state} />
           </h2>
           <p class="hint">
-            Ordered by {actorName(state, rollout.orderedBy.name)} ({rollout.orderedBy.face}){' '}
+            Ordered by {actorName(state, rollout.orderedBy.name)} ({rollout.orderedBy.via}){' '}
             {since(rollout.orderedAt)} · {there} of {many(all, 'host')} done
           </p>
         </div>

@@ -70,6 +70,7 @@ class ArchitectureTest {
             Map.entry("floor", "layer, minimum"),
             Map.entry("cellar", "base"),
             Map.entry("door", "server, listener"),
+            Map.entry("face", "via, interface"),
             Map.entry("desk", "commands, service"),
             Map.entry("crew", "hosts"),
             Map.entry("judge", "verifier, check"),

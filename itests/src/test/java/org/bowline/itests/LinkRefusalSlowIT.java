@@ -166,7 +166,7 @@ class LinkRefusalSlowIT {
     private static String lastRefusal(Agent agent) throws IOException {
         JsonNode lines = agent.rest().get("/audit?outcome=refused&most=1").path("items");
         JsonNode line = lines.path(0);
-        return line.at("/act/act").asText() + " " + line.at("/act/cause").asText();
+        return line.at("/event/action").asText() + " " + line.at("/event/cause").asText();
     }
 
     /** Addresses are changed on the host alone, and never through Bowline. */

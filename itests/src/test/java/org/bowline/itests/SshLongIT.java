@@ -226,8 +226,8 @@ class SshLongIT {
     private static Set<String> audited(Agent agent) throws IOException {
         Set<String> actions = new TreeSet<>();
         for (JsonNode line : agent.rest().get("/audit").path("items")) {
-            actions.add(
-                    line.at("/act/act").asText() + " " + line.at("/act/outcome").asText());
+            actions.add(line.at("/event/action").asText() + " "
+                    + line.at("/event/outcome").asText());
         }
         return actions;
     }

@@ -180,7 +180,7 @@ class TakeoverSlowIT {
     private static List<String> auditedActions(Agent agent) throws IOException {
         List<String> actions = new ArrayList<>();
         for (JsonNode line : agent.rest().get("/audit?most=500").path("items")) {
-            actions.add(line.path("act").path("act").asText());
+            actions.add(line.path("event").path("action").asText());
         }
         return actions;
     }

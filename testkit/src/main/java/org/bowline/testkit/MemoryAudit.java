@@ -27,8 +27,8 @@ public final class MemoryAudit implements Audit {
     }
 
     @Override
-    public void record(AuditEvent act) {
-        acts.add(act);
+    public void record(AuditEvent event) {
+        acts.add(event);
     }
 
     /** All lines have one time, so {@code before} leaves out all or none. */
@@ -36,7 +36,7 @@ public final class MemoryAudit implements Audit {
     public AuditPage own(int most, Optional<Instant> before) {
         List<AuditEvent> all = acts();
         List<AuditLine> lines = all.stream()
-                .map(act -> new AuditLine(self, all.indexOf(act) + 1L, time(), act, hash()))
+                .map(event -> new AuditLine(self, all.indexOf(event) + 1L, time(), event, hash()))
                 .sorted((one, other) -> Long.compare(other.number(), one.number()))
                 .filter(line ->
                         before.filter(limit -> !line.time().isBefore(limit)).isEmpty())

@@ -77,7 +77,7 @@ class AuditGroupTest {
     }
 
     private static List<String> details(AuditPage page) {
-        return page.lines().stream().map(line -> line.act().detail()).toList();
+        return page.lines().stream().map(line -> line.event().detail()).toList();
     }
 
     private static List<String> seconds(int... seconds) {

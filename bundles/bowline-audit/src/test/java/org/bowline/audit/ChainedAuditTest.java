@@ -60,7 +60,7 @@ class ChainedAuditTest {
         host.start();
 
         assertThat(host.audit().own(10, Optional.empty()).lines())
-                .extracting(line -> line.act().detail())
+                .extracting(line -> line.event().detail())
                 .containsExactly("9999 more times within 10 s", "No.");
     }
 
@@ -82,7 +82,7 @@ class ChainedAuditTest {
         Files.move(away, audit);
         host.audit().beat();
         assertThat(host.audit().complaint()).isEmpty();
-        assertThat(host.audit().own(1, Optional.empty()).lines().get(0).act().act())
+        assertThat(host.audit().own(1, Optional.empty()).lines().get(0).event().action())
                 .isIn("audit.gap", "audit.mended");
         assertThat(host.audit().verify(host.id()).faults()).isEmpty();
     }

@@ -73,7 +73,9 @@ class ClusterTest extends FiveHosts {
         e.stop();
         refused(Refusal.PEER_UNREACHABLE, () -> a.create(fleet.roles("a", "e")));
         assertThat(a.group.view().revision()).isEqualTo(before);
-        assertThat(a.audit.acts()).extracting(act -> act.cause()).contains("control-plane-even", "peer-unreachable");
+        assertThat(a.audit.acts())
+                .extracting(event -> event.cause())
+                .contains("control-plane-even", "peer-unreachable");
     }
 
     @Test

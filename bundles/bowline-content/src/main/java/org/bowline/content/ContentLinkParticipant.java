@@ -37,7 +37,7 @@ public final class ContentLinkParticipant implements LinkParticipant {
     private static final int MAX_JSON = 4 << 20; // bytes; a gzipped offer could expand to far more
     private static final long MAX_SIZE = 1L << 50; // bytes of one content
     private static final int MAX_REVISION = 1 << 20; // so that there is always a next one
-    private static final int MAX_FACE = 32; // characters
+    private static final int MAX_VIA = 32; // characters
     private static final Instant MAX_TIME = Instant.parse("9999-12-31T23:59:59Z");
 
     private final DiskContentStore store;
@@ -122,7 +122,7 @@ public final class ContentLinkParticipant implements LinkParticipant {
                 && item.size() >= 0
                 && item.size() <= MAX_SIZE
                 && item.revision() >= 1
-                && item.addedBy().face().length() <= MAX_FACE
+                && item.addedBy().via().length() <= MAX_VIA
                 && !item.addedAt().isBefore(Instant.EPOCH)
                 && !item.addedAt().isAfter(MAX_TIME);
     }

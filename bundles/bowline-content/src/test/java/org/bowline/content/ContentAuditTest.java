@@ -57,13 +57,13 @@ class ContentAuditTest extends ContentSiteFixture {
         refused(() -> a.catalog.retire(OTHER, Optional.empty(), Site.ADMIN));
 
         assertThat(b.audit.acts())
-                .extracting(AuditEvent::outcome, AuditEvent::act, AuditEvent::subject, AuditEvent::cause)
+                .extracting(AuditEvent::outcome, AuditEvent::action, AuditEvent::subject, AuditEvent::cause)
                 .containsExactly(
                         line("content.add", "", "use-the-leader"),
                         line("content.retire", item.digest().value(), "use-the-leader"));
         assertThat(b.audit.acts().get(0).detail()).startsWith("x: Use the leader https://");
         assertThat(a.audit.acts())
-                .extracting(AuditEvent::outcome, AuditEvent::act, AuditEvent::subject, AuditEvent::cause)
+                .extracting(AuditEvent::outcome, AuditEvent::action, AuditEvent::subject, AuditEvent::cause)
                 .last()
                 .isEqualTo(line("content.retire", OTHER.value(), "content-unknown"));
     }
@@ -103,7 +103,7 @@ class ContentAuditTest extends ContentSiteFixture {
         refused(() -> a.uploads.finish(wrong.id(), Optional.of(OTHER)));
 
         assertThat(a.audit.acts())
-                .extracting(AuditEvent::actor, AuditEvent::act, AuditEvent::cause)
+                .extracting(AuditEvent::actor, AuditEvent::action, AuditEvent::cause)
                 .containsExactly(
                         tuple(Site.ADMIN, "content.add", "upload-offset"),
                         tuple(Site.ADMIN, "content.add", "upload-too-long"),
@@ -134,7 +134,7 @@ class ContentAuditTest extends ContentSiteFixture {
         await().until(() -> !b.sync.status(item).reason().isEmpty());
         List<AuditEvent> acts = b.audit.acts();
         assertThat(acts).hasSize(1);
-        assertThat(acts.get(0).act()).isEqualTo("content.chunk-refused");
+        assertThat(acts.get(0).action()).isEqualTo("content.chunk-refused");
         assertThat(acts.get(0).actor()).isEqualTo(Actor.SYSTEM);
         assertThat(acts.get(0).subject()).isEqualTo(a.identity.id().value());
         assertThat(acts.get(0).cause()).isEqualTo("checksum-mismatch");

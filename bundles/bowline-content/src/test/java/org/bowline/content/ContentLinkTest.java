@@ -19,7 +19,7 @@ class ContentLinkTest {
     private static final String DIGEST = "sha256:" + "a".repeat(64);
     private static final String ITEM = """
             {"digest":"%s","name":"os.tar","revision":1,"size":70000,"kind":"file","manifest":"%s",
-             "addedBy":{"name":"anna","face":"rest"},"addedOn":"%s","addedAt":"2026-01-01T00:00:00Z"}
+             "addedBy":{"name":"anna","via":"rest"},"addedOn":"%s","addedAt":"2026-01-01T00:00:00Z"}
             """;
 
     private final TestIdentity self = new TestIdentity();

@@ -128,7 +128,7 @@ final class TestAgent implements Closeable {
     /** What was asked of it and how that ended, as {@code act outcome cause}. */
     List<String> recorded() {
         return audit.acts().stream()
-                .map(act -> (act.act() + " " + act.outcome() + " " + act.cause())
+                .map(act -> (act.action() + " " + act.outcome() + " " + act.cause())
                         .toLowerCase(Locale.ROOT)
                         .strip())
                 .toList();

@@ -33,7 +33,7 @@ record AuditQuery(AuditSearch search, Optional<Integer> most, Optional<Instant> 
         AuditSearch search = new AuditSearch(
                 !own,
                 own || host.equals("all") ? Optional.empty() : Optional.of(host(host)),
-                exchange.query("act"),
+                exchange.query("action"),
                 exchange.query("actor"),
                 outcome.isPresent() ? Optional.of(outcome(outcome.get())) : Optional.empty());
         return new AuditQuery(

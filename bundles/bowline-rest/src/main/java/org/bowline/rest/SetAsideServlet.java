@@ -72,7 +72,7 @@ public final class SetAsideServlet extends ApiServlet {
     }
 
     /** The same fields as an {@code ActionPlan}. */
-    private record Drop(String act, List<Change> changes, List<String> stays, Optional<Reason> refused) {
+    private record Drop(String action, List<Change> changes, List<String> stays, Optional<Reason> refused) {
         private record Change(String host, String what) {}
     }
 

@@ -32,14 +32,14 @@ class AuditQueryTest {
         int mostReads = Integer.MAX_VALUE;
         int awayFrom; // the read from which on the other host does not answer
 
-        void add(long second, String act) {
+        void add(long second, String action) {
             lines.add(
                     0,
                     new AuditLine(
                             FakePairing.SELF,
                             lines.size() + 1L,
                             Instant.ofEpochSecond(second),
-                            AuditEvent.done(ANN, act, "", "Done"),
+                            AuditEvent.done(ANN, action, "", "Done"),
                             "0".repeat(64)));
         }
 
@@ -67,8 +67,8 @@ class AuditQueryTest {
         }
 
         @Override
-        public void record(AuditEvent act) {
-            add(lines.size(), act.act());
+        public void record(AuditEvent event) {
+            add(lines.size(), event.action());
         }
 
         @Override
@@ -79,12 +79,12 @@ class AuditQueryTest {
 
     private final Log log = new Log();
 
-    private static AuditQuery query(int most, Optional<Instant> before, String act) {
+    private static AuditQuery query(int most, Optional<Instant> before, String action) {
         return new AuditQuery(
                 new AuditSearch(
                         false,
                         Optional.empty(),
-                        Optional.of(act).filter(word -> !word.isEmpty()),
+                        Optional.of(action).filter(word -> !word.isEmpty()),
                         Optional.empty(),
                         Optional.empty()),
                 Optional.of(most),
@@ -92,11 +92,11 @@ class AuditQueryTest {
     }
 
     /** Every line that somebody sees who follows {@code next} to the end. */
-    private List<Long> numbers(int most, String act) throws IOException {
+    private List<Long> numbers(int most, String action) throws IOException {
         List<Long> seen = new ArrayList<>();
         Optional<Instant> next = Optional.empty();
         do {
-            AuditSearch.Result page = query(most, next, act).page(log);
+            AuditSearch.Result page = query(most, next, action).page(log);
             assertThat(page.items()).hasSizeLessThanOrEqualTo(most);
             page.items().forEach(line -> seen.add(line.number()));
             next = page.next();

@@ -40,13 +40,13 @@ class AuditRecordsTest {
 
     private List<String> told() {
         return api.audit.acts().stream()
-                .map(act -> String.join(
+                .map(event -> String.join(
                         " ",
-                        act.actor().name(),
-                        act.act(),
-                        act.subject(),
-                        act.outcome().name().toLowerCase(),
-                        act.cause()))
+                        event.actor().name(),
+                        event.action(),
+                        event.subject(),
+                        event.outcome().name().toLowerCase(),
+                        event.cause()))
                 .toList();
     }
 
@@ -137,7 +137,7 @@ class AuditRecordsTest {
             assertThat(first.audit.acts())
                     .extracting(AuditEvent::cause)
                     .containsExactly("setup-code-wrong", "", "setup-done");
-            assertThat(first.audit.acts()).extracting(AuditEvent::act).containsOnly("setup.admin");
+            assertThat(first.audit.acts()).extracting(AuditEvent::action).containsOnly("setup.admin");
             assertThat(first.audit.acts())
                     .extracting(AuditEvent::subject)
                     .containsExactly("unknown user", "eve", "eve");

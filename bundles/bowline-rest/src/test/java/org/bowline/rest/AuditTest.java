@@ -40,10 +40,10 @@ class AuditTest {
 
     private List<String> acts(String query) throws Exception {
         JsonNode items = TestApi.json(api.get("operator", "/audit" + query)).path("items");
-        return items.findValues("act").stream()
+        return items.findValues("event").stream()
                 .filter(JsonNode::isObject)
-                .map(act -> act.path("act").asText() + " by "
-                        + act.at("/actor/name").asText())
+                .map(event -> event.path("action").asText() + " by "
+                        + event.at("/actor/name").asText())
                 .toList();
     }
 
@@ -56,8 +56,8 @@ class AuditTest {
 
     @Test
     void showsWhatFits() throws Exception {
-        assertThat(acts("?act=link")).containsExactly("link.join by bob", "link.join by ann");
-        assertThat(acts("?act=link.join&actor=ann")).containsExactly("link.join by ann");
+        assertThat(acts("?action=link")).containsExactly("link.join by bob", "link.join by ann");
+        assertThat(acts("?action=link.join&actor=ann")).containsExactly("link.join by ann");
         assertThat(acts("?outcome=refused")).containsExactly("link.join by bob");
         assertThat(acts("?actor=nobody")).isEmpty();
         assertThat(acts("?before=2000-01-01T00:00:00Z")).isEmpty();
@@ -86,14 +86,14 @@ class AuditTest {
 
     @Test
     void givesAllOfItAsAFile() throws Exception {
-        HttpResponse<String> file = api.get("operator", "/audit?format=jsonl&act=link");
+        HttpResponse<String> file = api.get("operator", "/audit?format=jsonl&action=link");
 
         assertThat(file.headers().firstValue("Content-Type")).hasValue("application/jsonl");
         assertThat(file.headers().firstValue("Content-Disposition").orElse("")).startsWith("attachment");
         List<String> lines = file.body().lines().toList();
         assertThat(lines).hasSize(3);
         Contract.check("/components/schemas/AuditEnd", RestJson.mapper().readTree(lines.get(2)), "the end");
-        assertThat(RestJson.mapper().readTree(lines.get(0)).at("/act/cause").asText())
+        assertThat(RestJson.mapper().readTree(lines.get(0)).at("/event/cause").asText())
                 .isEqualTo("token-used");
         assertThat(api.get("operator", "/audit?format=jsonl&most=1").body().lines())
                 .hasSize(2);

@@ -133,7 +133,7 @@ public final class FakePairing implements Pairing {
 
     @Override
     public LeaderView startLeading(Actor actor) {
-        acts.add("start by " + actor.name() + " through " + actor.face());
+        acts.add("start by " + actor.name() + " through " + actor.via());
         leading = true;
         changed();
         return leader();
@@ -230,10 +230,10 @@ public final class FakePairing implements Pairing {
     }
 
     @Override
-    public ActionPlan plan(ActionPlan.Action act, Optional<HostId> host) {
+    public ActionPlan plan(ActionPlan.Action action, Optional<HostId> host) {
         String on = host.map(HostId::value).orElse("this host");
         return new ActionPlan(
-                act, List.of(new ActionPlan.Change(on, "It changes")), List.of("Content stays"), planRefused);
+                action, List.of(new ActionPlan.Change(on, "It changes")), List.of("Content stays"), planRefused);
     }
 
     @Override

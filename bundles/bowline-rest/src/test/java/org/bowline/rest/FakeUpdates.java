@@ -145,7 +145,7 @@ final class FakeUpdates implements Updates {
     public String start(Digest release, int maxFailures, Actor actor) throws IOException {
         mustKnow(release);
         String most = maxFailures == 0 ? "" : ", may fail on " + maxFailures;
-        acts.add("start by " + actor.name() + " through " + actor.face() + most);
+        acts.add("start by " + actor.name() + " through " + actor.via() + most);
         return begin("r1", Optional.of(release), "bowline 0.1.1", actor);
     }
 

@@ -111,7 +111,7 @@ class HostsTest {
         HttpResponse<String> answer = api.send("operator", method, dry, "");
         assertThat(answer.statusCode()).isEqualTo(200);
         var plan = TestApi.json(answer);
-        return plan.path("act").asText() + " "
+        return plan.path("action").asText() + " "
                 + plan.path("changes").get(0).path("host").asText();
     }
 

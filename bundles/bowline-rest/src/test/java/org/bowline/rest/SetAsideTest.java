@@ -100,7 +100,7 @@ class SetAsideTest {
         assertThat(done.statusCode()).isEqualTo(204);
         assertThat(api.group.asides).extracting(SetAsideChanges::id).containsExactly("second");
         AuditEvent recorded = api.audit.acts().get(0);
-        assertThat(recorded.act()).isEqualTo("group.drop-aside");
+        assertThat(recorded.action()).isEqualTo("group.drop-aside");
         assertThat(recorded.actor().name()).isEqualTo("admin-token");
         assertThat(recorded.subject()).isEqualTo("first");
         assertThat(TestApi.problem(api.send("admin", "DELETE", "/group/aside/first", "")))

@@ -78,7 +78,7 @@ class GroupSettingsTest {
         assertThat(follower.setting(NTP).cannotChange()).isPresent();
         assertThat(leader.setting(NTP).cannotChange()).isEmpty();
         assertThat(follower.audit.acts())
-                .extracting(AuditEvent::act, AuditEvent::cause)
+                .extracting(AuditEvent::action, AuditEvent::cause)
                 .containsExactly(tuple("settings.change", "use-the-leader"));
     }
 

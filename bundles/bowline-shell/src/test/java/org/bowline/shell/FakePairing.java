@@ -121,7 +121,7 @@ public final class FakePairing implements Pairing {
             throw new RefusedException(
                     cannotStart.get().refusal(), cannotStart.get().detail());
         }
-        acts.add("start by " + actor.name() + " in " + actor.face());
+        acts.add("start by " + actor.name() + " in " + actor.via());
         leading = true;
         return leader();
     }
@@ -218,17 +218,17 @@ public final class FakePairing implements Pairing {
     }
 
     @Override
-    public ActionPlan plan(ActionPlan.Action act, Optional<HostId> host) {
+    public ActionPlan plan(ActionPlan.Action action, Optional<HostId> host) {
         String name = rows.get(rows.size() - 1).name();
         return new ActionPlan(
-                act,
-                List.of(new ActionPlan.Change(name, "It hears of " + act + ".")),
+                action,
+                List.of(new ActionPlan.Change(name, "It hears of " + action + ".")),
                 List.of("All content."),
-                refusal(act, host));
+                refusal(action, host));
     }
 
-    private Optional<Reason> refusal(ActionPlan.Action act, Optional<HostId> host) {
-        return switch (act) {
+    private Optional<Reason> refusal(ActionPlan.Action action, Optional<HostId> host) {
+        return switch (action) {
             case UNLINK ->
                 host.isPresent() || follower
                         ? Optional.empty()

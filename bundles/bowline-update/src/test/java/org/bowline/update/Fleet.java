@@ -301,7 +301,7 @@ final class Fleet implements AutoCloseable {
         /** What was asked of it and how that ended, as {@code action outcome cause}. */
         List<String> recorded() {
             return audit.acts().stream()
-                    .map(event -> (event.act() + " " + event.outcome() + " " + event.cause())
+                    .map(event -> (event.action() + " " + event.outcome() + " " + event.cause())
                             .toLowerCase(java.util.Locale.ROOT)
                             .strip())
                     .toList();

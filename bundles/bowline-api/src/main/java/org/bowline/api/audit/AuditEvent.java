@@ -10,19 +10,19 @@ import org.bowline.api.RefusedException;
  * not even in part.
  *
  * @param actor who asked for it
- * @param act what, as module and verb: {@code link.join}, {@code leader.start}, {@code session.open}
+ * @param action what, as module and verb: {@code link.join}, {@code leader.start}, {@code session.open}
  * @param subject on what: a host id, a digest, a user's name; empty if on this host itself
  * @param outcome how it ended
  * @param cause the refusal's code, such as {@code token-expired}; empty if it was done
  * @param detail one sentence for people
  */
-public record AuditEvent(Actor actor, String act, String subject, Outcome outcome, String cause, String detail) {
+public record AuditEvent(Actor actor, String action, String subject, Outcome outcome, String cause, String detail) {
     /** Characters that a detail may have; what is longer is cut. */
     public static final int MOST_DETAIL = 500;
 
     public AuditEvent {
-        if (!act.matches("[a-z]+(\\.[a-z-]+)+")) {
-            throw new IllegalArgumentException("action " + act + ", expected module and verb");
+        if (!action.matches("[a-z]+(\\.[a-z-]+)+")) {
+            throw new IllegalArgumentException("action " + action + ", expected module and verb");
         }
         detail = detail.length() > MOST_DETAIL ? detail.substring(0, MOST_DETAIL) : detail;
     }
@@ -41,19 +41,19 @@ public record AuditEvent(Actor actor, String act, String subject, Outcome outcom
     }
 
     /** Something that was done. */
-    public static AuditEvent done(Actor actor, String act, String subject, String detail) {
-        return new AuditEvent(actor, act, subject, Outcome.DONE, "", detail);
+    public static AuditEvent done(Actor actor, String action, String subject, String detail) {
+        return new AuditEvent(actor, action, subject, Outcome.DONE, "", detail);
     }
 
     /** Something that was refused or failed, by what it threw. */
-    public static AuditEvent failed(Actor actor, String act, String subject, IOException why) {
+    public static AuditEvent failed(Actor actor, String action, String subject, IOException why) {
         return why instanceof RefusedException refused
-                ? refused(actor, act, subject, refused.refusal().code(), refused.detail())
-                : new AuditEvent(actor, act, subject, Outcome.FAILED, "", why.toString());
+                ? refused(actor, action, subject, refused.refusal().code(), refused.detail())
+                : new AuditEvent(actor, action, subject, Outcome.FAILED, "", why.toString());
     }
 
     /** Something that was refused. */
-    public static AuditEvent refused(Actor actor, String act, String subject, String cause, String detail) {
-        return new AuditEvent(actor, act, subject, Outcome.REFUSED, cause, detail);
+    public static AuditEvent refused(Actor actor, String action, String subject, String cause, String detail) {
+        return new AuditEvent(actor, action, subject, Outcome.REFUSED, cause, detail);
     }
 }

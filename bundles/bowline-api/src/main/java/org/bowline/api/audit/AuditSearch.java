@@ -15,14 +15,14 @@ import org.bowline.api.identity.HostId;
  *
  * @param all whether the logs of all hosts are read, or only that of this host
  * @param host only the lines of this host, among all
- * @param act the whole action, or its module: {@code link} means every {@code link.…}
+ * @param action the whole action, or its module: {@code link} means every {@code link.…}
  * @param actor who asked for it
  * @param outcome how it ended
  */
 public record AuditSearch(
         boolean all,
         Optional<HostId> host,
-        Optional<String> act,
+        Optional<String> action,
         Optional<String> actor,
         Optional<AuditEvent.Outcome> outcome) {
     /** The most lines that {@link Audit} gives at once. */
@@ -42,8 +42,8 @@ public record AuditSearch(
 
     /** Whether that line is wanted. */
     public boolean fits(AuditLine line) {
-        AuditEvent event = line.act();
-        return act.stream().allMatch(word -> (event.act() + ".").startsWith(word + "."))
+        AuditEvent event = line.event();
+        return action.stream().allMatch(word -> (event.action() + ".").startsWith(word + "."))
                 && host.stream().allMatch(line.host()::equals)
                 && actor.stream().allMatch(event.actor().name()::equals)
                 && outcome.stream().allMatch(event.outcome()::equals);
@@ -61,7 +61,7 @@ public record AuditSearch(
      * Finds at most so many lines. It reads a limited number of pages, so it may find fewer and still have a next time.
      */
     public Result find(Audit audit, int most, Optional<Instant> before) throws IOException {
-        boolean unfiltered = host.isEmpty() && act.isEmpty() && actor.isEmpty() && outcome.isEmpty();
+        boolean unfiltered = host.isEmpty() && action.isEmpty() && actor.isEmpty() && outcome.isEmpty();
         List<AuditLine> found = new ArrayList<>();
         Map<HostId, String> missing = new TreeMap<>();
         Optional<Instant> next = before;

@@ -6,20 +6,20 @@ import java.util.Optional;
 import org.bowline.api.Reason;
 
 /**
- * What an act would do, before Confirm.
+ * What an action would do, before Confirm.
  *
- * @param act which one
+ * @param action which one
  * @param changes what will change on which host, the acting host's first
  * @param stays what stays as it is, a line each
  * @param refused why it cannot be done now; empty if it can
  */
-public record ActionPlan(Action act, List<Change> changes, List<String> stays, Optional<Reason> refused) {
+public record ActionPlan(Action action, List<Change> changes, List<String> stays, Optional<Reason> refused) {
     public ActionPlan {
         changes = List.copyOf(changes);
         stays = List.copyOf(stays);
     }
 
-    /** An act that can be planned. */
+    /** An action that can be planned. */
     public enum Action {
         /** A follower leaves; without a host: this one. */
         @JsonProperty("unlink")

@@ -74,8 +74,8 @@ public final class ChainCheck {
                 seen.add(head);
             }
         }
-        if (parsed.act().act().equals(LineCodec.DROPPED)) {
-            dropped(parsed.act().subject());
+        if (parsed.event().action().equals(LineCodec.DROPPED)) {
+            dropped(parsed.event().subject());
         }
     }
 

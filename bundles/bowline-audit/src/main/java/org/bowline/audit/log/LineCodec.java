@@ -28,8 +28,8 @@ import org.jspecify.annotations.Nullable;
  *   <li>{@code time}: RFC 3339 in UTC with milliseconds; no two lines of a host have the same, as long as its clock is
  *       not set back
  *   <li>{@code host}: whose log it is
- *   <li>{@code actor}, {@code face}: who asked, and how it was asked for
- *   <li>{@code act}, {@code subject}, {@code outcome}, {@code cause}, {@code detail}: as {@link AuditEvent} says
+ *   <li>{@code actor}, {@code via}: who asked, and how it was asked for
+ *   <li>{@code action}, {@code subject}, {@code outcome}, {@code cause}, {@code detail}: as {@link AuditEvent} says
  *   <li>{@code prev}: SHA-256 of the line before as it is in the file, without its line feed, as hex; 64 zeros in the
  *       first line of all
  * </ul>
@@ -50,7 +50,7 @@ public final class LineCodec {
     static final String DROPPED = "audit.dropped";
 
     private static final int MOST_TEXT = 300; // characters of a subject
-    private static final int MOST_CODE = 100; // characters of a cause, a face or an action
+    private static final int MOST_CODE = 100; // characters of a cause, an action or via
     private static final int MOST_NAME = 128; // characters of an actor
     private static final int HASH = 64; // characters of a hash
     private static final Instant EARLIEST = Instant.parse("0000-01-01T00:00:00Z");
@@ -64,15 +64,15 @@ public final class LineCodec {
     private LineCodec() {}
 
     @JsonPropertyOrder({
-        "number", "time", "host", "actor", "face", "act", "subject", "outcome", "cause", "detail", "prev"
+        "number", "time", "host", "actor", "via", "action", "subject", "outcome", "cause", "detail", "prev"
     })
     record Fields(
             long number,
             String time,
             HostId host,
             String actor,
-            String face,
-            String act,
+            String via,
+            String action,
             String subject,
             AuditEvent.Outcome outcome,
             String cause,
@@ -80,15 +80,15 @@ public final class LineCodec {
             String prev) {
         boolean whole() {
             return number > 0
-                    && Stream.of(time, host, actor, face, act, subject, outcome, cause, detail, prev)
+                    && Stream.of(time, host, actor, via, action, subject, outcome, cause, detail, prev)
                             .allMatch(Objects::nonNull);
         }
 
         /** Whether no text is longer than those that are written. */
         boolean small() {
             return actor.length() <= MOST_NAME
-                    && face.length() <= MOST_CODE
-                    && act.length() <= MOST_CODE
+                    && via.length() <= MOST_CODE
+                    && action.length() <= MOST_CODE
                     && subject.length() <= MOST_TEXT
                     && cause.length() <= MOST_CODE
                     && detail.length() <= AuditEvent.MOST_DETAIL
@@ -103,8 +103,8 @@ public final class LineCodec {
                 TIME.format(time),
                 host,
                 clean(event.actor().name(), MOST_NAME),
-                clean(event.actor().face(), MOST_CODE),
-                event.act(),
+                clean(event.actor().via(), MOST_CODE),
+                event.action(),
                 clean(event.subject(), MOST_TEXT),
                 event.outcome(),
                 clean(event.cause(), MOST_CODE),
@@ -133,8 +133,8 @@ public final class LineCodec {
         }
         try {
             AuditEvent event = new AuditEvent(
-                    new Actor(fields.actor, fields.face),
-                    fields.act,
+                    new Actor(fields.actor, fields.via),
+                    fields.action,
                     fields.subject,
                     fields.outcome,
                     fields.cause,

@@ -13,7 +13,7 @@ import org.bowline.api.audit.AuditEvent;
 
 /**
  * Keeps a flood from rotating the log away. What was not done is written at once the first time; what is like it (same
- * actor, face, action, subject, outcome and cause) in the ten seconds from then on is only counted, and one more line
+ * actor, via, action, subject, outcome and cause) in the ten seconds from then on is only counted, and one more line
  * names the count. Of events that differ in actor or subject only, more than {@value #MOST} in those ten seconds are
  * counted together, in a line of the system. What was done is never counted instead.
  *
@@ -38,7 +38,7 @@ public final class RepeatFilter {
 
     private record Key(Actor actor, String action, String subject, AuditEvent.Outcome outcome, String cause) {
         static Key of(AuditEvent event) {
-            return new Key(event.actor(), event.act(), event.subject(), event.outcome(), event.cause());
+            return new Key(event.actor(), event.action(), event.subject(), event.outcome(), event.cause());
         }
 
         Key kind() {

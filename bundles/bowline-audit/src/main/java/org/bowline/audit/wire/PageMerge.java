@@ -70,10 +70,10 @@ public final class PageMerge {
     }
 
     private static long letters(AuditLine line) {
-        AuditEvent event = line.act();
+        AuditEvent event = line.event();
         return FRAME
                 + event.actor().name().length()
-                + event.actor().face().length()
+                + event.actor().via().length()
                 + event.subject().length()
                 + event.cause().length()
                 + event.detail().length();

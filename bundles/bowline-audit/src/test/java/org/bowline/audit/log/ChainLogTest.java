@@ -122,8 +122,8 @@ class ChainLogTest {
             log.append(TestLog.event("after"));
 
             assertThat(TestLog.verify(log).faults()).as("torn after " + torn).isEmpty();
-            assertThat(TestLog.lines(log, 10).get(1).act().act()).isEqualTo("audit.mended");
-            assertThat(TestLog.lines(log, 10).get(1).act().detail()).startsWith(torn + " bytes");
+            assertThat(TestLog.lines(log, 10).get(1).event().action()).isEqualTo("audit.mended");
+            assertThat(TestLog.lines(log, 10).get(1).event().detail()).startsWith(torn + " bytes");
             assertThat(log.newest().number()).isEqualTo(3);
             log.close();
         }
@@ -139,7 +139,7 @@ class ChainLogTest {
         ChainLog log = testLog.open();
 
         assertThat(TestLog.verify(log).faults()).isEmpty();
-        assertThat(TestLog.lines(log, 1).get(0).act().detail()).startsWith("100000 bytes");
+        assertThat(TestLog.lines(log, 1).get(0).event().detail()).startsWith("100000 bytes");
     }
 
     @Test
@@ -172,8 +172,8 @@ class ChainLogTest {
         assertThat(verdict.faults()).isEmpty();
         assertThat(verdict.first()).isGreaterThan(50);
         assertThat(TestLog.lines(log, 1000)).anySatisfy(line -> {
-            assertThat(line.act().act()).isEqualTo("audit.dropped");
-            assertThat(line.act().subject()).isEqualTo(String.valueOf(verdict.first()));
+            assertThat(line.event().action()).isEqualTo("audit.dropped");
+            assertThat(line.event().subject()).isEqualTo(String.valueOf(verdict.first()));
         });
     }
 

@@ -15,8 +15,8 @@ class LineCodecTest {
     private static final Instant NOON = Instant.parse("2026-01-02T12:00:00Z");
 
     private static final String GOLDEN = "{\"number\":7,\"time\":\"2026-01-02T12:00:00.000Z\","
-            + "\"host\":\"aaaaaaaaaaaaaaaaaaaaaaaaaa\",\"actor\":\"anna\",\"face\":\"rest\","
-            + "\"act\":\"link.join\",\"subject\":\"bbbb\",\"outcome\":\"refused\","
+            + "\"host\":\"aaaaaaaaaaaaaaaaaaaaaaaaaa\",\"actor\":\"anna\",\"via\":\"rest\","
+            + "\"action\":\"link.join\",\"subject\":\"bbbb\",\"outcome\":\"refused\","
             + "\"cause\":\"token-expired\",\"detail\":\"The token expired.\","
             + "\"prev\":\"0000000000000000000000000000000000000000000000000000000000000000\"}";
 
@@ -27,7 +27,7 @@ class LineCodecTest {
         byte[] line = LineCodec.write(TestLog.HOST, 7, NOON, event, LineCodec.NO_LINE);
 
         assertThat(new String(line, StandardCharsets.UTF_8)).isEqualTo(GOLDEN);
-        assertThat(Sha256.hex(line)).isEqualTo("7932e77b6dbc498695bce5a06009ad0e77b6294a3d6aa4afa67aaba92cb3084d");
+        assertThat(Sha256.hex(line)).isEqualTo("45804c4af690a70e0fd6d21762c23fcab5557047c4b14f3984b435dd2fc6b5b4");
     }
 
     @Test
@@ -38,7 +38,7 @@ class LineCodecTest {
         assertThat(line.parsed().number()).isEqualTo(7);
         assertThat(line.parsed().time()).isEqualTo(NOON);
         assertThat(line.parsed().host()).isEqualTo(TestLog.HOST);
-        assertThat(line.parsed().act())
+        assertThat(line.parsed().event())
                 .isEqualTo(
                         AuditEvent.refused(TestLog.ANNA, "link.join", "bbbb", "token-expired", "The token expired."));
     }
@@ -62,8 +62,8 @@ class LineCodecTest {
         assertThat(new String(line, StandardCharsets.UTF_8))
                 .doesNotContain("\n")
                 .contains("?");
-        assertThat(LineCodec.read(line).parsed().act().subject()).isEqualTo("\"}\r\n");
-        assertThat(LineCodec.read(line).parsed().act().actor().name()).isEqualTo("a\nb");
+        assertThat(LineCodec.read(line).parsed().event().subject()).isEqualTo("\"}\r\n");
+        assertThat(LineCodec.read(line).parsed().event().actor().name()).isEqualTo("a\nb");
     }
 
     @Test
@@ -75,7 +75,7 @@ class LineCodecTest {
         byte[] line = LineCodec.write(TestLog.HOST, Long.MAX_VALUE, NOON, event, LineCodec.NO_LINE);
 
         assertThat(line.length).isLessThan(LineCodec.LONGEST);
-        assertThat(LineCodec.read(line).parsed().act().detail()).hasSize(AuditEvent.MOST_DETAIL);
+        assertThat(LineCodec.read(line).parsed().event().detail()).hasSize(AuditEvent.MOST_DETAIL);
         assertThat(TimeIndex.time(line)).hasValue(NOON.toEpochMilli());
     }
 

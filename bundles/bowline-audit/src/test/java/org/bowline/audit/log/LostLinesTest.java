@@ -84,9 +84,11 @@ class LostLinesTest {
         log.append(TestLog.event("after"));
 
         List<AuditLine> lines = TestLog.lines(log, 10);
-        assertThat(lines).extracting(line -> line.act().act()).containsExactly("link.join", "audit.gap", "link.join");
-        assertThat(lines.get(1).act().outcome()).isEqualTo(AuditEvent.Outcome.FAILED);
-        assertThat(lines.get(1).act().detail())
+        assertThat(lines)
+                .extracting(line -> line.event().action())
+                .containsExactly("link.join", "audit.gap", "link.join");
+        assertThat(lines.get(1).event().outcome()).isEqualTo(AuditEvent.Outcome.FAILED);
+        assertThat(lines.get(1).event().detail())
                 .isEqualTo("2 lines could not be written between 2026-01-02T03:04:05.678Z and"
                         + " 2026-01-02T03:05:05.678Z: No space left on device");
         assertThat(log.gap()).isEmpty();
@@ -104,7 +106,9 @@ class LostLinesTest {
         full = false;
         log.mend();
 
-        assertThat(TestLog.lines(log, 10)).extracting(line -> line.act().act()).containsExactly("audit.gap");
+        assertThat(TestLog.lines(log, 10))
+                .extracting(line -> line.event().action())
+                .containsExactly("audit.gap");
     }
 
     @Test
@@ -123,7 +127,9 @@ class LostLinesTest {
         full = false;
         ChainLog next = open();
 
-        assertThat(TestLog.lines(next, 10)).extracting(line -> line.act().act()).contains("audit.gap");
+        assertThat(TestLog.lines(next, 10))
+                .extracting(line -> line.event().action())
+                .contains("audit.gap");
         assertThat(TestLog.verify(next).faults()).isEmpty();
         assertThat(reserve).exists();
     }
@@ -152,7 +158,7 @@ class LostLinesTest {
         log.append(TestLog.event("after"));
 
         assertThat(TestLog.lines(log, 10))
-                .extracting(line -> line.act().act())
+                .extracting(line -> line.event().action())
                 .containsExactly("link.join", "audit.gap");
     }
 }

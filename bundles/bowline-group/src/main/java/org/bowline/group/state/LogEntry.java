@@ -20,7 +20,7 @@ import org.slf4j.LoggerFactory;
  * object in UTF-8:
  *
  * <pre>{@code
- * {"version":1,"actor":{"name":"anna","face":"rest"},"host":"aaaa…","time":"2026-09-21T14:13:20Z",
+ * {"version":1,"actor":{"name":"anna","via":"rest"},"host":"aaaa…","time":"2026-09-21T14:13:20Z",
  *  "changes":[{"kind":"put","slice":"content","key":"disk.img","value":"eyJ9"}],
  *  "preconditions":[{"slice":"content","key":"disk.img","revision":0}]}
  * }</pre>

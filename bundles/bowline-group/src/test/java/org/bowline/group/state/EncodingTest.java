@@ -122,7 +122,7 @@ class EncodingTest {
     @Test
     void whatALaterReleaseAddsIsLeftOut() throws IOException {
         byte[] later = bytes("""
-                {"version":1,"actor":{"name":"anna","face":"rest"},"host":"aaaaaaaaaaaaaaaaaaaaaaaaaa",
+                {"version":1,"actor":{"name":"anna","via":"rest"},"host":"aaaaaaaaaaaaaaaaaaaaaaaaaa",
                  "time":"1970-01-01T00:00:00.001Z","new":[1],"preconditions":[],
                  "changes":[{"kind":"dance","z":1},{"kind":"remove","slice":"x","key":"y","z":2}]}""");
 
@@ -134,7 +134,7 @@ class EncodingTest {
     @Test
     void aHigherVersionStopsTheReader() {
         byte[] later = bytes("""
-                {"version":2,"actor":{"name":"anna","face":"rest"},"host":"aaaaaaaaaaaaaaaaaaaaaaaaaa",
+                {"version":2,"actor":{"name":"anna","via":"rest"},"host":"aaaaaaaaaaaaaaaaaaaaaaaaaa",
                  "time":"1970-01-01T00:00:00.001Z","changes":[],"preconditions":[]}""");
 
         assertThatThrownBy(() -> LogEntry.of(later))
@@ -160,7 +160,7 @@ class EncodingTest {
 
     private static String entry(String actor, String changes) {
         return """
-                {"version":1,"actor":{"name":"%s","face":"rest"},"host":"aaaaaaaaaaaaaaaaaaaaaaaaaa",
+                {"version":1,"actor":{"name":"%s","via":"rest"},"host":"aaaaaaaaaaaaaaaaaaaaaaaaaa",
                  "time":"1970-01-01T00:00:00.001Z","changes":%s,"preconditions":[]}""".formatted(actor, changes);
     }
 

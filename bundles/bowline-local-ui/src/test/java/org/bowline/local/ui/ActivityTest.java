@@ -87,7 +87,7 @@ class ActivityTest extends PageTest {
     }
 
     @Test
-    void filtersNarrowTheListByActActorOutcomeAndHost() throws Exception {
+    void filtersNarrowTheListByActionActorOutcomeAndHost() throws Exception {
         browser.open("/activity");
         browser.see("Generates tokens");
 
@@ -99,11 +99,11 @@ class ActivityTest extends PageTest {
         browser.seeNo("Generates tokens");
         browser.see("Linked to edge-1 at 192.0.2.10.");
         browser.press("Show all");
-        browser.pick("Act", "leader.start");
+        browser.pick("Action", "leader.start");
         browser.seeNo("From 192.0.2.77");
         browser.see("Generates tokens");
         browser.press("Show all");
-        browser.pick("Act", "all of link");
+        browser.pick("Action", "all of link");
         browser.seeNo("From 192.0.2.77");
         browser.see("Linked to edge-1 at 192.0.2.10.", "Refused: token-expired");
         browser.press("Show all");

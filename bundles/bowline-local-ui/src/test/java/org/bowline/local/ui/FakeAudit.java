@@ -33,9 +33,9 @@ record FakeAudit(FakeState state) {
         if (!"all".equals(host)) {
             lines.removeIf(line -> !line.path("host").asText().equals(host));
         }
-        lines.removeIf(line -> differs(line.path("act").path("act"), request, "act"));
-        lines.removeIf(line -> differs(line.at("/act/actor/name"), request, "actor"));
-        lines.removeIf(line -> differs(line.path("act").path("outcome"), request, "outcome"));
+        lines.removeIf(line -> differs(line.path("event").path("action"), request, "action"));
+        lines.removeIf(line -> differs(line.at("/event/actor/name"), request, "actor"));
+        lines.removeIf(line -> differs(line.path("event").path("outcome"), request, "outcome"));
         return page;
     }
 

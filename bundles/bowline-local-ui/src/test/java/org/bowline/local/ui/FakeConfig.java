@@ -107,7 +107,7 @@ record FakeConfig(FakeState state) {
                 .putNull("cannotRevert")
                 .putObject("actor")
                 .put("name", "admin")
-                .put("face", "rest");
+                .put("via", "rest");
         lines.insert(0, line);
         state.put(JOURNAL, journal);
         ((ObjectNode) setting.path("values")).setAll((ObjectNode) values);

@@ -120,12 +120,12 @@ public final class SignInAudit {
         if (waiting.size() >= MOST_WAITING) {
             LOG.warn(
                     "The audit is away; {} of {} is not recorded",
-                    event.act(),
+                    event.action(),
                     event.actor().name());
             return;
         }
         String detail = event.detail() + ", at " + clock.instant().truncatedTo(ChronoUnit.SECONDS);
         waiting.add(
-                new AuditEvent(event.actor(), event.act(), event.subject(), event.outcome(), event.cause(), detail));
+                new AuditEvent(event.actor(), event.action(), event.subject(), event.outcome(), event.cause(), detail));
     }
 }

@@ -113,7 +113,7 @@ public abstract class BowlineCommand implements Action {
                 .find(Audit.class)
                 .ifPresentOrElse(
                         audit -> audit.record(event),
-                        () -> LOG.warn("The audit is away, so it misses {}: {}", event.act(), event.detail()));
+                        () -> LOG.warn("The audit is away, so it misses {}: {}", event.action(), event.detail()));
     }
 
     /** The session in which the command runs. */

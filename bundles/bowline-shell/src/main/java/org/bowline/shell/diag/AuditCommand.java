@@ -37,9 +37,9 @@ public final class AuditCommand extends ListingCommand {
     @Nullable
     String before;
 
-    @Option(name = "--act", description = "Only this, such as link.join, or link for all of it.")
+    @Option(name = "--action", description = "Only this, such as link.join, or link for all of it.")
     @Nullable
-    String act;
+    String action;
 
     @Option(name = "--actor", description = "Only what this user asked for.")
     @Nullable
@@ -50,7 +50,7 @@ public final class AuditCommand extends ListingCommand {
         int lines = number("--most", most, 1, AuditSearch.PAGE);
         Optional<Instant> limit = time(before);
         AuditSearch search = new AuditSearch(
-                all, Optional.empty(), Optional.ofNullable(act), Optional.ofNullable(actor), Optional.empty());
+                all, Optional.empty(), Optional.ofNullable(action), Optional.ofNullable(actor), Optional.empty());
         AuditSearch.Result page = search.find(service(Audit.class), lines, limit);
         LinkedHosts names = hostNames();
         if (isTree()) {
@@ -79,20 +79,20 @@ public final class AuditCommand extends ListingCommand {
         return new Table<AuditLine>()
                 .column("time", AuditLine::time)
                 .column("host", line -> names.name(line.host()))
-                .column("actor", line -> line.act().actor().name())
-                .column("act", line -> line.act().act())
+                .column("actor", line -> line.event().actor().name())
+                .column("action", line -> line.event().action())
                 .column("subject", line -> subject(line, names))
                 .column("outcome", AuditCommand::outcome)
-                .column("detail", line -> line.act().detail())
-                .wide("cause", line -> line.act().cause())
-                .wide("face", line -> line.act().actor().face())
+                .column("detail", line -> line.event().detail())
+                .wide("cause", line -> line.event().cause())
+                .wide("via", line -> line.event().actor().via())
                 .wide("number", AuditLine::number)
                 .wide("hash", AuditLine::hash)
                 .wide("host-id", AuditLine::host);
     }
 
     private static String subject(AuditLine line, LinkedHosts names) {
-        String subject = line.act().subject();
+        String subject = line.event().subject();
         return names.rows().stream()
                 .filter(row -> row.id().value().equals(subject))
                 .map(HostRow::name)
@@ -101,7 +101,7 @@ public final class AuditCommand extends ListingCommand {
     }
 
     private static ColouredText outcome(AuditLine line) {
-        AuditEvent.Outcome outcome = line.act().outcome();
+        AuditEvent.Outcome outcome = line.event().outcome();
         return ColouredText.state(outcome, outcome == AuditEvent.Outcome.DONE, outcome == AuditEvent.Outcome.REFUSED);
     }
 }

@@ -45,7 +45,7 @@ public final class SettingHistoryCommands {
                     .column("by", change -> change.actor().name())
                     .column("on", SettingChange::hostName)
                     .column("hosts", change -> hosts.get(change.id()))
-                    .wide("face", change -> change.actor().face())
+                    .wide("via", change -> change.actor().via())
                     .wide("host", SettingChange::host)
                     .wide("problem", SettingChange::cannotRevert);
             print(out, table, journal, "No setting was changed yet.");

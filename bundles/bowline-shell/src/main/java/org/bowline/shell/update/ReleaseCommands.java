@@ -110,7 +110,7 @@ public final class ReleaseCommands {
                                     .map(key -> signer(key, view.publishers()))
                                     .toList())
                     .column("outcome", line -> outcome(line, view))
-                    .wide("face", line -> line.orderedBy().face())
+                    .wide("via", line -> line.orderedBy().via())
                     .wide("keys", UpdatesView.Ordered::signedBy);
             print(out, table, view.history(), "Nothing was rolled out yet.");
             return OK;

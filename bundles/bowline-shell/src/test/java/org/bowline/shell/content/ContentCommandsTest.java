@@ -168,7 +168,7 @@ class ContentCommandsTest {
         assertThat(shell.run("", "content:uploads", "--drop", "u-1").code()).isZero();
 
         assertThat(content.acts).containsExactly("cancelled");
-        assertThat(audit.acts()).extracting(AuditEvent::act).contains("content.cancel");
+        assertThat(audit.acts()).extracting(AuditEvent::action).contains("content.cancel");
         assertThat(shell.run("", "content:uploads").out()).contains("No upload is under way.");
     }
 

@@ -98,9 +98,9 @@ class DiagCommandsTest {
 
     @Test
     void auditTurnsPagesUntilEnoughIsFound() throws Exception {
-        assertThat(acts("--act", "link")).containsExactly("link.unlink", "link.join");
-        assertThat(acts("--act", "link.join")).containsExactly("link.join");
-        assertThat(acts("--act", "lin")).isEmpty();
+        assertThat(acts("--action", "link")).containsExactly("link.unlink", "link.join");
+        assertThat(acts("--action", "link.join")).containsExactly("link.join");
+        assertThat(acts("--action", "lin")).isEmpty();
         assertThat(acts("--actor", "ada")).containsExactly("content.add", "link.unlink", "leader.start");
         assertThat(acts("--actor", "ada", "--most", "1")).containsExactly("content.add");
         assertThat(acts("--before", "2026-11-24T11:00:01+01:00")).containsExactly("leader.start");
@@ -113,11 +113,11 @@ class DiagCommandsTest {
             audit.record(AuditEvent.done(ADA, "content.add", "more", "It is here."));
         }
 
-        Ran ran = shell.run("", "diag:audit", "--all", "--act", "leader");
+        Ran ran = shell.run("", "diag:audit", "--all", "--action", "leader");
 
         assertThat(ran.out()).isEqualTo("None was found yet.\n");
         assertThat(ran.error()).isEqualTo("There may be older ones: go on with --before 2026-11-24T10:00:05Z\n");
-        assertThat(shell.run("", "diag:audit", "--all", "--act", "leader", "--before", "2026-11-24T10:00:05Z")
+        assertThat(shell.run("", "diag:audit", "--all", "--action", "leader", "--before", "2026-11-24T10:00:05Z")
                         .out())
                 .contains("leader.start");
     }
@@ -126,7 +126,7 @@ class DiagCommandsTest {
     void auditAsJsonIsAPageWithWhereToGoOn() throws Exception {
         JsonNode page = json(shell.run("", "diag:audit", "--actor", "ada", "--most", "1", "-o", "json"));
 
-        assertThat(page.at("/items/0/act/outcome").asText()).isEqualTo("done");
+        assertThat(page.at("/items/0/event/outcome").asText()).isEqualTo("done");
         assertThat(page.at("/items/0/number").asInt()).isEqualTo(4);
         assertThat(page.get("next").asText()).isEqualTo("2026-11-24T10:00:03Z");
         assertThat(page.get("missing")).isEmpty();
@@ -230,7 +230,7 @@ class DiagCommandsTest {
         List<String> acts = new ArrayList<>();
         json(audit(options))
                 .get("items")
-                .forEach(line -> acts.add(line.at("/act/act").asText()));
+                .forEach(line -> acts.add(line.at("/event/action").asText()));
         return acts;
     }
 

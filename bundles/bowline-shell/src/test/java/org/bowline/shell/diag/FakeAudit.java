@@ -25,9 +25,9 @@ final class FakeAudit implements Audit {
     boolean otherIsAway;
 
     @Override
-    public void record(AuditEvent act) {
+    public void record(AuditEvent event) {
         int count = lines.size();
-        lines.add(0, new AuditLine(FakePairing.SELF, count + 1L, START.plusSeconds(count), act, "0".repeat(64)));
+        lines.add(0, new AuditLine(FakePairing.SELF, count + 1L, START.plusSeconds(count), event, "0".repeat(64)));
     }
 
     @Override

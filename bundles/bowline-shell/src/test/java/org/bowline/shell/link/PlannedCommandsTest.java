@@ -71,13 +71,13 @@ class PlannedCommandsTest {
     void asJsonThePlanAloneIsPrinted() throws Exception {
         JsonNode plan = json(shell.run("", "link:takeover", "-y", "-o", "json"));
 
-        assertThat(plan.get("act").asText()).isEqualTo("take-over");
+        assertThat(plan.get("action").asText()).isEqualTo("take-over");
         assertThat(plan.at("/changes/0/host").asText()).isEqualTo("alpha");
         assertThat(plan.at("/stays/0").asText()).isEqualTo("All content.");
         assertThat(plan.get("refused").isNull()).isTrue();
         assertThat(pairing.acts).hasSize(1);
         assertThat(shell.run("", "link:takeover", "--dry-run", "-o", "yaml").out())
-                .startsWith("act: \"take-over\"\nchanges:\n  - host: \"alpha\"\n");
+                .startsWith("action: \"take-over\"\nchanges:\n  - host: \"alpha\"\n");
     }
 
     @Test

@@ -360,7 +360,7 @@ class ShellServerTest {
     }
 
     private List<String> acts() {
-        return shell.audit.acts().stream().map(AuditEvent::act).toList();
+        return shell.audit.acts().stream().map(AuditEvent::action).toList();
     }
 
     private TestClient command(String input, String... words) throws Exception {
