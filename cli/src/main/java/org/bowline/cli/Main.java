@@ -85,7 +85,7 @@ public final class Main {
             }
         }
         return command.isEmpty()
-                ? new InteractiveSession(wire, terminal).run()
+                ? new InteractiveClient(wire, terminal).run()
                 : new SingleCommand(wire, terminal, command).run();
     }
 
@@ -109,7 +109,7 @@ public final class Main {
         if (unreadable(socket)) {
             return refused(socket);
         }
-        for (String line : ShellUnavailable.of(socket, String.valueOf(cause.getMessage()))) {
+        for (String line : ShellDiagnosis.of(socket, String.valueOf(cause.getMessage()))) {
             System.err.println(line);
         }
         return NO_AGENT;

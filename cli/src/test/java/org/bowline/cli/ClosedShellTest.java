@@ -13,7 +13,7 @@ class ClosedShellTest {
     Path run;
 
     private String told() {
-        return String.join("\n", ShellUnavailable.of(run.resolve("shell.sock"), "refused"));
+        return String.join("\n", ShellDiagnosis.of(run.resolve("shell.sock"), "refused"));
     }
 
     @Test

@@ -31,7 +31,7 @@ record ClusterDemo(List<Agent> hosts, Path provider, Path folder, Consumer<Strin
         String digest =
                 leader.rest().upload(archive, "web.provider").path("digest").asText();
         awaitReady(leader);
-        Cluster.create(leader, digest, List.of(leader), List.of(worker));
+        ClusterCalls.create(leader, digest, List.of(leader), List.of(worker));
         say.accept("A cluster of two runs: " + pages(leader));
         add(leader, late);
         say.accept(late.name() + " has joined: " + page(leader, late.name()));
@@ -47,30 +47,30 @@ record ClusterDemo(List<Agent> hosts, Path provider, Path folder, Consumer<Strin
                         .path("state")
                         .asText()
                         .equals("unreachable"));
-        leader.rest().delete("/cluster/nodes/" + Cluster.id(leader, worker));
-        Cluster.awaitRunning(leader, 2);
+        leader.rest().delete("/cluster/nodes/" + ClusterCalls.id(leader, worker));
+        ClusterCalls.awaitRunning(leader, 2);
         worker.start().awaitReady();
         say.accept(worker.name() + " was let go, has returned, and ends what it ran");
         leader.rest().delete("/cluster");
-        Cluster.awaitGone(leader);
+        ClusterCalls.awaitGone(leader);
         awaitReady(leader);
         say.accept("The cluster is deleted; all hosts are Ready, and still linked");
     }
 
     private void awaitReady(Agent leader) throws IOException {
         for (Agent host : hosts) {
-            Cluster.awaitReady(leader, host);
+            ClusterCalls.awaitReady(leader, host);
         }
     }
 
     private static void add(Agent leader, Agent late) throws IOException {
-        leader.rest().post("/cluster/nodes", Map.of("nodes", List.of(Cluster.node(leader, late, "worker"))));
-        Cluster.awaitRunning(leader, 3);
+        leader.rest().post("/cluster/nodes", Map.of("nodes", List.of(ClusterCalls.node(leader, late, "worker"))));
+        ClusterCalls.awaitRunning(leader, 3);
     }
 
     private String pages(Agent leader) throws IOException {
         StringBuilder pages = new StringBuilder();
-        for (JsonNode node : Cluster.now(leader).path("nodes")) {
+        for (JsonNode node : ClusterCalls.now(leader).path("nodes")) {
             pages.append(pages.isEmpty() ? "" : ", ")
                     .append(page(leader, node.path("name").asText()));
         }
@@ -79,7 +79,7 @@ record ClusterDemo(List<Agent> hosts, Path provider, Path folder, Consumer<Strin
 
     /** Where that node's page is, once it was read. */
     private static String page(Agent leader, String name) throws IOException {
-        for (JsonNode node : Cluster.now(leader).path("nodes")) {
+        for (JsonNode node : ClusterCalls.now(leader).path("nodes")) {
             if (node.path("name").asText().equals(name)) {
                 String page = node.path("facts").path("page").asText();
                 read(page, name);

@@ -140,7 +140,7 @@ public final class Footprint {
     /** Copies the product without Bowline's modules. Its Jetty listens with HTTPS and a new key. */
     private Path emptyHome(Path product) throws IOException {
         Path home = folder.resolve("empty-home");
-        Command.run("cp", "-a", product.toString(), home.toString());
+        ExternalProgram.run("cp", "-a", product.toString(), home.toString());
         Path features = home.resolve("etc/org.apache.karaf.features.cfg");
         Files.writeString(
                 features, Files.readString(features).replaceAll("(?m)^(featuresBoot *=).*$", "$1 scr, bowline-http"));
@@ -154,7 +154,7 @@ public final class Footprint {
         String keytool =
                 Path.of(System.getProperty("java.home"), "bin", "keytool").toString();
         String options = " -genkeypair -alias empty -keyalg EC -dname CN=empty -storetype PKCS12 -storepass footprint";
-        Command.run((keytool + options + " -keystore " + keys).split(" "));
+        ExternalProgram.run((keytool + options + " -keystore " + keys).split(" "));
         Path custom = home.resolve("etc/custom.properties");
         Files.writeString(
                 custom,

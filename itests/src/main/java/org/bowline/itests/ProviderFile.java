@@ -26,7 +26,7 @@ public final class ProviderFile {
                     .sorted()
                     .forEach(command::add);
         }
-        Command.run(command);
+        ExternalProgram.run(command);
         return file;
     }
 }

@@ -90,7 +90,7 @@ class BadReleaseLongIT {
 
     private static void returns(String feature, Fault fault, int number, String reason) throws IOException {
         Path bad = releases.bad(feature, "0.1." + number, number, fault, Duration.ofSeconds(20));
-        Cluster.awaitReady(site.leader(), canary); // or another one is the first
+        ClusterCalls.awaitReady(site.leader(), canary); // or another one is the first
         String id = rollouts.order(rollouts.upload(bad));
         site.uploadReaches(other, "meanwhile-" + fault);
 

@@ -40,12 +40,12 @@ class ClusterKillLongIT {
         for (int changes = Integer.getInteger("kill.from", 0); killed; changes++) {
             System.out.println("kill.from=" + changes); // where a run that failed goes on
             for (Agent host : all) {
-                Cluster.awaitReady(active, host);
+                ClusterCalls.awaitReady(active, host);
             }
-            active.rest().post("/cluster", Cluster.order(active, "", all.subList(0, 3), all.subList(3, 4)));
+            active.rest().post("/cluster", ClusterCalls.order(active, "", all.subList(0, 3), all.subList(3, 4)));
             killed = killAfter(changes, active, "running");
             for (Agent host : all) {
-                Cluster.awaitRunning(host, 4);
+                ClusterCalls.awaitRunning(host, 4);
             }
 
             active = all.get((all.indexOf(active) + 1) % 3);
@@ -53,13 +53,13 @@ class ClusterKillLongIT {
             active.rest().delete("/cluster");
             killed |= killAfter(changes, active, "");
             for (Agent host : all) {
-                Cluster.awaitGone(host);
+                ClusterCalls.awaitGone(host);
             }
             String last = active.name();
             Site.await(
                     last + " alone leads",
                     Site.SOON,
-                    () -> Cluster.leaders(all.get(3)).equals(List.of(last)));
+                    () -> ClusterCalls.leaders(all.get(3)).equals(List.of(last)));
             assertThat(changes).as("a cluster takes few changes").isLessThan(60);
         }
     }
@@ -72,19 +72,20 @@ class ClusterKillLongIT {
         for (int cuts = Integer.getInteger("kill.cuts", 6); cuts > 0; cuts -= 2) {
             Agent active = leader();
             for (Agent host : all) {
-                Cluster.awaitReady(active, host);
+                ClusterCalls.awaitReady(active, host);
             }
-            Cluster.submit(active, "/cluster", Cluster.order(active, "", all.subList(0, 3), all.subList(3, 4)));
+            ClusterCalls.submit(
+                    active, "/cluster", ClusterCalls.order(active, "", all.subList(0, 3), all.subList(3, 4)));
             killSome(random);
             for (Agent host : all) {
-                Cluster.awaitRunning(host, 4);
+                ClusterCalls.awaitRunning(host, 4);
             }
 
             awaitLeading(active);
             active.rest().delete("/cluster");
             killSome(random);
             for (Agent host : all) {
-                Cluster.awaitGone(host);
+                ClusterCalls.awaitGone(host);
             }
             awaitLeading(active);
         }
@@ -92,7 +93,7 @@ class ClusterKillLongIT {
 
     /** The host that leads since the last cluster was deleted. */
     private static Agent leader() throws IOException {
-        List<String> names = Cluster.leaders(all.get(0));
+        List<String> names = ClusterCalls.leaders(all.get(0));
         return all.stream()
                 .filter(host -> names.contains(host.name()))
                 .findFirst()
@@ -118,14 +119,14 @@ class ClusterKillLongIT {
     }
 
     private static void awaitLeading(Agent agent) throws IOException {
-        Site.await(agent.name() + " leads", Site.SOON, () -> Cluster.hasToken(agent));
+        Site.await(agent.name() + " leads", Site.SOON, () -> ClusterCalls.hasToken(agent));
     }
 
     /** Returns whether the host was killed: the work may end before there were so many changes. */
     private static boolean killAfter(int changes, Agent active, String ended) throws Exception {
         JsonNode seen = Site.state(active);
         for (int left = changes; left > 0; ) {
-            if (Cluster.now(active).path("state").asText().equals(ended)) {
+            if (ClusterCalls.now(active).path("state").asText().equals(ended)) {
                 return false;
             }
             JsonNode now = Site.state(active);

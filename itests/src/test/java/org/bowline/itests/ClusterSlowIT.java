@@ -47,36 +47,36 @@ class ClusterSlowIT {
         assertThat(refusal(a, List.of(a, b), List.of(d))).isEqualTo("control-plane-even");
         assertThat(refusal(a, List.of(b, c, d), List.of())).isEqualTo("control-plane-without-leader");
         assertThat(refusal(b, List.of(b), List.of())).isEqualTo("use-the-leader");
-        JsonNode plan = a.rest().post("/cluster?dryRun=true", Cluster.order(a, "", List.of(a, b, c), List.of(d)));
+        JsonNode plan = a.rest().post("/cluster?dryRun=true", ClusterCalls.order(a, "", List.of(a, b, c), List.of(d)));
         assertThat(plan.path("missing")).isEmpty();
         assertThat(plan.path("changes")).hasSize(4);
         assertThat(Site.state(a)).isEqualTo(before);
     }
 
     private static String refusal(Agent by, List<Agent> leaders, List<Agent> workers) throws IOException {
-        Map<String, Object> order = Cluster.order(by, "", leaders, workers);
+        Map<String, Object> order = ClusterCalls.order(by, "", leaders, workers);
         return by.rest().send("POST", "/cluster", Rest.json(order)).refusal();
     }
 
     @Test
     @Order(2)
     void everyControlPlaneNodeLeadsThoughTheCreatorWasKilled() throws Exception {
-        Cluster.submit(a, "/cluster", Cluster.order(a, "", List.of(a, b, c), List.of(d)));
+        ClusterCalls.submit(a, "/cluster", ClusterCalls.order(a, "", List.of(a, b, c), List.of(d)));
         a.kill();
         a.start().awaitReady();
-        Cluster.awaitRunning(a, 4);
+        ClusterCalls.awaitRunning(a, 4);
 
         for (Agent leader : List.of(a, b, c)) {
-            Site.await(leader.name() + " has a token", Site.SOON, () -> Cluster.hasToken(leader));
+            Site.await(leader.name() + " has a token", Site.SOON, () -> ClusterCalls.hasToken(leader));
         }
         for (Agent agent : site.agents()) {
             Site.await(
                     "three leaders, seen by " + agent.name(),
                     Site.SOON,
-                    () -> Cluster.leaders(agent).equals(List.of("alpha", "beta", "gamma")));
+                    () -> ClusterCalls.leaders(agent).equals(List.of("alpha", "beta", "gamma")));
         }
-        assertThat(Cluster.hasToken(d)).isFalse();
-        assertThat(Cluster.hasToken(e)).isFalse();
+        assertThat(ClusterCalls.hasToken(d)).isFalse();
+        assertThat(ClusterCalls.hasToken(e)).isFalse();
         assertThat(Site.row(e, "delta").path("role").asText()).isEqualTo("worker");
         assertThat(Site.row(e, "delta").path("status").asText()).isEqualTo("in-use");
         assertThat(Site.row(a, "epsilon").path("status").asText()).isEqualTo("ready");
@@ -165,8 +165,8 @@ class ClusterSlowIT {
     @Test
     @Order(5)
     void conflictingOrdersOfTwoLeadersHaveOneOrder() throws Exception {
-        String id = Cluster.id(a, e);
-        Map<String, Object> role = Map.of("nodes", List.of(Cluster.node(a, e, "worker")));
+        String id = ClusterCalls.id(a, e);
+        Map<String, Object> role = Map.of("nodes", List.of(ClusterCalls.node(a, e, "worker")));
         CompletableFuture<Rest.Answer> added =
                 CompletableFuture.supplyAsync(() -> send(b, "POST", "/cluster/nodes", role));
 
@@ -176,15 +176,15 @@ class ClusterSlowIT {
         assertThat(unlinked.status() < 300).isNotEqualTo(isNode);
         if (isNode) {
             assertThat(unlinked.refusal()).isEqualTo("in-use");
-            Cluster.awaitRunning(a, 5);
+            ClusterCalls.awaitRunning(a, 5);
             b.rest().delete("/cluster/nodes/" + id);
-            Cluster.awaitRunning(a, 4);
+            ClusterCalls.awaitRunning(a, 4);
         } else {
             assertThat(added.get().refusal()).isEqualTo("host-unknown");
             Site.awaitAlone(e);
             Site.link(e, Site.token(c), Site.SOON);
         }
-        Cluster.awaitReady(a, e);
+        ClusterCalls.awaitReady(a, e);
     }
 
     private static Rest.Answer send(Agent agent, String verb, String path, Object body) {
@@ -198,28 +198,28 @@ class ClusterSlowIT {
     @Test
     @Order(6)
     void onlyAHostWithoutARoleCanBeUnlinked() throws Exception {
-        String worker = "/hosts/" + Cluster.id(a, d);
+        String worker = "/hosts/" + ClusterCalls.id(a, d);
         assertThat(refused(c, "DELETE", worker)).isEqualTo("in-use");
         assertThat(refused(d, "DELETE", "/link")).isEqualTo("in-use");
         assertThat(refused(b, "DELETE", "/leader")).isEqualTo("in-use");
 
-        c.rest().delete("/hosts/" + Cluster.id(c, e));
+        c.rest().delete("/hosts/" + ClusterCalls.id(c, e));
         Site.awaitAlone(e);
         Site.link(e, Site.token(c), Site.SOON);
         e.rest().delete("/link");
 
         Site.awaitHosts(a, 5, row -> true, "epsilon gone", Site.SOON);
-        c.rest().delete("/cluster/nodes/" + Cluster.id(c, d));
-        Cluster.awaitRunning(a, 3);
-        Cluster.awaitReady(a, d);
-        Cluster.awaitReady(d, d);
+        c.rest().delete("/cluster/nodes/" + ClusterCalls.id(c, d));
+        ClusterCalls.awaitRunning(a, 3);
+        ClusterCalls.awaitReady(a, d);
+        ClusterCalls.awaitReady(d, d);
         d.rest().delete("/link");
-        Cluster.create(d, "", List.of(d), List.of());
-        Site.await("delta leads", Site.SOON, () -> Cluster.hasToken(d));
+        ClusterCalls.create(d, "", List.of(d), List.of());
+        Site.await("delta leads", Site.SOON, () -> ClusterCalls.hasToken(d));
         assertThat(refused(d, "DELETE", "/leader")).isEqualTo("in-use");
         d.rest().delete("/cluster");
-        Cluster.awaitGone(d);
-        Cluster.awaitReady(d, d);
+        ClusterCalls.awaitGone(d);
+        ClusterCalls.awaitReady(d, d);
         d.rest().delete("/leader");
     }
 
@@ -236,23 +236,24 @@ class ClusterSlowIT {
                 Site.SOON,
                 () -> Site.row(b, "alpha").path("health").path("state").asText().equals("unreachable"));
 
-        Cluster.submit(b, "/cluster/nodes/" + Cluster.id(b, a) + "/replace", Map.of("by", Cluster.id(b, f)));
+        ClusterCalls.submit(
+                b, "/cluster/nodes/" + ClusterCalls.id(b, a) + "/replace", Map.of("by", ClusterCalls.id(b, f)));
         b.kill();
         b.start().awaitReady();
 
-        Cluster.awaitRunning(c, 3);
-        Site.await("zeta has a token", Site.SOON, () -> Cluster.hasToken(f));
+        ClusterCalls.awaitRunning(c, 3);
+        Site.await("zeta has a token", Site.SOON, () -> ClusterCalls.hasToken(f));
         a.start().awaitReady();
-        Site.await("alpha leads no more", Site.SOON, () -> !Cluster.hasToken(a));
-        Cluster.awaitReady(a, a);
-        Cluster.awaitReady(b, a);
+        Site.await("alpha leads no more", Site.SOON, () -> !ClusterCalls.hasToken(a));
+        ClusterCalls.awaitReady(a, a);
+        ClusterCalls.awaitReady(b, a);
     }
 
     @Test
     @Order(8)
     void anyNodeDeletesTheClusterThoughAWorkerIsOff() throws Exception {
-        Cluster.submit(b, "/cluster/nodes", Map.of("nodes", List.of(Cluster.node(b, a, "worker"))));
-        Cluster.awaitRunning(c, 4);
+        ClusterCalls.submit(b, "/cluster/nodes", Map.of("nodes", List.of(ClusterCalls.node(b, a, "worker"))));
+        ClusterCalls.awaitRunning(c, 4);
         String dead = Site.token(b);
         a.kill();
 
@@ -261,14 +262,14 @@ class ClusterSlowIT {
         c.start().awaitReady();
 
         for (Agent agent : List.of(b, c, f)) {
-            Cluster.awaitGone(agent);
+            ClusterCalls.awaitGone(agent);
         }
         // gamma, or who succeeded it if it took longer than a lost host has to return
         Site.await("one host leads, seen by all", Site.SOON, () -> {
-            List<String> leaders = Cluster.leaders(b);
+            List<String> leaders = ClusterCalls.leaders(b);
             return leaders.size() == 1
-                    && leaders.equals(Cluster.leaders(c))
-                    && leaders.equals(Cluster.leaders(f))
+                    && leaders.equals(ClusterCalls.leaders(c))
+                    && leaders.equals(ClusterCalls.leaders(f))
                     && leaders.equals(withToken(b, c, f));
         });
         assertThat(Site.failure(d, dead, Site.SOON)).isIn("token-unknown", "not-leading");
@@ -288,7 +289,7 @@ class ClusterSlowIT {
     private static List<String> withToken(Agent... agents) throws IOException {
         List<String> names = new ArrayList<>();
         for (Agent agent : agents) {
-            if (Cluster.hasToken(agent)) {
+            if (ClusterCalls.hasToken(agent)) {
                 names.add(agent.name());
             }
         }

@@ -118,9 +118,9 @@ class ConflictingOrdersSlowIT {
     void aHostIsUnlinkedWhileItGetsARole() throws Exception {
         for (int round = 0; round < ROUNDS; round++) {
             Site.link(b, Site.token(a), Site.SOON);
-            Cluster.awaitReady(a, b);
-            Map<String, Object> order = Cluster.order(a, "", List.of(a), List.of(b));
-            String host = "/hosts/" + Cluster.id(a, b);
+            ClusterCalls.awaitReady(a, b);
+            Map<String, Object> order = ClusterCalls.order(a, "", List.of(a), List.of(b));
+            String host = "/hosts/" + ClusterCalls.id(a, b);
 
             List<String> refused =
                     atOnce(() -> refusal(a, "POST", "/cluster", order), () -> delete(a, host), later(round, 200));
@@ -129,7 +129,7 @@ class ConflictingOrdersSlowIT {
             assertThat(refused.get(1).isEmpty()).as("%s", refused).isNotEqualTo(created);
             if (created) {
                 assertThat(refused.get(1)).isEqualTo("in-use");
-                Cluster.awaitRunning(b, 2);
+                ClusterCalls.awaitRunning(b, 2);
                 free();
                 b.rest().delete("/link");
             } else {
@@ -141,9 +141,9 @@ class ConflictingOrdersSlowIT {
 
     private static void free() throws IOException {
         a.rest().delete("/cluster");
-        Cluster.awaitGone(a);
+        ClusterCalls.awaitGone(a);
         for (Agent agent : site.agents()) {
-            Cluster.awaitReady(agent, agent);
+            ClusterCalls.awaitReady(agent, agent);
         }
     }
 
@@ -157,8 +157,8 @@ class ConflictingOrdersSlowIT {
         Path provider = ProviderFile.write(files.resolve("idle.provider"), folder);
         for (int round = 0; round < ROUNDS; round++) {
             String digest = a.rest().upload(provider, "idle").path("digest").asText();
-            Cluster.awaitReady(a, a);
-            Map<String, Object> order = Cluster.order(a, digest, List.of(a), List.of());
+            ClusterCalls.awaitReady(a, a);
+            Map<String, Object> order = ClusterCalls.order(a, digest, List.of(a), List.of());
 
             List<String> refused = atOnce(
                     () -> refusal(a, "POST", "/cluster", order),
@@ -169,7 +169,7 @@ class ConflictingOrdersSlowIT {
             assertThat(refused.get(1).isEmpty()).as("%s", refused).isNotEqualTo(created);
             if (created) {
                 assertThat(refused.get(1)).isEqualTo("content-in-use");
-                Cluster.awaitRunning(a, 1);
+                ClusterCalls.awaitRunning(a, 1);
                 free();
                 a.rest().delete("/content/" + digest);
             } else {

@@ -77,10 +77,11 @@ class ModuleReplacementLongIT {
     void cluster() throws Exception {
         Agent leader = site.leader();
         swapped("bowline-cluster", (when, bundle, version) -> {
-            Cluster.create(leader, "", List.of(leader), List.of(site.group().get(1)));
+            ClusterCalls.create(
+                    leader, "", List.of(leader), List.of(site.group().get(1)));
             leader.rest().delete("/cluster");
-            Cluster.awaitGone(leader);
-            Cluster.awaitReady(leader, site.group().get(1));
+            ClusterCalls.awaitGone(leader);
+            ClusterCalls.awaitReady(leader, site.group().get(1));
         });
     }
 

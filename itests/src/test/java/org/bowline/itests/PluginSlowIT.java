@@ -94,10 +94,10 @@ class PluginSlowIT {
                 .split(" "));
 
         await().atMost(Site.SOON)
-                .untilAsserted(() -> assertThat(Cluster.now(b).findValuesAsText("greeting"))
+                .untilAsserted(() -> assertThat(ClusterCalls.now(b).findValuesAsText("greeting"))
                         .containsExactlyInAnyOrder("hello from alpha", "hello from beta"));
         run("cluster:delete --wait 60 -y".split(" "));
-        Cluster.awaitGone(b);
+        ClusterCalls.awaitGone(b);
     }
 
     @Test

@@ -53,9 +53,9 @@ class RolloutSlowIT {
         b = site.agent("beta");
         c = site.agent("gamma");
         d = site.agent("delta");
-        Cluster.create(a, "", List.of(a, b, c), List.of(d));
+        ClusterCalls.create(a, "", List.of(a, b, c), List.of(d));
         for (Agent leader : List.of(a, b, c)) {
-            Site.await(leader.name() + " leads", Site.SOON, () -> Cluster.hasToken(leader));
+            Site.await(leader.name() + " leads", Site.SOON, () -> ClusterCalls.hasToken(leader));
         }
     }
 

@@ -124,7 +124,7 @@ class UpdateRefusalLongIT {
     @Test
     @Order(3)
     void aHostWithoutThePublishersKeyRefusesTheRelease() throws Exception {
-        Cluster.awaitReady(a, site.agents().get(1)); // or another one is the first
+        ClusterCalls.awaitReady(a, site.agents().get(1)); // or another one is the first
         JsonNode gamma = plan(published).path("steps").path(1);
         assertThat(gamma.path("name").asText()).isEqualTo("gamma");
         assertThat(gamma.path("note").asText()).isEqualTo("It has no key of this publisher, and will refuse");

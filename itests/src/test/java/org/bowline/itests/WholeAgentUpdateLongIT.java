@@ -154,13 +154,13 @@ class WholeAgentUpdateLongIT {
     @Test
     @Order(8)
     void aControlPlaneOfThreeIsUpdatedAndKeepsItsRoles() throws Exception {
-        Cluster.create(a, "", List.of(a, b, c), List.of());
+        ClusterCalls.create(a, "", List.of(a, b, c), List.of());
 
         rollouts.all(releases.agent(copy("0.4.0"), "0.4.0", 7));
 
         everywhere("0.4.0");
-        Cluster.awaitRunning(a, 3);
-        assertThat(Cluster.leaders(site.group().get(3))).containsExactly("alpha", "beta", "gamma");
+        ClusterCalls.awaitRunning(a, 3);
+        assertThat(ClusterCalls.leaders(site.group().get(3))).containsExactly("alpha", "beta", "gamma");
         site.uploadReachesAll("decided-by-three.bin");
     }
 

@@ -61,11 +61,11 @@ class WorkloadSlowIT {
         String digest = control.rest().upload(provider, "web").path("digest").asText();
         site.awaitSynced(control);
 
-        Cluster.create(control, digest, List.of(control), List.of(worker));
+        ClusterCalls.create(control, digest, List.of(control), List.of(worker));
     }
 
     private static JsonNode node(Agent agent) throws IOException {
-        for (JsonNode node : Cluster.now(agent).path("nodes")) {
+        for (JsonNode node : ClusterCalls.now(agent).path("nodes")) {
             if (node.path("name").asText().equals(agent.name())) {
                 return node;
             }
@@ -97,7 +97,7 @@ class WorkloadSlowIT {
     void everyNodeServesAPageAboutItself() throws Exception {
         assertThat(read(page(control))).contains("alpha", "A control plane node of the cluster");
         page = page(worker);
-        running = Cluster.process(worker);
+        running = ClusterCalls.process(worker);
         assertThat(read(page)).contains("beta", "A worker node of the cluster");
     }
 
@@ -111,7 +111,7 @@ class WorkloadSlowIT {
             assertThat(site.notEverywhere("org." + module.replace('-', '.'), version))
                     .isEmpty();
             awaitRunning(worker);
-            assertThat(Cluster.process(worker)).isEqualTo(running);
+            assertThat(ClusterCalls.process(worker)).isEqualTo(running);
             assertThat(read(page)).contains("beta");
         }
     }
@@ -119,7 +119,7 @@ class WorkloadSlowIT {
     @Test
     @Order(3)
     void anUpdateOfTheWholeAgentEndsNoProcess() throws Exception {
-        long beside = Cluster.process(control);
+        long beside = ClusterCalls.process(control);
         Path home = files.resolve("homes/bowline-agent-0.2.0");
         ProductCopy next = ProductCopy.of(TestAgents.home(), home, "0.2.0");
 
@@ -128,8 +128,8 @@ class WorkloadSlowIT {
         assertThat(site.notEverywhere("org.bowline.api", "0.2.0")).isEmpty();
         awaitRunning(worker);
         awaitRunning(control);
-        assertThat(Cluster.process(worker)).isEqualTo(running);
-        assertThat(Cluster.process(control)).isEqualTo(beside);
+        assertThat(ClusterCalls.process(worker)).isEqualTo(running);
+        assertThat(ClusterCalls.process(control)).isEqualTo(beside);
         assertThat(read(page)).contains("beta");
         assertThat(read(page(control))).contains("alpha");
     }
@@ -143,7 +143,7 @@ class WorkloadSlowIT {
         worker.start().awaitReady();
 
         awaitRunning(worker);
-        assertThat(Cluster.process(worker)).isEqualTo(running);
+        assertThat(ClusterCalls.process(worker)).isEqualTo(running);
     }
 
     @Test
@@ -162,13 +162,13 @@ class WorkloadSlowIT {
     void nothingIsLeftOfADeletedCluster() throws Exception {
         control.rest().delete("/cluster");
 
-        Cluster.awaitGone(worker);
+        ClusterCalls.awaitGone(worker);
         for (Agent agent : site.group()) {
             Site.await(
                     agent.name() + " keeps nothing",
                     Site.SOON,
                     () -> !Files.exists(agent.base().resolve("data/cluster/process/nodes")));
-            assertThat(Cluster.process(agent)).isZero();
+            assertThat(ClusterCalls.process(agent)).isZero();
         }
         assertThatThrownBy(() -> read(page)).isInstanceOf(ConnectException.class);
     }

@@ -36,7 +36,7 @@ import org.bowline.audit.log.ChainLog;
 import org.bowline.audit.log.RepeatFilter;
 import org.bowline.audit.wire.AuditRequester;
 import org.bowline.audit.wire.AuditResponder;
-import org.bowline.audit.wire.GroupPageRequest;
+import org.bowline.audit.wire.PageFanOut;
 import org.bowline.audit.wire.PageMerge;
 import org.bowline.audit.wire.PagePosition;
 import org.bowline.base.thread.NamedThreads;
@@ -82,7 +82,7 @@ public final class ChainedAudit implements Audit, HealthCheck, ProtocolHandler {
     private final RepeatFilter repeats = new RepeatFilter(System::nanoTime);
     private final AuditResponder responder;
     private final AuditRequester requester;
-    private final GroupPageRequest groupPages;
+    private final PageFanOut groupPages;
     private final ScheduledThreadPoolExecutor timer;
     private long said; // number of the head that was said last; the timer's
     private int beats; // the timer's
@@ -116,7 +116,7 @@ public final class ChainedAudit implements Audit, HealthCheck, ProtocolHandler {
         heads = new AuditHeads(directory);
         responder = new AuditResponder(reader);
         requester = new AuditRequester(peers);
-        groupPages = new GroupPageRequest(requester);
+        groupPages = new PageFanOut(requester);
         timer = new ScheduledThreadPoolExecutor(1, new NamedThreads("bowline-audit"));
     }
 

@@ -10,7 +10,7 @@ import java.util.Set;
 import org.bowline.api.cluster.Cluster;
 import org.bowline.api.cluster.ClusterChange;
 import org.bowline.api.cluster.ClusterView;
-import org.bowline.api.cluster.RoleRemoval;
+import org.bowline.api.cluster.PendingRoleRemoval;
 import org.bowline.api.cluster.RoleState;
 import org.bowline.api.group.Group;
 import org.bowline.api.group.Slice;
@@ -146,7 +146,7 @@ class LostHostTest extends FiveHosts {
         a.change(new ClusterChange.Delete());
 
         soon(() -> assertThat(a.view().cluster()).isEmpty());
-        Slice<RoleRemoval> leaving = a.group.slice(RoleRemoval.SLICE, RoleRemoval.class);
+        Slice<PendingRoleRemoval> leaving = a.group.slice(PendingRoleRemoval.SLICE, PendingRoleRemoval.class);
         assertThat(leaving.get(d.id().value())).isPresent();
         d.start();
         soon(() -> assertThat(leaving.get(d.id().value())).isEmpty());

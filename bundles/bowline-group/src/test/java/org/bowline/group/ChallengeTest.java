@@ -27,7 +27,7 @@ class ChallengeTest {
     @TempDir
     Path data;
 
-    private LinkedHosts hosts;
+    private TestGroup hosts;
     private GroupHost a;
     private GroupHost b;
     private GroupHost c;
@@ -35,7 +35,7 @@ class ChallengeTest {
 
     @BeforeEach
     void start() throws IOException {
-        hosts = new LinkedHosts(data, "b", "c", "d");
+        hosts = new TestGroup(data, "b", "c", "d");
         a = hosts.get("a");
         b = hosts.get("b");
         c = hosts.get("c");
@@ -56,17 +56,17 @@ class ChallengeTest {
     void theOldLeaderChangesNothingAndFeedsOn() throws IOException {
         Takeover takeover = byWhoIsCutOff();
 
-        LinkedHosts.challenge(a, takeover, b);
+        TestGroup.challenge(a, takeover, b);
 
         assertThat(a.view().challenge()).contains(takeover);
         assertThat(a.view().id()).isEqualTo(old);
         assertSuperseded();
-        LinkedHosts.awaitFed(c);
+        TestGroup.awaitFed(c);
         a.kill();
         a.start();
         assertThat(a.view().challenge().map(Takeover::group)).contains(takeover.group());
         assertSuperseded();
-        LinkedHosts.awaitFed(c);
+        TestGroup.awaitFed(c);
         assertThat(a.group().standing(c.id(), old).state()).isEqualTo(MembershipStatus.State.MEMBER);
     }
 
@@ -74,7 +74,7 @@ class ChallengeTest {
     void aLeaderThatWasThereGoesOnAsLongAsNobodyFollowsWhoTookOver() throws IOException {
         Takeover takeover = byWhoIsCutOff();
 
-        LinkedHosts.show(a, takeover, b);
+        TestGroup.show(a, takeover, b);
 
         assertThat(a.view().claim()).contains(takeover);
         assertThat(a.view().challenge()).isEmpty();
@@ -93,7 +93,7 @@ class ChallengeTest {
     @Test
     void aLeaderThatReturnsWaitsUntilSomebodyFollowsIt() throws IOException {
         Takeover takeover = byWhoIsCutOff();
-        LinkedHosts.show(a, takeover, b);
+        TestGroup.show(a, takeover, b);
         hosts.network.isolate(a.id());
 
         a.kill();
@@ -109,8 +109,7 @@ class ChallengeTest {
     void whoIsFedChallengesNobody() throws IOException {
         Takeover forged = forgedBy(b);
 
-        assertThat(LinkedHosts.refusal(() -> a.group().consider(forged, c.id())))
-                .isEqualTo(Refusal.LEADER_REACHABLE);
+        assertThat(TestGroup.refusal(() -> a.group().consider(forged, c.id()))).isEqualTo(Refusal.LEADER_REACHABLE);
 
         assertThat(a.view().challenge()).isEmpty();
         a.write("goes on");
@@ -127,7 +126,7 @@ class ChallengeTest {
     @Test
     void whoChallengesCanBeTakenOutAndThenAllGoesOn() throws IOException {
         Takeover takeover = byWhoIsCutOff();
-        LinkedHosts.challenge(a, takeover, b);
+        TestGroup.challenge(a, takeover, b);
         Change out = new Change.Expel(b.id(), 0);
         Change trace = new Change.Remove("pairing", "joining/" + b.id().value());
         Change other = new Change.Expel(c.id(), 0);
@@ -135,13 +134,13 @@ class ChallengeTest {
 
         for (List<Change> changes : List.of(List.of(other), List.of(out, other), List.of(out, more), List.of(trace))) {
             Commit commit = new Commit(changes, List.of(), GroupHost.ANNA);
-            assertThat(LinkedHosts.refusal(() -> a.group().commit(commit))).isEqualTo(Refusal.SUPERSEDED);
+            assertThat(TestGroup.refusal(() -> a.group().commit(commit))).isEqualTo(Refusal.SUPERSEDED);
         }
         a.group().commit(new Commit(List.of(out, trace), List.of(), GroupHost.ANNA));
 
         await().until(() -> a.view().challenge().isEmpty());
         a.write("goes on");
-        assertThat(LinkedHosts.refusal(() -> a.group().consider(takeover, b.id())))
+        assertThat(TestGroup.refusal(() -> a.group().consider(takeover, b.id())))
                 .isEqualTo(Refusal.TAKEOVER_REFUSED);
         a.kill();
         a.start();
@@ -151,10 +150,10 @@ class ChallengeTest {
     }
 
     private void assertSuperseded() {
-        assertThat(LinkedHosts.refusal(() -> a.write("no"))).isEqualTo(Refusal.SUPERSEDED);
-        assertThat(LinkedHosts.refusal(() -> a.group().wantVoters(Set.of(a.id()))))
+        assertThat(TestGroup.refusal(() -> a.write("no"))).isEqualTo(Refusal.SUPERSEDED);
+        assertThat(TestGroup.refusal(() -> a.group().wantVoters(Set.of(a.id()))))
                 .isEqualTo(Refusal.SUPERSEDED);
-        assertThat(LinkedHosts.refusal(() -> a.group().invitation(c.id()))).isEqualTo(Refusal.SUPERSEDED);
+        assertThat(TestGroup.refusal(() -> a.group().invitation(c.id()))).isEqualTo(Refusal.SUPERSEDED);
     }
 
     @Test
@@ -169,13 +168,13 @@ class ChallengeTest {
         Takeover takeover = hosts.takeOver(b);
         b.write("three");
         hosts.network.heal();
-        LinkedHosts.challenge(a, takeover, b);
+        TestGroup.challenge(a, takeover, b);
 
         a.group().yieldTo(a.view().challenge().orElseThrow());
 
         assertThat(a.view().voter()).isFalse();
         assertThat(a.view().challenge()).isEmpty();
-        LinkedHosts.awaitSame(a, b);
+        TestGroup.awaitSame(a, b);
         assertThat(a.texts()).containsExactly("one", "three", "two");
         SetAsideChanges aside = a.group().aside().get(0);
         assertThat(a.group().aside()).hasSize(1);
@@ -203,7 +202,7 @@ class ChallengeTest {
         a.group().dropAside(aside.id());
         a.group().dropAside("../current");
         assertThat(a.group().aside()).isEmpty();
-        LinkedHosts.awaitFed(a);
+        TestGroup.awaitFed(a);
     }
 
     @Test
@@ -211,12 +210,12 @@ class ChallengeTest {
         hosts.network.cut(a.id(), b.id());
         await().until(() -> b.view().leader().isEmpty());
         a.write("late");
-        LinkedHosts.awaitSame(c, a);
+        TestGroup.awaitSame(c, a);
         hosts.network.isolate(a.id());
 
         hosts.follow(c, hosts.takeOver(b), b);
 
-        LinkedHosts.awaitSame(c, b);
+        TestGroup.awaitSame(c, b);
         assertThat(c.texts()).containsExactly("one", "two");
         assertThat(c.group().aside().get(0).items())
                 .extracting(SetAsideChanges.Item::key)
@@ -228,11 +227,11 @@ class ChallengeTest {
         hosts.network.isolate(a.id());
         Takeover takeover = hosts.takeOver(b);
         hosts.network.heal();
-        LinkedHosts.challenge(a, takeover, b);
+        TestGroup.challenge(a, takeover, b);
 
         a.group().yieldTo(takeover);
 
-        LinkedHosts.awaitSame(a, b);
+        TestGroup.awaitSame(a, b);
         assertThat(a.group().aside()).isEmpty();
     }
 
@@ -240,7 +239,7 @@ class ChallengeTest {
     void whoseLeaderHasYieldedFollowsAtOnce() throws IOException {
         Takeover takeover = byWhoIsCutOff();
         hosts.network.heal();
-        LinkedHosts.challenge(a, takeover, b);
+        TestGroup.challenge(a, takeover, b);
         a.group().yieldTo(takeover);
 
         await().until(() -> c.view().feed() == FeedState.REFUSED);
@@ -250,7 +249,7 @@ class ChallengeTest {
         c.group().consider(standing.successor(), a.id());
 
         assertThat(c.view().id()).isEqualTo(takeover.group());
-        LinkedHosts.awaitSame(c, b);
+        TestGroup.awaitSame(c, b);
         assertThat(c.group().standing(a.id(), old).state()).isEqualTo(MembershipStatus.State.RETIRED);
         assertThat(c.group().standing(a.id(), "aaaaaaaaaaaaaaaa").state())
                 .isEqualTo(MembershipStatus.State.OTHER_GROUP);
@@ -260,8 +259,8 @@ class ChallengeTest {
     void yieldsToNobodyWhoDoesNotChallenge() throws IOException {
         Takeover takeover = byWhoIsCutOff();
 
-        assertThat(LinkedHosts.refusal(() -> a.group().yieldTo(takeover))).isEqualTo(Refusal.NOT_CHALLENGED);
-        assertThat(LinkedHosts.refusal(() -> c.group().yieldTo(takeover))).isEqualTo(Refusal.NOT_CHALLENGED);
+        assertThat(TestGroup.refusal(() -> a.group().yieldTo(takeover))).isEqualTo(Refusal.NOT_CHALLENGED);
+        assertThat(TestGroup.refusal(() -> c.group().yieldTo(takeover))).isEqualTo(Refusal.NOT_CHALLENGED);
     }
 
     @Test
@@ -271,7 +270,7 @@ class ChallengeTest {
         Takeover takeover = hosts.takeOver(b);
         b.write("only b");
         hosts.network.heal();
-        LinkedHosts.challenge(a, takeover, b);
+        TestGroup.challenge(a, takeover, b);
 
         Takeover higher = a.group().takeOver(GroupHost.ANNA);
 
@@ -281,11 +280,11 @@ class ChallengeTest {
         a.write("again");
         assertThat(a.group().aside()).isEmpty();
 
-        LinkedHosts.challenge(b, higher, a);
-        assertThat(LinkedHosts.refusal(() -> b.write("no"))).isEqualTo(Refusal.SUPERSEDED);
+        TestGroup.challenge(b, higher, a);
+        assertThat(TestGroup.refusal(() -> b.write("no"))).isEqualTo(Refusal.SUPERSEDED);
         b.group().yieldTo(higher);
 
-        LinkedHosts.awaitSame(b, a);
+        TestGroup.awaitSame(b, a);
         assertThat(b.group().aside().get(0).items())
                 .extracting(SetAsideChanges.Item::key)
                 .containsExactly("only b");
@@ -306,12 +305,12 @@ class ChallengeTest {
         await().until(() -> b.view().leader().isEmpty());
         GroupHost late = hosts.add("e");
         a.link(late);
-        LinkedHosts.awaitFed(late);
+        TestGroup.awaitFed(late);
         Takeover takeover = hosts.takeOver(b);
         hosts.network.isolate(a.id());
         late.awaitLost();
 
-        assertThat(LinkedHosts.refusal(() -> late.group().consider(takeover, b.id())))
+        assertThat(TestGroup.refusal(() -> late.group().consider(takeover, b.id())))
                 .isEqualTo(Refusal.HOST_UNKNOWN);
 
         assertThat(late.view().id()).isEqualTo(old);

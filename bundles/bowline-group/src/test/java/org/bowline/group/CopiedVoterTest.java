@@ -15,7 +15,7 @@ class CopiedVoterTest {
 
     @Test
     void aLeaderWhoseFollowersHearAnotherStartOfItChangesNothing() throws IOException {
-        try (LinkedHosts hosts = new LinkedHosts(data, "b", "c")) {
+        try (TestGroup hosts = new TestGroup(data, "b", "c")) {
             GroupHost a = hosts.get("a");
             a.stop();
             hosts.get("b").hears(a.id(), a.view().id());
@@ -23,10 +23,10 @@ class CopiedVoterTest {
 
             a.start();
 
-            assertThat(LinkedHosts.refusal(() -> a.write("three"))).isEqualTo(Refusal.HOST_COPIED);
-            assertThat(LinkedHosts.refusal(() -> a.group().wantVoters(Set.of(a.id()))))
+            assertThat(TestGroup.refusal(() -> a.write("three"))).isEqualTo(Refusal.HOST_COPIED);
+            assertThat(TestGroup.refusal(() -> a.group().wantVoters(Set.of(a.id()))))
                     .isEqualTo(Refusal.HOST_COPIED);
-            assertThat(LinkedHosts.refusal(() -> a.group().takeOver(GroupHost.ANNA)))
+            assertThat(TestGroup.refusal(() -> a.group().takeOver(GroupHost.ANNA)))
                     .isEqualTo(Refusal.HOST_COPIED);
             assertThat(a.presence.isReplaced()).isTrue();
             assertThat(a.texts()).containsExactlyInAnyOrder("one", "two");

@@ -51,7 +51,7 @@ class FollowTest {
         assertThat(follower.view().id()).isEqualTo(leader.view().id());
         assertThat(follower.view().voter()).isFalse();
         assertThat(follower.view().voters()).containsExactly(leader.id());
-        LinkedHosts.awaitFed(follower);
+        TestGroup.awaitFed(follower);
         assertThat(follower.view().members()).isEqualTo(leader.view().members());
     }
 
@@ -177,7 +177,7 @@ class FollowTest {
         network.heal();
 
         await().untilAsserted(() -> assertThat(follower.texts()).containsExactly("one"));
-        LinkedHosts.awaitFed(follower);
+        TestGroup.awaitFed(follower);
     }
 
     @Test

@@ -17,7 +17,7 @@ class GroupStatusReporterTest {
 
     @Test
     void everyHostSaysWhichGroupItIsInAndHowFarItIs() throws IOException {
-        try (LinkedHosts hosts = new LinkedHosts(data, "b")) {
+        try (TestGroup hosts = new TestGroup(data, "b")) {
             GroupHost a = hosts.get("a");
             GroupHost b = hosts.get("b");
 

@@ -27,7 +27,7 @@ class SuccessionCrashTest {
     @TempDir
     Path images;
 
-    private LinkedHosts hosts;
+    private TestGroup hosts;
     private GroupHost a;
     private GroupHost b;
     private GroupHost c;
@@ -35,7 +35,7 @@ class SuccessionCrashTest {
 
     @BeforeEach
     void start() throws IOException {
-        hosts = new LinkedHosts(data, "b", "c");
+        hosts = new TestGroup(data, "b", "c");
         a = hosts.get("a");
         b = hosts.get("b");
         c = hosts.get("c");
@@ -110,7 +110,7 @@ class SuccessionCrashTest {
             if (c.view().id().equals(old)) {
                 hosts.follow(c, takeover, b);
             }
-            LinkedHosts.awaitSame(c, b);
+            TestGroup.awaitSame(c, b);
             awaitOnly(c, takeover.group());
         }
     }
@@ -122,7 +122,7 @@ class SuccessionCrashTest {
         String old = a.view().id();
         Takeover takeover = hosts.takeOver(b);
         hosts.network.heal();
-        LinkedHosts.challenge(a, takeover, b);
+        TestGroup.challenge(a, takeover, b);
         record(a);
         a.group().yieldTo(takeover);
         awaitAllSteps();
@@ -138,7 +138,7 @@ class SuccessionCrashTest {
                 assertThat(a.view().challenge()).isPresent();
                 a.group().yieldTo(takeover);
             }
-            LinkedHosts.awaitSame(a, b);
+            TestGroup.awaitSame(a, b);
             assertThat(a.group().aside())
                     .as(step.getKey())
                     .singleElement()

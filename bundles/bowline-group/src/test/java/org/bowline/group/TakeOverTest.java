@@ -30,14 +30,14 @@ class TakeOverTest {
     @TempDir
     Path data;
 
-    private LinkedHosts hosts;
+    private TestGroup hosts;
     private GroupHost a;
     private GroupHost b;
     private GroupHost c;
 
     @BeforeEach
     void start() throws IOException {
-        hosts = new LinkedHosts(data, "b", "c");
+        hosts = new TestGroup(data, "b", "c");
         a = hosts.get("a");
         b = hosts.get("b");
         c = hosts.get("c");
@@ -100,9 +100,9 @@ class TakeOverTest {
         assertThat(c.texts()).contains("one", "two"); // at once, and not empty meanwhile
         assertThat(c.view().members()).hasSize(3);
         assertThat(c.view().voters()).containsExactly(b.id());
-        LinkedHosts.awaitSame(c, b);
+        TestGroup.awaitSame(c, b);
         await().untilAsserted(() -> assertThat(c.view().leader()).contains(b.id()));
-        LinkedHosts.awaitFed(c);
+        TestGroup.awaitFed(c);
         assertThat(c.view().generation()).isEqualTo(2);
         assertThat(c.view().member(c.id()).orElseThrow().link()).isEqualTo(link);
         assertThat(c.view().origin().map(Takeover::group)).contains(takeover.group());
@@ -110,11 +110,11 @@ class TakeOverTest {
 
         c.group().consider(takeover, b.id()); // shown again
 
-        LinkedHosts.awaitFed(c);
+        TestGroup.awaitFed(c);
         c.kill();
         c.start();
         b.write("four");
-        LinkedHosts.awaitSame(c, b);
+        TestGroup.awaitSame(c, b);
     }
 
     @Test
@@ -122,20 +122,18 @@ class TakeOverTest {
         hosts.network.cut(a.id(), b.id());
         Takeover takeover = hosts.takeOver(b);
 
-        assertThat(LinkedHosts.refusal(() -> c.group().consider(takeover, b.id())))
+        assertThat(TestGroup.refusal(() -> c.group().consider(takeover, b.id())))
                 .isEqualTo(Refusal.LEADER_REACHABLE);
 
         a.write("three");
-        LinkedHosts.awaitSame(c, a);
+        TestGroup.awaitSame(c, a);
         assertThat(c.view().generation()).isEqualTo(1);
     }
 
     @Test
     void isRefusedWhileTheLeaderIsThereOrWasAMomentAgo() throws IOException {
-        assertThat(LinkedHosts.refusal(() -> b.group().takeOver(GroupHost.ANNA)))
-                .isEqualTo(Refusal.LEADER_REACHABLE);
-        assertThat(LinkedHosts.refusal(() -> a.group().takeOver(GroupHost.ANNA)))
-                .isEqualTo(Refusal.NOT_FOLLOWER);
+        assertThat(TestGroup.refusal(() -> b.group().takeOver(GroupHost.ANNA))).isEqualTo(Refusal.LEADER_REACHABLE);
+        assertThat(TestGroup.refusal(() -> a.group().takeOver(GroupHost.ANNA))).isEqualTo(Refusal.NOT_FOLLOWER);
 
         hosts.network.isolate(a.id());
         b.awaitLost();
@@ -145,8 +143,7 @@ class TakeOverTest {
 
         Duration lost = b.view().leaderLost().orElseThrow();
         assertThat(lost).isLessThanOrEqualTo(Duration.ofNanos(System.nanoTime() - stopped));
-        assertThat(LinkedHosts.refusal(() -> b.group().takeOver(GroupHost.ANNA)))
-                .isEqualTo(Refusal.LEADER_REACHABLE);
+        assertThat(TestGroup.refusal(() -> b.group().takeOver(GroupHost.ANNA))).isEqualTo(Refusal.LEADER_REACHABLE);
         assertThat(b.view().generation()).isEqualTo(1);
 
         b.stop();
@@ -170,7 +167,7 @@ class TakeOverTest {
         allDecide();
 
         await().untilAsserted(() -> {
-            assertThat(LinkedHosts.refusal(() -> b.group().takeOver(GroupHost.ANNA)))
+            assertThat(TestGroup.refusal(() -> b.group().takeOver(GroupHost.ANNA)))
                     .isEqualTo(Refusal.IN_CLUSTER);
             assertThat(b.view().leaderLost()).isEmpty();
         });
@@ -181,7 +178,7 @@ class TakeOverTest {
     void whoLostTheMajorityGoesOnAloneAndTheOthersFollowOnReturn() throws IOException {
         allDecide();
         a.write("of all");
-        LinkedHosts.awaitSame(b, a);
+        TestGroup.awaitSame(b, a);
         a.stop();
         c.stop();
 
@@ -191,13 +188,13 @@ class TakeOverTest {
         c.start();
         await().until(() -> a.leads() || c.leads());
         for (GroupHost host : List.of(a, c)) {
-            LinkedHosts.challenge(host, takeover, b);
-            assertThat(LinkedHosts.refusal(() -> host.write("no"))).isEqualTo(Refusal.SUPERSEDED);
+            TestGroup.challenge(host, takeover, b);
+            assertThat(TestGroup.refusal(() -> host.write("no"))).isEqualTo(Refusal.SUPERSEDED);
             host.group().yieldTo(host.view().challenge().orElseThrow());
         }
 
-        LinkedHosts.awaitSame(a, b);
-        LinkedHosts.awaitSame(c, b);
+        TestGroup.awaitSame(a, b);
+        TestGroup.awaitSame(c, b);
         assertThat(c.texts()).contains("of all", "of one");
         assertThat(b.view().voters()).containsExactly(b.id());
     }
@@ -205,7 +202,7 @@ class TakeOverTest {
     @Test
     void everyVoterGoesOnOnceWhoTookOverIsOut() throws IOException {
         allDecide();
-        LinkedHosts.awaitSame(b, a);
+        TestGroup.awaitSame(b, a);
         a.stop();
         c.stop();
         Takeover takeover = hosts.takeOver(b);
@@ -213,7 +210,7 @@ class TakeOverTest {
         c.start();
         await().until(() -> a.leads() || c.leads());
         for (GroupHost host : List.of(a, c)) {
-            LinkedHosts.challenge(host, takeover, b);
+            TestGroup.challenge(host, takeover, b);
         }
 
         Commit out = Commit.of(GroupHost.ANNA, new Change.Expel(b.id(), 0));
@@ -229,7 +226,7 @@ class TakeOverTest {
     void votersThatWereWantedAreNotWantedAnyMore() throws IOException {
         c.stop();
         a.want(a, c);
-        LinkedHosts.awaitSame(b, a);
+        TestGroup.awaitSame(b, a);
         hosts.network.isolate(a.id());
 
         hosts.takeOver(b);
@@ -237,7 +234,7 @@ class TakeOverTest {
         hosts.follow(c, b.view().origin().orElseThrow(), b);
         b.write("three");
 
-        LinkedHosts.awaitSame(c, b);
+        TestGroup.awaitSame(c, b);
         assertThat(b.view().voters()).containsExactly(b.id());
         assertThat(c.view().voter()).isFalse();
     }
@@ -245,7 +242,7 @@ class TakeOverTest {
     @Test
     void thousandsOfEntriesLiveOnAndASecondVoterJoinsLater() throws Exception {
         writeMany(2100, a); // beyond Raft's own snapshot
-        LinkedHosts.awaitSame(b, a);
+        TestGroup.awaitSame(b, a);
         hosts.network.isolate(a.id());
         Takeover takeover = hosts.takeOver(b);
         hosts.follow(c, takeover, b);

@@ -29,7 +29,7 @@ class TakeoverRulesTest {
     @TempDir
     Path data;
 
-    private LinkedHosts hosts;
+    private TestGroup hosts;
     private GroupHost a;
     private GroupHost b;
     private GroupHost c;
@@ -37,7 +37,7 @@ class TakeoverRulesTest {
 
     @BeforeEach
     void start() throws IOException {
-        hosts = new LinkedHosts(data, "b", "c", "d");
+        hosts = new TestGroup(data, "b", "c", "d");
         a = hosts.get("a");
         b = hosts.get("b");
         c = hosts.get("c");
@@ -61,7 +61,7 @@ class TakeoverRulesTest {
     private void assertRefused(Takeover takeover) {
         for (GroupHost host : List.of(a, c)) {
             String id = host.view().id();
-            assertThat(LinkedHosts.refusal(() -> host.group().consider(takeover, b.id())))
+            assertThat(TestGroup.refusal(() -> host.group().consider(takeover, b.id())))
                     .isEqualTo(Refusal.TAKEOVER_REFUSED);
             assertThat(host.view().id()).isEqualTo(id);
             assertThat(host.view().challenge()).isEmpty();
@@ -82,7 +82,7 @@ class TakeoverRulesTest {
         assertRefused(new Takeover(
                 NEW, 2, b.id(), List.of(new Ancestor(c.view().id(), 1, c.view().revision() + 9)), genuine.signature()));
         assertRefused(new Takeover(NEW, 2, b.id(), genuine.ancestors(), new byte[] {1, 2}));
-        assertThat(LinkedHosts.refusal(() -> b.group().consider(genuine, b.id())))
+        assertThat(TestGroup.refusal(() -> b.group().consider(genuine, b.id())))
                 .isEqualTo(Refusal.TAKEOVER_REFUSED); // its own, which it knows nothing of
     }
 
@@ -111,18 +111,18 @@ class TakeoverRulesTest {
         hosts.follow(d, low, lower);
         lower.write("low");
         higher.write("high");
-        LinkedHosts.awaitSame(d, lower);
+        TestGroup.awaitSame(d, lower);
         hosts.network.heal();
 
-        assertThat(LinkedHosts.refusal(() -> higher.group().consider(low, lower.id())))
+        assertThat(TestGroup.refusal(() -> higher.group().consider(low, lower.id())))
                 .isEqualTo(Refusal.TAKEOVER_REFUSED);
-        LinkedHosts.challenge(lower, high, higher);
+        TestGroup.challenge(lower, high, higher);
         assertThat(lower.view().challenge()).contains(high);
-        assertThat(LinkedHosts.refusal(() -> d.group().consider(high, higher.id())))
+        assertThat(TestGroup.refusal(() -> d.group().consider(high, higher.id())))
                 .isEqualTo(Refusal.LEADER_REACHABLE);
         hosts.network.cut(lower.id(), d.id());
         d.awaitLost();
-        assertThat(LinkedHosts.refusal(() -> d.group().consider(high, higher.id())))
+        assertThat(TestGroup.refusal(() -> d.group().consider(high, higher.id())))
                 .isEqualTo(Refusal.TAKEOVER_REFUSED); // it stays in the one of that generation
         hosts.network.heal();
 
@@ -131,15 +131,15 @@ class TakeoverRulesTest {
         assertThat(standing.state()).isEqualTo(MembershipStatus.State.RETIRED);
         d.group().consider(standing.successor(), lower.id()); // its own voter says so
 
-        LinkedHosts.awaitSame(lower, higher);
-        LinkedHosts.awaitSame(d, higher);
+        TestGroup.awaitSame(lower, higher);
+        TestGroup.awaitSame(d, higher);
         assertThat(d.texts()).containsExactly("high", "one", "two");
         assertThat(lower.group().aside().get(0).items())
                 .extracting(SetAsideChanges.Item::key)
                 .containsExactly("low");
-        LinkedHosts.challenge(a, high, higher);
+        TestGroup.challenge(a, high, higher);
         a.group().yieldTo(high);
-        LinkedHosts.awaitSame(a, higher);
+        TestGroup.awaitSame(a, higher);
     }
 
     private static int rank(Takeover one, Takeover other) {
@@ -153,12 +153,12 @@ class TakeoverRulesTest {
         both.sort(Takeover.RANK);
         hosts.network.heal();
 
-        LinkedHosts.challenge(a, both.get(0), d);
-        LinkedHosts.challenge(a, both.get(1), d);
-        LinkedHosts.challenge(a, both.get(0), d);
+        TestGroup.challenge(a, both.get(0), d);
+        TestGroup.challenge(a, both.get(1), d);
+        TestGroup.challenge(a, both.get(0), d);
 
         assertThat(a.view().claim()).contains(both.get(1));
-        assertThat(LinkedHosts.refusal(() -> a.group().yieldTo(both.get(0)))).isEqualTo(Refusal.NOT_CHALLENGED);
+        assertThat(TestGroup.refusal(() -> a.group().yieldTo(both.get(0)))).isEqualTo(Refusal.NOT_CHALLENGED);
     }
 
     @Test
@@ -167,7 +167,7 @@ class TakeoverRulesTest {
         hosts.network.isolate(a.id());
         hosts.follow(c, hosts.takeOver(b), b);
         b.write("second");
-        LinkedHosts.awaitSame(c, b);
+        TestGroup.awaitSame(c, b);
         hosts.network.isolate(b.id());
         Takeover third = hosts.takeOver(c);
         c.write("third");
@@ -177,14 +177,14 @@ class TakeoverRulesTest {
 
         assertThat(third.generation()).isEqualTo(3);
         assertThat(third.ancestors()).extracting(Ancestor::generation).containsExactly(1L, 2L);
-        LinkedHosts.awaitSame(d, c);
+        TestGroup.awaitSame(d, c);
         assertThat(d.texts()).containsExactly("one", "second", "third", "two");
         assertThat(d.group().aside()).isEmpty();
         hosts.network.heal();
         for (GroupHost old : List.of(a, b)) {
-            LinkedHosts.challenge(old, third, c);
+            TestGroup.challenge(old, third, c);
             old.group().yieldTo(third);
-            LinkedHosts.awaitSame(old, c);
+            TestGroup.awaitSame(old, c);
             assertThat(old.group().aside()).isEmpty();
         }
         for (GroupHost host : List.of(a, b, c, d)) {
@@ -195,7 +195,7 @@ class TakeoverRulesTest {
         }
         c.write("fourth");
         for (GroupHost host : List.of(a, b, d)) {
-            LinkedHosts.awaitSame(host, c);
+            TestGroup.awaitSame(host, c);
             assertThat(host.view().generation()).isEqualTo(3);
         }
     }
@@ -213,12 +213,12 @@ class TakeoverRulesTest {
         c.write("three");
 
         assertThat(third.ancestors()).extracting(Ancestor::generation).containsExactly(1L, 2L);
-        LinkedHosts.awaitSame(d, c);
+        TestGroup.awaitSame(d, c);
         assertThat(d.texts()).containsExactly("one", "three", "two");
         hosts.network.heal();
-        LinkedHosts.challenge(b, third, c);
+        TestGroup.challenge(b, third, c);
         b.group().yieldTo(third);
-        LinkedHosts.awaitSame(b, c);
+        TestGroup.awaitSame(b, c);
     }
 
     @Test
@@ -261,7 +261,7 @@ class TakeoverRulesTest {
         Takeover takeover = hosts.takeOver(b);
         GroupHost late = hosts.add("e");
         b.link(late);
-        LinkedHosts.awaitSame(late, b);
+        TestGroup.awaitSame(late, b);
 
         await().untilAsserted(() ->
                 assertThat(late.view().origin().map(Takeover::group)).contains(takeover.group()));

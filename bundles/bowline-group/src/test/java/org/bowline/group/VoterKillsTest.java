@@ -59,7 +59,7 @@ class VoterKillsTest {
         }
 
         /** Wants these voters, and returns when the hosts are dead. */
-        void during(LinkedHosts hosts, GroupHost leader, List<GroupHost> wanted) throws Exception {
+        void during(TestGroup hosts, GroupHost leader, List<GroupHost> wanted) throws Exception {
             Set<HostId> before = leader.view().voters();
             AtomicInteger left = new AtomicInteger(message);
             CountDownLatch reached = new CountDownLatch(1);
@@ -86,7 +86,7 @@ class VoterKillsTest {
     /** The new one knows that it is to vote, and the leader that it does: neither decides alone. */
     @Test
     void twoComeBackThatWereKilledWhileTheSecondGotItsVote() throws Exception {
-        try (LinkedHosts hosts = new LinkedHosts(data, "b")) {
+        try (TestGroup hosts = new TestGroup(data, "b")) {
             List<GroupHost> both = List.of(hosts.get("a"), hosts.get("b"));
             new Cut(both, 0, true).during(hosts, both.get(0), both);
 
@@ -101,7 +101,7 @@ class VoterKillsTest {
     /** All have heard that two of them are to go, and the leader no answer: all still decide. */
     @Test
     void fourComeBackThatWereKilledWhileTwoOfThemWereTakenOut() throws Exception {
-        try (LinkedHosts hosts = new LinkedHosts(data, "b", "c", "d")) {
+        try (TestGroup hosts = new TestGroup(data, "b", "c", "d")) {
             List<GroupHost> all = Stream.of("a", "b", "c", "d").map(hosts::get).toList();
             GroupHost leader = all.get(0);
             leader.letVote(all.toArray(GroupHost[]::new));
@@ -136,7 +136,7 @@ class VoterKillsTest {
     private Void changes(long seed, AtomicInteger left) throws Exception {
         Random random = new Random(seed);
         List<String> accepted = new ArrayList<>(List.of("one", "two"));
-        try (LinkedHosts hosts = new LinkedHosts(data.resolve("group" + seed), "b", "c", "d")) {
+        try (TestGroup hosts = new TestGroup(data.resolve("group" + seed), "b", "c", "d")) {
             List<GroupHost> all = Stream.of("a", "b", "c", "d").map(hosts::get).toList();
             for (int round = 0; left.getAndDecrement() > 0; round++) {
                 long began = System.nanoTime();
@@ -155,8 +155,7 @@ class VoterKillsTest {
     }
 
     /** Notes are written meanwhile; those that the group took are accepted. */
-    private static void change(
-            LinkedHosts hosts, List<GroupHost> all, Random random, String name, List<String> accepted)
+    private static void change(TestGroup hosts, List<GroupHost> all, Random random, String name, List<String> accepted)
             throws Exception {
         List<GroupHost> wanted = some(all, random);
         Cut cut = Cut.random(all, random);

@@ -27,13 +27,13 @@ class WantedForAMomentTest {
     private final CompletableFuture<Void> asked = new CompletableFuture<>();
     private final CompletableFuture<Void> unwanted = new CompletableFuture<>();
     private final CompletableFuture<Void> healed = new CompletableFuture<>();
-    private LinkedHosts hosts;
+    private TestGroup hosts;
     private GroupHost a;
     private GroupHost b;
 
     @BeforeEach
     void start() throws IOException {
-        hosts = new LinkedHosts(data, "b");
+        hosts = new TestGroup(data, "b");
         a = hosts.get("a");
         b = hosts.get("b");
     }

@@ -21,7 +21,7 @@ final class AgentStart {
     static final Duration LONGEST = Duration.ofSeconds(180);
 
     private final InstalledFeatures karaf;
-    private final FeatureChange changes;
+    private final FeatureInstaller changes;
     private final UpdateFolder folder;
     private final AgentHomes homes;
     private final InstallerClock time;
@@ -32,7 +32,7 @@ final class AgentStart {
     /** @param product version of the product: of another one nothing is kept */
     AgentStart(
             InstalledFeatures karaf,
-            FeatureChange changes,
+            FeatureInstaller changes,
             UpdateFolder folder,
             AgentHomes homes,
             InstallerClock time,

@@ -26,7 +26,7 @@ interface InstalledFeatures {
      *
      * @param more names of bundles to look into besides the modules
      */
-    ComponentCheck look(Set<String> more);
+    ComponentSnapshot look(Set<String> more);
 
     /** What a component threw that failed, and where; empty if it did not. */
     String causes(String name);
@@ -34,7 +34,7 @@ interface InstalledFeatures {
     /**
      * Has components that failed be made anew; does not wait for it.
      *
-     * @param names as in {@link ComponentCheck#components}
+     * @param names as in {@link ComponentSnapshot#components}
      */
     void restart(Set<String> names);
 

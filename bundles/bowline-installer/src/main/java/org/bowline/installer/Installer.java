@@ -35,13 +35,13 @@ public final class Installer implements Runnable {
     private static final Duration AFTER_TROUBLE = Duration.ofSeconds(5);
 
     private final FeaturesService service;
-    private final AgentJvm jvm;
+    private final JvmAgentProcess jvm;
     private final Optional<ClassArchive> classes;
     private final FeatureServiceCalls calls = new FeatureServiceCalls();
     private final InstalledFeatures karaf;
-    private final FeatureChange changes;
+    private final FeatureInstaller changes;
     private final InstallerStateMachine machine;
-    private final FailedComponents failed;
+    private final FailedComponentRestarter failed;
     private final StartupProblems problems;
     private final Semaphore wakes = new Semaphore(0);
     private final Thread thread = new NamedThreads("bowline-installer-watch", 0).newThread(this::watch);
@@ -56,7 +56,7 @@ public final class Installer implements Runnable {
         if (data == null) {
             throw new IllegalStateException("bowline.data is not set: the launcher sets it");
         }
-        this.jvm = new AgentJvm(
+        this.jvm = new JvmAgentProcess(
                 context.getBundle(Constants.SYSTEM_BUNDLE_LOCATION),
                 context.getProperty("bowline.installer.halt"),
                 context.getProperty("bowline.launcher"));
@@ -64,7 +64,7 @@ public final class Installer implements Runnable {
                 .map(Path::of)
                 .map(ClassArchive::new);
         this.karaf = new KarafFeatures(context, service, components);
-        this.changes = new FeatureChange(karaf, calls, jvm, InstallerClock.SYSTEM);
+        this.changes = new FeatureInstaller(karaf, calls, jvm, InstallerClock.SYSTEM);
         this.machine = new InstallerStateMachine(
                 karaf,
                 changes,
@@ -77,7 +77,7 @@ public final class Installer implements Runnable {
                 InstallerClock.SYSTEM,
                 context.getBundle().getVersion().toString());
         Path base = Path.of(String.valueOf(context.getProperty("bowline.base")));
-        this.failed = new FailedComponents(karaf, InstallerClock.SYSTEM, base);
+        this.failed = new FailedComponentRestarter(karaf, InstallerClock.SYSTEM, base);
         this.problems = new StartupProblems(context, base);
     }
 

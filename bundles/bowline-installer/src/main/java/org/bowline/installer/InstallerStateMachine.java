@@ -28,7 +28,7 @@ final class InstallerStateMachine {
     private static final Duration SELDOM = Duration.ofSeconds(1);
 
     private final InstalledFeatures karaf;
-    private final FeatureChange changes;
+    private final FeatureInstaller changes;
     private final UpdateFolder folder;
     private final AgentHomes homes;
     private final AgentStart start;
@@ -46,7 +46,7 @@ final class InstallerStateMachine {
     /** @param product version of the product: of another one nothing is kept */
     InstallerStateMachine(
             InstalledFeatures karaf,
-            FeatureChange changes,
+            FeatureInstaller changes,
             UpdateFolder folder,
             AgentHomes homes,
             AgentProcess jvm,
@@ -160,7 +160,7 @@ final class InstallerStateMachine {
 
     private InstallerState take(InstallerState last, InstallRequest ordered) {
         trouble = "";
-        folder.write(changes.look(new UpdateVerifier(ordered.bundles(), ComponentBaseline.NOTHING))
+        folder.write(changes.look(new PostInstallCheck(ordered.bundles(), ComponentBaseline.NOTHING))
                 .before());
         return write(last.to(InstallPhase.INSTALLING, "", time.now()));
     }
@@ -218,7 +218,7 @@ final class InstallerStateMachine {
     private void install(InstallerState begun, InstallRequest ordered, int times)
             throws RestartRequiredException, InterruptedException {
         order = ordered;
-        UpdateVerifier verifier = verifier(ordered.bundles());
+        PostInstallCheck verifier = verifier(ordered.bundles());
         FallbackSet wanted = new FallbackSet(product, ordered.features(), ordered.bundles(), ordered.repositories());
         FeatureVersions known = known(begun);
         Optional<String> wrong =
@@ -246,7 +246,7 @@ final class InstallerStateMachine {
         Optional<TrialVerdict> verdict =
                 folder.verdict().filter(each -> each.order().equals(now.order()));
         InstallerTimeouts limits = ordered.limits();
-        UpdateVerifier verifier = verifier(ordered.bundles());
+        PostInstallCheck verifier = verifier(ordered.bundles());
         Optional<String> wrong = verifier.problem(changes.look(verifier));
         changes.stopIfEnding();
         boolean stays = failing.holds(wrong.isPresent(), time.elapsed(), limits.steady());
@@ -321,7 +321,7 @@ final class InstallerStateMachine {
     /** Tries once to restore the kept set; answers what is wrong, or nothing. */
     private Optional<String> restore(InstallerState now) throws RestartRequiredException, InterruptedException {
         FallbackSet kept = now.kept();
-        UpdateVerifier verifier = verifier(kept.bundles());
+        PostInstallCheck verifier = verifier(kept.bundles());
         InstallerTimeouts limits = order == null ? InstallerTimeouts.USUAL : order.limits();
         Optional<String> wrong = changes.bring(kept, known(now), verifier, limits.install(), 1);
         return wrong.isPresent() ? wrong : changes.prove(verifier, limits);
@@ -339,7 +339,7 @@ final class InstallerStateMachine {
         Optional<String> wrong = Optional.of(now.reason());
         while (now.tries() < TRIES) {
             now = write(now.tried(now.tries() + 1));
-            UpdateVerifier verifier = verifier(now.kept().bundles());
+            PostInstallCheck verifier = verifier(now.kept().bundles());
             wrong = changes.bring(now.kept(), known(now), verifier, InstallerTimeouts.USUAL.install(), 1);
             now = now.with(changes.installed(known(now)));
             if (wrong.isEmpty()) {
@@ -384,8 +384,8 @@ final class InstallerStateMachine {
         return order == null ? known : known.and(order.features());
     }
 
-    private UpdateVerifier verifier(FeatureVersions bundles) {
-        return new UpdateVerifier(bundles, folder.before());
+    private PostInstallCheck verifier(FeatureVersions bundles) {
+        return new PostInstallCheck(bundles, folder.before());
     }
 
     private InstallerState write(InstallerState next) {

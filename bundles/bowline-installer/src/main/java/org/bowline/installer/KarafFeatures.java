@@ -164,9 +164,9 @@ final class KarafFeatures implements InstalledFeatures {
     }
 
     @Override
-    public ComponentCheck look(Set<String> more) {
-        List<ComponentCheck.BundleStatus> bundles = new ArrayList<>();
-        Map<String, ComponentCheck.ComponentStatus> works = new HashMap<>();
+    public ComponentSnapshot look(Set<String> more) {
+        List<ComponentSnapshot.BundleStatus> bundles = new ArrayList<>();
+        Map<String, ComponentSnapshot.ComponentStatus> works = new HashMap<>();
         for (Bundle bundle : context.getBundles()) {
             String name = bundle.getSymbolicName();
             if (name == null) {
@@ -179,7 +179,7 @@ final class KarafFeatures implements InstalledFeatures {
                 }
             }
         }
-        return new ComponentCheck(bundles, works);
+        return new ComponentSnapshot(bundles, works);
     }
 
     @Override
@@ -206,10 +206,10 @@ final class KarafFeatures implements InstalledFeatures {
                 .toList();
     }
 
-    private static ComponentCheck.BundleStatus bundleStatus(Bundle bundle, String name) {
+    private static ComponentSnapshot.BundleStatus bundleStatus(Bundle bundle, String name) {
         boolean fragment = bundle.getHeaders("").get(Constants.FRAGMENT_HOST) != null;
         int state = bundle.getState();
-        return new ComponentCheck.BundleStatus(
+        return new ComponentSnapshot.BundleStatus(
                 name,
                 bundle.getVersion().toString(),
                 state == (fragment ? Bundle.RESOLVED : Bundle.ACTIVE),
@@ -222,19 +222,19 @@ final class KarafFeatures implements InstalledFeatures {
             case Bundle.INSTALLED -> "not resolved";
             case Bundle.RESOLVED -> "not started";
             case Bundle.STARTING -> "starting";
-            case Bundle.STOPPING -> ComponentCheck.STOPPING;
+            case Bundle.STOPPING -> ComponentSnapshot.STOPPING;
             default -> "active";
         };
     }
 
-    private ComponentCheck.ComponentStatus componentStatus(ComponentDescriptionDTO component) {
+    private ComponentSnapshot.ComponentStatus componentStatus(ComponentDescriptionDTO component) {
         Collection<ComponentConfigurationDTO> configurations = components.getComponentConfigurationDTOs(component);
         String failure = configurations.stream()
                 .filter(each -> each.state == ComponentConfigurationDTO.FAILED_ACTIVATION)
                 .map(each -> FailureReasons.firstLine(each.failure))
                 .findAny()
                 .orElse("");
-        return new ComponentCheck.ComponentStatus(
+        return new ComponentSnapshot.ComponentStatus(
                 configurations.stream().anyMatch(each -> (each.state & WORKS) != 0), failure);
     }
 

@@ -98,25 +98,26 @@ final class FakeModules implements InstalledFeatures {
     }
 
     @Override
-    public ComponentCheck look(Set<String> more) {
-        List<ComponentCheck.BundleStatus> bundles = new ArrayList<>();
-        Map<String, ComponentCheck.ComponentStatus> components = new HashMap<>();
+    public ComponentSnapshot look(Set<String> more) {
+        List<ComponentSnapshot.BundleStatus> bundles = new ArrayList<>();
+        Map<String, ComponentSnapshot.ComponentStatus> components = new HashMap<>();
         features.forEach((feature, version) -> {
             String name = bundle(feature);
             if (lost.contains(name)) {
                 return;
             }
             boolean active = !stopped.contains(name) && !name.equals(stopping);
-            String other = name.equals(stopping) ? ComponentCheck.STOPPING : "not started";
-            bundles.add(new ComponentCheck.BundleStatus(name, version, active, active ? "active" : other));
+            String other = name.equals(stopping) ? ComponentSnapshot.STOPPING : "not started";
+            bundles.add(new ComponentSnapshot.BundleStatus(name, version, active, active ? "active" : other));
             if (active) {
                 String failure = failures.getOrDefault(feature + "/" + version, "");
                 components.put(
                         name + "/Component",
-                        new ComponentCheck.ComponentStatus(failure.isEmpty() && !unsatisfied.contains(name), failure));
+                        new ComponentSnapshot.ComponentStatus(
+                                failure.isEmpty() && !unsatisfied.contains(name), failure));
             }
         });
-        return new ComponentCheck(bundles, components);
+        return new ComponentSnapshot(bundles, components);
     }
 
     @Override

@@ -79,7 +79,7 @@ abstract class InstallerFixture {
         calls = new FeatureServiceCalls();
         return new InstallerStateMachine(
                 karaf,
-                new FeatureChange(karaf, calls, jvm, time),
+                new FeatureInstaller(karaf, calls, jvm, time),
                 new UpdateFolder(update),
                 new AgentHomes(releases, home, trial),
                 jvm,

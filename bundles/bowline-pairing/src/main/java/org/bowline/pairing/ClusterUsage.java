@@ -6,7 +6,7 @@ import org.bowline.api.Reason;
 import org.bowline.api.Refusal;
 import org.bowline.api.cluster.Cluster;
 import org.bowline.api.cluster.NodeRole;
-import org.bowline.api.cluster.RoleRemoval;
+import org.bowline.api.cluster.PendingRoleRemoval;
 import org.bowline.api.group.Entry;
 import org.bowline.api.group.Group;
 import org.bowline.api.group.Precondition;
@@ -18,12 +18,12 @@ import org.bowline.api.pairing.HostRow;
 final class ClusterUsage {
     private final Group group;
     private final Slice<Cluster> clusters;
-    private final Slice<RoleRemoval> departures;
+    private final Slice<PendingRoleRemoval> departures;
 
     ClusterUsage(Group group) {
         this.group = group;
         this.clusters = group.slice(Cluster.SLICE, Cluster.class);
-        this.departures = group.slice(RoleRemoval.SLICE, RoleRemoval.class);
+        this.departures = group.slice(PendingRoleRemoval.SLICE, PendingRoleRemoval.class);
     }
 
     Optional<Cluster> cluster() {

@@ -155,7 +155,7 @@ final class GroupLeave {
             }
             long share = Math.min(left, Math.max(left / untried--, limit.toNanos() / 2));
             try {
-                PairingRequest.to(services, host.id(), host.endpoints(), Duration.ofNanos(share))
+                PairingCall.to(services, host.id(), host.endpoints(), Duration.ofNanos(share))
                         .tell("leave", leave);
                 return true;
             } catch (RefusedException e) {

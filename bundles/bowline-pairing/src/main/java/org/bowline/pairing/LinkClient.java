@@ -51,12 +51,12 @@ final class LinkClient implements Closeable {
     private final PairingServices services;
     private final GroupLeave groupLeave;
     private final LinkEligibility eligibility;
-    private final LostLeader lostLeader;
+    private final LeaderRediscovery lostLeader;
     private final Supplier<List<LinkParticipant>> participants;
     private final Runnable changed;
     private final ThreadFactory threads;
     private final CountDownLatch closed = new CountDownLatch(1);
-    private final MembershipConfirmation confirmation;
+    private final JoinAcknowledgement confirmation;
     private final Deque<LinkProgress> runs = new ArrayDeque<>(); // guarded by itself
 
     LinkClient(
@@ -68,11 +68,11 @@ final class LinkClient implements Closeable {
         this.services = services;
         this.groupLeave = groupLeave;
         this.eligibility = new LinkEligibility(services);
-        this.lostLeader = new LostLeader(services, eligibility);
+        this.lostLeader = new LeaderRediscovery(services, eligibility);
         this.participants = participants;
         this.changed = changed;
         this.threads = threads;
-        this.confirmation = new MembershipConfirmation(services, groupLeave, closed);
+        this.confirmation = new JoinAcknowledgement(services, groupLeave, closed);
     }
 
     boolean isRunning() {

@@ -90,7 +90,7 @@ final class MembershipQuery {
 
     private Optional<MembershipStatus> ask(GroupView view, HostId host) {
         try {
-            return Optional.of(PairingRequest.toMember(services, host).membership(view.id()));
+            return Optional.of(PairingCall.toMember(services, host).membership(view.id()));
         } catch (IOException e) {
             LOG.debug("{} does not say whether this host is a member", host, e);
             return Optional.empty();

@@ -54,7 +54,7 @@ record ReachabilityChecker(PairingServices services) {
 
     private static String membership(Channel channel, GroupView view) {
         try {
-            MembershipStatus membership = new PairingRequest(() -> channel).membership(view.id());
+            MembershipStatus membership = new PairingCall(() -> channel).membership(view.id());
             return switch (membership.state()) {
                 case MEMBER -> "It knows this host as a member";
                 case OUT -> "For it this host is not a member (any more)";

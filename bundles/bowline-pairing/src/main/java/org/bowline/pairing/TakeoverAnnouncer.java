@@ -122,7 +122,7 @@ final class TakeoverAnnouncer {
     private void show(HostId host, Takeover takeover, Backoff backoff) {
         backoff.failed();
         try {
-            PairingRequest.toMember(services, host).tell("takeover", new PairingMessages.Shown(takeover));
+            PairingCall.toMember(services, host).tell("takeover", new PairingMessages.Shown(takeover));
         } catch (RefusedException e) {
             LOG.debug("{} does not follow the takeover: {}", host, e.detail());
             if (e.refusal() != Refusal.LEADER_REACHABLE) {
@@ -178,7 +178,7 @@ final class TakeoverAnnouncer {
 
     private boolean follows(HostId host, String group, String successor) {
         try {
-            return PairingRequest.toMember(services, host)
+            return PairingCall.toMember(services, host)
                     .membership(group)
                     .groupId()
                     .equals(successor);

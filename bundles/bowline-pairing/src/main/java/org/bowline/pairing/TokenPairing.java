@@ -60,7 +60,7 @@ public final class TokenPairing implements Pairing, ProtocolHandler {
     private final IncomingLinks incoming;
     private final LinkEligibility eligibility;
     private final MemberAdmission admission;
-    private final LeaderRole leaderRole;
+    private final TokenIssuingMode leaderRole;
     private final GroupLeave groupLeave;
     private final LinkClient linkClient;
     private final TakeoverAnnouncer takeovers;
@@ -105,7 +105,7 @@ public final class TokenPairing implements Pairing, ProtocolHandler {
         incoming = new IncomingLinks(services.nanos(), this::changed);
         eligibility = new LinkEligibility(services);
         admission = new MemberAdmission(services.group(), eligibility.usage(), () -> participants);
-        leaderRole = new LeaderRole(services, eligibility, tokens, admission, incoming);
+        leaderRole = new TokenIssuingMode(services, eligibility, tokens, admission, incoming);
         Path folder = services.host().data().resolve("pairing");
         groupLeave = new GroupLeave(services, new PendingLeaveNotices(folder));
         linkClient = new LinkClient(

@@ -20,7 +20,7 @@ import org.bowline.api.cluster.Cluster;
 import org.bowline.api.cluster.Cluster.Node;
 import org.bowline.api.cluster.Cluster.Phase;
 import org.bowline.api.cluster.NodeRole;
-import org.bowline.api.cluster.RoleRemoval;
+import org.bowline.api.cluster.PendingRoleRemoval;
 import org.bowline.api.group.Commit;
 import org.bowline.api.operation.Operation.Status;
 import org.bowline.api.pairing.HostRow;
@@ -146,8 +146,8 @@ class ClusterUseTest {
         b.group.commit(Commit.of(
                 TestAgent.OPERATOR,
                 b.group
-                        .slice(RoleRemoval.SLICE, RoleRemoval.class)
-                        .put(worker.id().value(), new RoleRemoval(worker.id(), "abc", "edge"))));
+                        .slice(PendingRoleRemoval.SLICE, PendingRoleRemoval.class)
+                        .put(worker.id().value(), new PendingRoleRemoval(worker.id(), "abc", "edge"))));
 
         assertThat(a.pairing().leader().leading()).isFalse();
         assertThat(a.pairing().leader().cannotStart()).map(Reason::refusal).contains(Refusal.ALREADY_FOLLOWER);

@@ -74,7 +74,7 @@ class GroupLeaveTest extends TwoHosts {
         b.pairing().unlink(TestAgent.OPERATOR);
         b.link(a.token());
 
-        PairingRequest.to(b.services(), a.id(), a.host.facts().endpoints(), Duration.ofSeconds(3))
+        PairingCall.to(b.services(), a.id(), a.host.facts().endpoints(), Duration.ofSeconds(3))
                 .tell("leave", new PairingMessages.Member(old.group(), old.link()));
 
         assertThat(a.pairing().hosts()).hasSize(2);
@@ -153,8 +153,8 @@ class GroupLeaveTest extends TwoHosts {
     void aStrangersGoodbyeTakesNobodyOut() throws IOException {
         TestAgent stranger = lan.host("stranger");
         long link = a.group.view().member(b.id()).orElseThrow().link();
-        PairingRequest request =
-                PairingRequest.to(stranger.services(), a.id(), a.host.facts().endpoints(), Duration.ofSeconds(3));
+        PairingCall request =
+                PairingCall.to(stranger.services(), a.id(), a.host.facts().endpoints(), Duration.ofSeconds(3));
 
         request.tell("leave", new PairingMessages.Member(a.group.view().id(), link));
 

@@ -41,7 +41,7 @@ public final class ChannelAcceptor {
     private final KnownAddresses knownAddresses;
     private final Duration strangerIdle;
     private final Duration strangerLife;
-    private final ConnectionCounter counter;
+    private final InboundChannelLimiter counter;
     final ThreadPoolExecutor threads;
     private final List<ProtocolHandler> handlers = new CopyOnWriteArrayList<>();
     private final Map<Channel, ProtocolHandler> served = new ConcurrentHashMap<>();
@@ -61,7 +61,7 @@ public final class ChannelAcceptor {
         this.knownAddresses = knownAddresses;
         strangerIdle = Duration.ofMillis(limits.stranger_idle_ms());
         strangerLife = Duration.ofMillis(limits.stranger_life_ms());
-        counter = new ConnectionCounter(limits, registry::closeSoon);
+        counter = new InboundChannelLimiter(limits, registry::closeSoon);
         threads = ThreadPools.direct("bowline-peers", limits.channels());
     }
 
@@ -167,14 +167,14 @@ public final class ChannelAcceptor {
     private void serve(WatchedChannel channel, boolean stranger) throws IOException {
         Optional<ProtocolHandler> found = handler(channel.protocol());
         if (found.isEmpty() || registry.isForReplacement(channel)) {
-            ChannelGreeting.NO_SUCH_PROTOCOL.write(channel);
+            ChannelAck.NO_SUCH_PROTOCOL.write(channel);
             return;
         }
         ProtocolHandler handler = found.get();
         served.put(channel, handler);
         try {
             if (handlers.contains(handler)) { // else it went before it could be found in served
-                ChannelGreeting.ACCEPTED.write(channel);
+                ChannelAck.ACCEPTED.write(channel);
                 handler.handle(channel);
             }
         } catch (RuntimeException | Error e) {

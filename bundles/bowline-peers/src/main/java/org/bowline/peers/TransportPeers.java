@@ -100,10 +100,10 @@ public final class TransportPeers implements Peers {
         boolean accepted = false;
         try {
             channel.restrict(timeout, timeout); // each piece that comes renews a read's own limit
-            ChannelGreeting.expect(channel);
+            ChannelAck.expect(channel);
             channel.restrict(Duration.ZERO, Duration.ZERO);
             if (channel.outlived(timeout)) { // the watch may have seen it, and be closing it
-                throw ChannelGreeting.late(channel, null);
+                throw ChannelAck.late(channel, null);
             }
             channel.dialled();
             accepted = true;

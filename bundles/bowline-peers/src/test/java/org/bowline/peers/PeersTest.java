@@ -166,7 +166,7 @@ class PeersTest {
     @Test
     void aGreetingThatIsReadTooLateIsNone() {
         Node.link(here, there);
-        here.peers.transports = List.of(new Dribbling(ChannelGreeting.ACCEPTED.ordinal()));
+        here.peers.transports = List.of(new Dribbling(ChannelAck.ACCEPTED.ordinal()));
         long moment = Duration.ofMillis(50).toNanos();
 
         assertThatThrownBy(() -> dialled(moment)).hasMessageContaining("did not answer in time");

@@ -9,7 +9,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import org.bowline.api.audit.AuditEvent;
-import org.bowline.rest.auth.Settings;
+import org.bowline.rest.auth.TestRestSettings;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -128,7 +128,7 @@ class AuditRecordsTest {
 
     @Test
     void theFirstRunAndWhoGuessesAtIt(@TempDir Path fresh) throws Exception {
-        try (TestApi first = new TestApi(fresh, Settings.fresh(5080))) {
+        try (TestApi first = new TestApi(fresh, TestRestSettings.fresh(5080))) {
             setUp(first, "guess");
             String code = Files.readString(fresh.resolve("ui/setup-code")).strip();
             setUp(first, code);

@@ -15,7 +15,7 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.bowline.api.Actor;
 import org.bowline.api.pairing.LeaderView;
-import org.bowline.rest.auth.Settings;
+import org.bowline.rest.auth.TestRestSettings;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -120,7 +120,7 @@ class EventsTest {
     @Test
     void fourChangesAreToldAtOnceAndTheNextOfTheirSubjectWaits() throws Exception {
         api.close();
-        api = new TestApi(data, Settings.provisioned(TestApi.ROLES), Duration.ofHours(1));
+        api = new TestApi(data, TestRestSettings.provisioned(TestApi.ROLES), Duration.ofHours(1));
         Page page = new Page("operator");
         await().until(() -> !api.pairing.watchers.isEmpty());
 

@@ -17,8 +17,8 @@ import java.util.EnumSet;
 import org.bowline.api.identity.Endpoint;
 import org.bowline.api.rest.RestPlugin;
 import org.bowline.rest.auth.AuthenticationFilter;
-import org.bowline.rest.auth.Settings;
 import org.bowline.rest.auth.TestAccess;
+import org.bowline.rest.auth.TestRestSettings;
 import org.bowline.rest.http.HttpsListener;
 import org.bowline.rest.http.RestContext;
 import org.bowline.testkit.MemoryAudit;
@@ -48,7 +48,7 @@ class PluginTest {
         TestAccess access = new TestAccess(
                 TestHost.linkable("edge-1", data, new Endpoint("tls", "192.0.2.7", 5082)),
                 identity,
-                Settings.provisioned(TestApi.ROLES),
+                TestRestSettings.provisioned(TestApi.ROLES),
                 new MemoryAudit(identity.id()));
         ServletContextHandler context = new ServletContextHandler(RestContext.PATH);
         context.addFilter(
@@ -111,7 +111,7 @@ class PluginTest {
         URI uri = URI.create("http://127.0.0.1:" + connector.getLocalPort() + RestContext.PATH + path);
         HttpRequest.Builder request = HttpRequest.newBuilder(uri).method(method, BodyPublishers.noBody());
         if (!role.isEmpty()) {
-            request.header("Authorization", "Bearer " + Settings.token(role));
+            request.header("Authorization", "Bearer " + TestRestSettings.token(role));
         }
         return HttpClient.newHttpClient().send(request.build(), HttpResponse.BodyHandlers.ofString());
     }

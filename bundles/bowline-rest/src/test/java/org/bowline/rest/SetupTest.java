@@ -7,7 +7,7 @@ import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
-import org.bowline.rest.auth.Settings;
+import org.bowline.rest.auth.TestRestSettings;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -16,7 +16,7 @@ class SetupTest {
     Path data;
 
     private TestApi fresh() throws Exception {
-        return new TestApi(data, Settings.fresh(5080));
+        return new TestApi(data, TestRestSettings.fresh(5080));
     }
 
     private static HttpResponse<String> setUp(TestApi api, String code, String password) throws Exception {

@@ -12,7 +12,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import org.bowline.rest.auth.Settings;
+import org.bowline.rest.auth.TestRestSettings;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -222,7 +222,7 @@ class SignInTest {
         for (int i = 0; i < 40; i++) {
             Socket socket = new Socket("127.0.0.1", api.port());
             String head = "POST /api/v1/link HTTP/1.1\r\nHost: localhost\r\nAuthorization: Bearer "
-                    + Settings.token("operator")
+                    + TestRestSettings.token("operator")
                     + "\r\nContent-Type: application/json\r\nContent-Length: 99\r\n\r\n{";
             socket.getOutputStream().write(head.getBytes(StandardCharsets.US_ASCII));
             slow.add(socket);

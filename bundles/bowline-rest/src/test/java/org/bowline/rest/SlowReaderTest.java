@@ -12,7 +12,7 @@ import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import org.bowline.api.content.Digest;
-import org.bowline.rest.auth.Settings;
+import org.bowline.rest.auth.TestRestSettings;
 import org.bowline.rest.http.HttpsListener;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -56,7 +56,7 @@ class SlowReaderTest {
         reader.setReceiveBufferSize(4 << 10);
         reader.connect(new InetSocketAddress("127.0.0.1", api.port()));
         String request = "%s /api/v1%s HTTP/1.1\r\nHost: localhost\r\nAuthorization: Bearer %s\r\n%s\r\n"
-                .formatted(method, path, Settings.token("viewer"), header);
+                .formatted(method, path, TestRestSettings.token("viewer"), header);
         reader.getOutputStream().write(request.getBytes(StandardCharsets.US_ASCII));
         return new String(reader.getInputStream().readNBytes(12), StandardCharsets.US_ASCII);
     }

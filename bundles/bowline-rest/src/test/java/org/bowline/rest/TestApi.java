@@ -22,9 +22,9 @@ import org.bowline.api.identity.Endpoint;
 import org.bowline.api.identity.HostId;
 import org.bowline.rest.auth.AuthenticationFilter;
 import org.bowline.rest.auth.SessionServlet;
-import org.bowline.rest.auth.Settings;
 import org.bowline.rest.auth.SetupServlet;
 import org.bowline.rest.auth.TestAccess;
+import org.bowline.rest.auth.TestRestSettings;
 import org.bowline.rest.auth.TokensServlet;
 import org.bowline.rest.http.ApiServlet;
 import org.bowline.rest.http.HttpsListener;
@@ -77,7 +77,7 @@ public final class TestApi implements AutoCloseable {
     private final HttpClient client = HttpClient.newHttpClient();
 
     TestApi(Path data) throws Exception {
-        this(data, Settings.provisioned(ROLES));
+        this(data, TestRestSettings.provisioned(ROLES));
     }
 
     TestApi(Path data, RestSettings settings) throws Exception {
@@ -168,7 +168,7 @@ public final class TestApi implements AutoCloseable {
 
     /** With the API token of that role. */
     HttpRequest.Builder as(String role, String path) {
-        return to(path).header("Authorization", "Bearer " + Settings.token(role));
+        return to(path).header("Authorization", "Bearer " + TestRestSettings.token(role));
     }
 
     /** Every answer is held against openapi.yaml. */

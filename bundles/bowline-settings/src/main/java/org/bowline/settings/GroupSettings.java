@@ -38,7 +38,7 @@ import org.bowline.settings.state.JournalEntry;
 import org.bowline.settings.state.SettingStore;
 import org.bowline.settings.state.SettingStore.Stored;
 import org.bowline.settings.state.StoredFieldChange;
-import org.bowline.settings.system.OperatingSystem;
+import org.bowline.settings.system.SystemDrivers;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.ConfigurationPolicy;
@@ -96,7 +96,7 @@ public final class GroupSettings implements Settings, HealthCheck {
         GroupSettingStore shared = new GroupSettingStore(group);
         HostSettingStore own = new HostSettingStore(folder, group.view().self());
         views = new SettingViews(group, presence, host, forms, Map.of(Scope.GROUP, shared, Scope.HOST, own));
-        OperatingSystem system = OperatingSystem.of(
+        SystemDrivers system = SystemDrivers.of(
                 config.apply(), Path.of(config.root()), host.facts().osId());
         SettingsReconciler reconciler =
                 new SettingsReconciler(host, group, presence, forms, shared, own, configurations, system, folder);

@@ -36,9 +36,9 @@ import org.bowline.base.thread.ReconcileLoop;
 import org.bowline.update.host.InstallerFiles;
 import org.bowline.update.host.ReleaseReconciler;
 import org.bowline.update.inventory.Inventories;
-import org.bowline.update.leader.HostLookup;
+import org.bowline.update.leader.HostStatuses;
 import org.bowline.update.leader.RolloutChecks;
-import org.bowline.update.leader.RolloutCommands;
+import org.bowline.update.leader.RolloutControl;
 import org.bowline.update.leader.RolloutReconciler;
 import org.bowline.update.plan.RolloutTiming;
 import org.bowline.update.release.ReleaseStore;
@@ -77,7 +77,7 @@ public final class GroupUpdates implements Updates, HealthCheck {
     private final Audit audit;
     private final Inventories inventories;
     private final ReleaseVerifier verifier;
-    private final RolloutCommands commands;
+    private final RolloutControl commands;
     private final UpdateViews views;
     private final ReleaseReconciler host;
     private final ChangeListeners listeners = new ChangeListeners();
@@ -105,7 +105,7 @@ public final class GroupUpdates implements Updates, HealthCheck {
             @Reference ContentStore content,
             @Reference Audit audit,
             @Reference Inventories inventories,
-            @Reference TrustedPublishers trusted)
+            @Reference PublisherAllowList trusted)
             throws IOException {
         this(
                 new Services(group, presence, catalog, content, audit, inventories),
@@ -152,9 +152,9 @@ public final class GroupUpdates implements Updates, HealthCheck {
         StagingFolder staging = new StagingFolder(self.folder().resolve("tmp"));
         verifier = new ReleaseVerifier(services.content(), self.publishers(), staging, self.allowed());
         ReleaseSlice slice = new ReleaseSlice(group);
-        HostLookup hosts = new HostLookup(presence, group.view().self());
+        HostStatuses hosts = new HostStatuses(presence, group.view().self());
         RolloutChecks checks = new RolloutChecks(slice, self.product(), catalog, hosts, verifier::known, millis);
-        commands = new RolloutCommands(group, slice, checks, hosts, millis);
+        commands = new RolloutControl(group, slice, checks, hosts, millis);
         views = new UpdateViews(slice, hosts, checks, self.product());
         host = new ReleaseReconciler(
                 group,

@@ -24,14 +24,14 @@ import org.bowline.api.update.UpdatesView;
 import org.bowline.base.release.ReleaseManifest;
 import org.bowline.update.host.HostReport;
 import org.bowline.update.host.HostTarget;
-import org.bowline.update.leader.HostLookup;
+import org.bowline.update.leader.HostStatuses;
 import org.bowline.update.leader.RolloutChecks;
 import org.bowline.update.plan.ExtraFeature;
 import org.bowline.update.plan.FeatureSets;
 import org.bowline.update.plan.InstalledProduct;
 import org.bowline.update.plan.RolloutSequence;
 import org.bowline.update.release.Publishers;
-import org.bowline.update.release.ReleaseContents;
+import org.bowline.update.release.ReleaseContentsCheck;
 import org.bowline.update.release.VerifiedRelease;
 import org.bowline.update.state.HostRolloutValue;
 import org.bowline.update.state.ReleaseSlice;
@@ -41,11 +41,11 @@ import org.bowline.update.state.RolloutHistoryEntry;
 /** What people are shown. Safe for use by any thread; no call waits. */
 final class UpdateViews {
     private final ReleaseSlice slice;
-    private final HostLookup hosts;
+    private final HostStatuses hosts;
     private final RolloutChecks checks;
     private final InstalledProduct product;
 
-    UpdateViews(ReleaseSlice slice, HostLookup hosts, RolloutChecks checks, InstalledProduct product) {
+    UpdateViews(ReleaseSlice slice, HostStatuses hosts, RolloutChecks checks, InstalledProduct product) {
         this.slice = slice;
         this.hosts = hosts;
         this.checks = checks;
@@ -280,7 +280,7 @@ final class UpdateViews {
         return unknown
                 ? Optional.of("It has no key of this publisher, and will refuse")
                 : release.flatMap(VerifiedRelease::manifest)
-                        .flatMap(manifest -> report.get().lacks(ReleaseContents.unpacked(manifest)));
+                        .flatMap(manifest -> report.get().lacks(ReleaseContentsCheck.unpacked(manifest)));
     }
 
     private static Optional<String> some(String text) {

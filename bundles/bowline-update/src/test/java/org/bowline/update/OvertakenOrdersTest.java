@@ -19,9 +19,9 @@ import org.bowline.api.group.Commit;
 import org.bowline.api.group.Group;
 import org.bowline.api.update.HostRollout;
 import org.bowline.api.update.RolloutView.State;
-import org.bowline.update.leader.HostLookup;
+import org.bowline.update.leader.HostStatuses;
 import org.bowline.update.leader.RolloutChecks;
-import org.bowline.update.leader.RolloutCommands;
+import org.bowline.update.leader.RolloutControl;
 import org.bowline.update.leader.RolloutReconciler;
 import org.bowline.update.plan.RolloutTiming;
 import org.bowline.update.release.ReleaseBuilder;
@@ -89,7 +89,7 @@ class OvertakenOrdersTest {
     @Test
     void whatStopsWhileItIsBeingResumedStaysStopped() throws Exception {
         leader.updates().pause(ADMIN);
-        RolloutCommands commands = commandsOvertakenBy(() -> lead(run -> run.to(State.STOPPED, "it throws")));
+        RolloutControl commands = commandsOvertakenBy(() -> lead(run -> run.to(State.STOPPED, "it throws")));
 
         refused(Refusal.STALE_REVISION, () -> commands.resume(ADMIN));
 
@@ -99,7 +99,7 @@ class OvertakenOrdersTest {
     @Test
     void twoWhoRollBackAtOnceDoSoOnce() throws Exception {
         rolloutEnds();
-        RolloutCommands commands = commandsOvertakenBy(() -> leader.updates().rollBack(ADMIN));
+        RolloutControl commands = commandsOvertakenBy(() -> leader.updates().rollBack(ADMIN));
 
         refused(Refusal.STALE_REVISION, () -> commands.rollBack(ADMIN));
 
@@ -108,7 +108,7 @@ class OvertakenOrdersTest {
 
     @Test
     void whatFailsWhileItIsRolledBackDoesNotTakeTheOneBeforeAlong() throws Exception {
-        RolloutCommands commands = commandsOvertakenBy(() -> lead(run -> run.to(State.ENDED, "it throws")));
+        RolloutControl commands = commandsOvertakenBy(() -> lead(run -> run.to(State.ENDED, "it throws")));
 
         refused(Refusal.STALE_REVISION, () -> commands.rollBack(ADMIN));
 
@@ -117,7 +117,7 @@ class OvertakenOrdersTest {
 
     @Test
     void whatEndsWhileItIsBeingCancelledIsNotTakenBack() throws Exception {
-        RolloutCommands commands = commandsOvertakenBy(this::rolloutEnds);
+        RolloutControl commands = commandsOvertakenBy(this::rolloutEnds);
 
         refused(Refusal.STALE_REVISION, () -> commands.cancel(id, ADMIN));
 
@@ -160,12 +160,12 @@ class OvertakenOrdersTest {
         leader.group.commit(Commit.of(Actor.SYSTEM, slice.put(Rollout.KEY, next)));
     }
 
-    private RolloutCommands commandsOvertakenBy(Event event) {
+    private RolloutControl commandsOvertakenBy(Event event) {
         ReleaseSlice slice = new ReleaseSlice(leader.group);
-        HostLookup hosts = new HostLookup(leader.presence, leader.identity.id());
+        HostStatuses hosts = new HostStatuses(leader.presence, leader.identity.id());
         RolloutChecks checks = new RolloutChecks(
                 slice, Fleet.product(), leader.content, hosts, digest -> Optional.empty(), System::currentTimeMillis);
-        return new RolloutCommands(groupOvertakenBy(event), slice, checks, hosts, System::currentTimeMillis);
+        return new RolloutControl(groupOvertakenBy(event), slice, checks, hosts, System::currentTimeMillis);
     }
 
     /** That happens just before what was decided first is committed. */

@@ -26,24 +26,25 @@ record BundleJar(Path file, String symbolicName, String version, List<String> ne
         try (JarFile jar = new JarFile(file.toFile(), false)) {
             manifest = jar.getManifest();
         } catch (IOException e) {
-            throw RefusedException.unfit(file + " is not a jar that can be read: " + e.getMessage(), FIX);
+            throw OfflineCommandException.unfit(file + " is not a jar that can be read: " + e.getMessage(), FIX);
         }
         if (manifest == null) {
-            throw RefusedException.unfit(file + " has no manifest", FIX);
+            throw OfflineCommandException.unfit(file + " has no manifest", FIX);
         }
         return of(file, manifest.getMainAttributes());
     }
 
-    private static BundleJar of(Path file, Attributes headers) throws RefusedException {
+    private static BundleJar of(Path file, Attributes headers) throws OfflineCommandException {
         String name = value(headers, "Bundle-SymbolicName");
         if (name.isEmpty()) {
-            throw RefusedException.unfit(file + " is not an OSGi bundle: it has no Bundle-SymbolicName", FIX);
+            throw OfflineCommandException.unfit(file + " is not an OSGi bundle: it has no Bundle-SymbolicName", FIX);
         }
         if (!value(headers, "Bundle-ManifestVersion").equals("2")) {
-            throw RefusedException.unfit(file + " is not an OSGi bundle: it has no Bundle-ManifestVersion: 2", FIX);
+            throw OfflineCommandException.unfit(
+                    file + " is not an OSGi bundle: it has no Bundle-ManifestVersion: 2", FIX);
         }
         if (headers.getValue("Fragment-Host") != null) {
-            throw RefusedException.unfit(
+            throw OfflineCommandException.unfit(
                     file + " is a fragment, which never becomes active, so no host could tell whether it works",
                     "Put what it holds into the bundle that it belongs to");
         }
@@ -56,7 +57,7 @@ record BundleJar(Path file, String symbolicName, String version, List<String> ne
             bundle.path(); // it must have one
             return bundle;
         } catch (IllegalArgumentException e) {
-            throw RefusedException.unfit(file + ": " + e.getMessage(), FIX);
+            throw OfflineCommandException.unfit(file + ": " + e.getMessage(), FIX);
         }
     }
 

@@ -9,7 +9,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** {@code bowline bundle}. */
-final class BundleRelease implements Command {
+final class BundleRelease implements OfflineCommand {
     private final List<Part> parts = new ArrayList<>();
     private @Nullable String name;
     private @Nullable String version;
@@ -83,7 +83,7 @@ final class BundleRelease implements Command {
         out.println(target + " is ready to be signed: " + Files.size(target) + " bytes");
     }
 
-    private void take(String argument, CommandLine line) throws RefusedException {
+    private void take(String argument, CommandLine line) throws OfflineCommandException {
         switch (argument) {
             case "--name" -> name = line.value(argument);
             case "--version" -> version = line.value(argument);
@@ -106,14 +106,14 @@ final class BundleRelease implements Command {
         parts.get(parts.size() - 1).jars.add(jar);
     }
 
-    private Part named(CommandLine line) throws RefusedException {
+    private Part named(CommandLine line) throws OfflineCommandException {
         if (parts.isEmpty() || parts.get(parts.size() - 1).name.isEmpty()) {
             throw line.wrong("--feature-version belongs after --feature");
         }
         return parts.get(parts.size() - 1);
     }
 
-    private static long number(String text, CommandLine line) throws RefusedException {
+    private static long number(String text, CommandLine line) throws OfflineCommandException {
         if (!text.matches("[1-9][0-9]{0,17}")) {
             throw line.wrong("--sequence " + text + " is not a number from 1 on");
         }

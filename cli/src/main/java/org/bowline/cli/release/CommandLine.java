@@ -19,7 +19,7 @@ final class CommandLine {
     }
 
     /** Whether there is one more. */
-    boolean more() throws RefusedException {
+    boolean more() throws OfflineCommandException {
         if (value != null) {
             throw wrong("\"" + value + "\" is a value of an option that takes none");
         }
@@ -38,7 +38,7 @@ final class CommandLine {
     }
 
     /** The value of the option that came last. */
-    String value(String option) throws RefusedException {
+    String value(String option) throws OfflineCommandException {
         String given = value;
         value = null;
         if (given == null && arguments.hasNext()) {
@@ -51,7 +51,7 @@ final class CommandLine {
     }
 
     /** An operand, or the value of an option, as a path. */
-    Path path(String argument) throws RefusedException {
+    Path path(String argument) throws OfflineCommandException {
         if (argument.startsWith("-")) {
             throw wrong("unknown option " + argument);
         }
@@ -63,19 +63,19 @@ final class CommandLine {
     }
 
     /** The path of a file to read, which must be there. */
-    Path input(String argument) throws RefusedException {
+    Path input(String argument) throws OfflineCommandException {
         Path file = path(argument);
         if (!Files.isRegularFile(file)) {
-            throw RefusedException.notFound("There is no file " + file, "Name one that is there");
+            throw OfflineCommandException.notFound("There is no file " + file, "Name one that is there");
         }
         return file;
     }
 
     /** The path of a file to write, whose folder must be there. */
-    Path output(String argument) throws RefusedException {
+    Path output(String argument) throws OfflineCommandException {
         Path file = path(argument).toAbsolutePath();
         if (Files.isDirectory(file) || !Files.isDirectory(file.resolveSibling(""))) {
-            throw RefusedException.notFound(
+            throw OfflineCommandException.notFound(
                     Files.isDirectory(file) ? file + " is a folder" : "There is no folder " + file.getParent(),
                     "Name a file in a folder that is there");
         }
@@ -83,14 +83,14 @@ final class CommandLine {
     }
 
     /** Requires an option or operand. */
-    <T> T needed(@Nullable T given, String what) throws RefusedException {
+    <T> T needed(@Nullable T given, String what) throws OfflineCommandException {
         if (given == null) {
             throw wrong(what + " is missing");
         }
         return given;
     }
 
-    RefusedException wrong(String why) {
-        return RefusedException.usage(why, "Try bin/bowline " + command + " --help");
+    OfflineCommandException wrong(String why) {
+        return OfflineCommandException.usage(why, "Try bin/bowline " + command + " --help");
     }
 }

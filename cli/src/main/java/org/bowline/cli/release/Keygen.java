@@ -10,7 +10,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import org.bowline.base.release.Names;
 
 /** {@code bowline keygen}. */
-final class Keygen implements Command {
+final class Keygen implements OfflineCommand {
     @Override
     public String help() {
         return """
@@ -57,17 +57,17 @@ final class Keygen implements Command {
         } catch (FileAlreadyExistsException e) {
             throw there(file);
         } catch (NoSuchFileException e) {
-            throw RefusedException.notFound("There is no folder for " + file, "Name a folder that is there");
+            throw OfflineCommandException.notFound("There is no folder for " + file, "Name a folder that is there");
         }
     }
 
-    private static void absent(Path file) throws RefusedException {
+    private static void absent(Path file) throws OfflineCommandException {
         if (Files.exists(file)) {
             throw there(file);
         }
     }
 
-    private static RefusedException there(Path file) {
-        return RefusedException.unfit(file + " is there already", "Choose another name, or move it away");
+    private static OfflineCommandException there(Path file) {
+        return OfflineCommandException.unfit(file + " is there already", "Choose another name, or move it away");
     }
 }

@@ -20,7 +20,7 @@ public final class Offline {
     public static int run(List<String> words, PrintStream out, PrintStream err) {
         String name = words.isEmpty() ? "" : words.get(0);
         List<String> arguments = words.subList(Math.min(1, words.size()), words.size());
-        Command command = switch (name) {
+        OfflineCommand command = switch (name) {
             case "keygen" -> new Keygen();
             case "bundle" -> new BundleRelease();
             case "sign" -> new SignRelease();
@@ -38,7 +38,7 @@ public final class Offline {
         try {
             command.run(new CommandLine(name, arguments), out);
             return 0;
-        } catch (RefusedException e) {
+        } catch (OfflineCommandException e) {
             err.println("bowline: " + e.getMessage());
             err.println(e.fix());
             return e.code();

@@ -7,7 +7,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
-import org.bowline.base.release.HomeConfig;
+import org.bowline.base.release.ProductDescriptor;
 import org.bowline.base.release.ReleaseManifest;
 
 /** A whole agent, as its archive unpacks. */
@@ -16,32 +16,33 @@ final class ProductHome {
     /** What a run leaves behind: the state of a host, which must not travel. */
     private static final List<String> STATE = List.of("data", "log", "run");
 
-    private static final List<String> NEEDED = List.of("bin/bowline-agent", ReleaseManifest.START, HomeConfig.FILE);
+    private static final List<String> NEEDED =
+            List.of("bin/bowline-agent", ReleaseManifest.START, ProductDescriptor.FILE);
 
     private ProductHome() {}
 
     /** The version of the product there. */
     static String version(Path home) throws IOException {
         try {
-            return HomeConfig.read(home.resolve(HomeConfig.FILE)).version();
+            return ProductDescriptor.read(home.resolve(ProductDescriptor.FILE)).version();
         } catch (IOException e) {
-            throw RefusedException.unfit(e.getMessage(), FIX);
+            throw OfflineCommandException.unfit(e.getMessage(), FIX);
         }
     }
 
     /** All its files, sorted by path. */
-    static List<Member> members(Path home) throws IOException {
+    static List<PackedFile> members(Path home) throws IOException {
         if (!Files.isDirectory(home)) {
-            throw RefusedException.notFound("There is no folder " + home, FIX);
+            throw OfflineCommandException.notFound("There is no folder " + home, FIX);
         }
         for (String needed : NEEDED) {
             if (!Files.isRegularFile(home.resolve(needed))) {
-                throw RefusedException.unfit(home + " is not the home of an agent: it has no " + needed, FIX);
+                throw OfflineCommandException.unfit(home + " is not the home of an agent: it has no " + needed, FIX);
             }
         }
         for (String state : STATE) {
             if (Files.exists(home.resolve(state))) {
-                throw RefusedException.unfit("An agent has run in " + home + ": it has a folder " + state, FIX);
+                throw OfflineCommandException.unfit("An agent has run in " + home + ": it has a folder " + state, FIX);
             }
         }
         List<Path> files;
@@ -50,15 +51,15 @@ final class ProductHome {
                     .sorted()
                     .toList();
         }
-        List<Member> members = new ArrayList<>();
+        List<PackedFile> members = new ArrayList<>();
         for (Path file : files) {
             if (!Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS)) {
-                throw RefusedException.unfit(file + " is a link, which no release can hold", FIX);
+                throw OfflineCommandException.unfit(file + " is a link, which no release can hold", FIX);
             }
             try {
-                members.add(Member.of(ReleaseManifest.HOME + home.relativize(file), file));
+                members.add(PackedFile.of(ReleaseManifest.HOME + home.relativize(file), file));
             } catch (IllegalArgumentException e) {
-                throw RefusedException.unfit(e.getMessage(), FIX);
+                throw OfflineCommandException.unfit(e.getMessage(), FIX);
             }
         }
         return members;

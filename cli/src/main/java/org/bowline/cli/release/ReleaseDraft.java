@@ -22,19 +22,19 @@ public final class ReleaseDraft {
     private boolean wayBack = true;
     private String product = "";
     private final List<FeatureRepository.Part> parts = new ArrayList<>();
-    private final Map<String, Member> members = new LinkedHashMap<>();
+    private final Map<String, PackedFile> members = new LinkedHashMap<>();
 
     /**
      * @param name the line of releases
      * @param version of this one
      * @param sequence rises within the line
      */
-    public ReleaseDraft(String name, String version, long sequence) throws RefusedException {
+    public ReleaseDraft(String name, String version, long sequence) throws OfflineCommandException {
         try {
             repository = new FeatureRepository(
                     Names.name("the release", name), Names.version("the release's version", version));
         } catch (IllegalArgumentException e) {
-            throw RefusedException.usage(e.getMessage(), "Choose another one");
+            throw OfflineCommandException.usage(e.getMessage(), "Choose another one");
         }
         this.sequence = sequence;
     }
@@ -71,12 +71,12 @@ public final class ReleaseDraft {
             bundles.add(bundle);
         }
         if (bundles.isEmpty()) {
-            throw RefusedException.usage("The feature " + name + " has no jar", "Name its jars");
+            throw OfflineCommandException.usage("The feature " + name + " has no jar", "Name its jars");
         }
         try {
             parts.add(FeatureRepository.Part.of(name, version, replaces, bundles));
         } catch (IllegalArgumentException e) {
-            throw RefusedException.usage(e.getMessage(), "Choose another one");
+            throw OfflineCommandException.usage(e.getMessage(), "Choose another one");
         }
         return this;
     }
@@ -87,28 +87,28 @@ public final class ReleaseDraft {
      * @param home as it was unpacked
      */
     public ReleaseDraft home(Path home) throws IOException {
-        for (Member member : ProductHome.members(home)) {
+        for (PackedFile member : ProductHome.members(home)) {
             add(member);
         }
         product = ProductHome.version(home);
         return this;
     }
 
-    private static Member member(BundleJar bundle) throws IOException {
+    private static PackedFile member(BundleJar bundle) throws IOException {
         try {
-            return Member.of(bundle.path(), bundle.file());
+            return PackedFile.of(bundle.path(), bundle.file());
         } catch (IllegalArgumentException e) {
-            throw RefusedException.unfit(
+            throw OfflineCommandException.unfit(
                     bundle.file() + " fits into no release: " + e.getMessage(),
                     "Shorten its name and version, or take something out of it");
         }
     }
 
     /** A library may belong to two features; then it is the same in both. */
-    private void add(Member member) throws RefusedException {
-        Member there = members.putIfAbsent(member.entry().path(), member);
+    private void add(PackedFile member) throws OfflineCommandException {
+        PackedFile there = members.putIfAbsent(member.entry().path(), member);
         if (there != null && !there.entry().equals(member.entry())) {
-            throw RefusedException.unfit(
+            throw OfflineCommandException.unfit(
                     "Two different files would be " + member.entry().path(), "Give one of them another version");
         }
     }
@@ -123,13 +123,13 @@ public final class ReleaseDraft {
         write(file, key.sign(new Envelope(manifest().json(), List.of())));
     }
 
-    private ReleaseManifest manifest() throws RefusedException {
+    private ReleaseManifest manifest() throws OfflineCommandException {
         if (parts.isEmpty() && product.isEmpty()) {
-            throw RefusedException.usage("A release of nothing", "Name jars, or a home");
+            throw OfflineCommandException.usage("A release of nothing", "Name jars, or a home");
         }
         try {
             if (!parts.isEmpty()) {
-                members.put(repository.path(), Member.of(repository.path(), repository.xml(parts)));
+                members.put(repository.path(), PackedFile.of(repository.path(), repository.xml(parts)));
             }
             return new ReleaseManifest(
                     ReleaseManifest.FORMAT,
@@ -141,14 +141,14 @@ public final class ReleaseDraft {
                     product,
                     parts.isEmpty() ? "" : repository.url(),
                     parts.stream().map(FeatureRepository.Part::signed).toList(),
-                    sorted().stream().map(Member::entry).toList());
+                    sorted().stream().map(PackedFile::entry).toList());
         } catch (IllegalArgumentException e) {
-            throw RefusedException.usage("This makes no release: " + e.getMessage(), "Change it");
+            throw OfflineCommandException.usage("This makes no release: " + e.getMessage(), "Change it");
         }
     }
 
-    private List<Member> sorted() {
-        List<Member> sorted = new ArrayList<>(members.values());
+    private List<PackedFile> sorted() {
+        List<PackedFile> sorted = new ArrayList<>(members.values());
         sorted.sort((one, other) -> one.entry().path().compareTo(other.entry().path()));
         return sorted;
     }
@@ -156,7 +156,7 @@ public final class ReleaseDraft {
     private void write(Path file, Envelope envelope) throws IOException {
         AtomicFiles.replace(file, out -> {
             writeEnvelope(envelope, out);
-            for (Member member : sorted()) {
+            for (PackedFile member : sorted()) {
                 member.write(out);
             }
             out.write(new byte[2 * TarHeader.BLOCK]);
@@ -167,7 +167,7 @@ public final class ReleaseDraft {
     static void writeEnvelope(Envelope envelope, OutputStream out) throws IOException {
         byte[] json = envelope.json();
         if (json.length > Envelope.LARGEST) {
-            throw RefusedException.unfit(
+            throw OfflineCommandException.unfit(
                     "The manifest is too large: %d bytes, at most %d".formatted(json.length, Envelope.LARGEST),
                     "Make several releases of it");
         }

@@ -57,7 +57,7 @@ record ReleaseFile(Path path, Envelope envelope, ReleaseManifest manifest) {
         try (InputStream in = new BufferedInputStream(Files.newInputStream(file), 64 << 10)) {
             return reading.from(new ReleaseReader(in), in);
         } catch (ReleaseFormatException e) {
-            throw RefusedException.unfit(
+            throw OfflineCommandException.unfit(
                     file + " " + e.getMessage(),
                     "Copy it once more, or make it again: bin/bowline bundle, bin/bowline sign");
         }

@@ -14,7 +14,7 @@ import org.bowline.base.release.ReleaseManifest;
 import org.jspecify.annotations.Nullable;
 
 /** {@code bowline show}. */
-final class ShowRelease implements Command {
+final class ShowRelease implements OfflineCommand {
     private static final String PEM = ".pem";
     private static final String VALID = ", valid: ";
 
@@ -51,7 +51,7 @@ final class ShowRelease implements Command {
         file.verify();
         out.println("All digests are right.");
         if (!trusted) {
-            throw RefusedException.unfit(
+            throw OfflineCommandException.unfit(
                     "None of the publishers in " + publishers + " signed it",
                     "Sign it with bin/bowline sign, or name the folder with its publisher's key");
         }
@@ -109,7 +109,8 @@ final class ShowRelease implements Command {
     /** What the keys in that folder say of the signatures, by the keys' ids. */
     private static Map<String, String> verdicts(Envelope envelope, Path folder) throws IOException {
         if (!Files.isDirectory(folder)) {
-            throw RefusedException.notFound("There is no folder " + folder, "Name one with publishers' public keys");
+            throw OfflineCommandException.notFound(
+                    "There is no folder " + folder, "Name one with publishers' public keys");
         }
         Map<String, String> verdicts = new HashMap<>();
         try (DirectoryStream<Path> files = Files.newDirectoryStream(folder, "*" + PEM)) {

@@ -6,7 +6,7 @@ import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
 /** {@code bowline sign}. */
-final class SignRelease implements Command {
+final class SignRelease implements OfflineCommand {
     @Override
     public String help() {
         return """
@@ -43,7 +43,8 @@ final class SignRelease implements Command {
         try {
             ReleaseFile.open(release).sign(key, written);
         } catch (IllegalArgumentException e) {
-            throw RefusedException.unfit(release + " would have " + e.getMessage(), "Make it again, and sign it once");
+            throw OfflineCommandException.unfit(
+                    release + " would have " + e.getMessage(), "Make it again, and sign it once");
         }
         out.println(written + " is signed by " + key.publisher().id());
     }

@@ -38,7 +38,7 @@ public record SigningKey(PrivateKey key, PublisherKey publisher) {
             PrivateKey key = KeyFactory.getInstance("Ed25519").generatePrivate(der);
             return of(new Seed(((EdECPrivateKey) key).getBytes().orElseThrow()));
         } catch (IOException | GeneralSecurityException e) {
-            throw RefusedException.unfit(
+            throw OfflineCommandException.unfit(
                     file + " is no Ed25519 private key: " + e.getMessage(), "Make one by bin/bowline keygen PUBLISHER");
         }
     }

@@ -13,7 +13,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.bowline.itests.Agent;
 import org.bowline.itests.AgentFiles;
-import org.bowline.itests.Command;
+import org.bowline.itests.ExternalProgram;
 import org.bowline.itests.scale.ProcessUsage;
 
 /**
@@ -50,7 +50,7 @@ public final class LeakCheck {
         Path folder = Files.createTempDirectory("bowline-leaks-");
         System.out.println("logs in " + folder + "/*/log");
         Path home = folder.resolve("home");
-        Command.run("cp", "-a", System.getProperty("bowline.home"), home.toString());
+        ExternalProgram.run("cp", "-a", System.getProperty("bowline.home"), home.toString());
         Files.writeString(home.resolve("etc/bowline.update.cfg"), "canary.seconds = 0\n");
         List<String> grown;
         try (ReleaseSite site = new ReleaseSite(home, folder, folder)) {

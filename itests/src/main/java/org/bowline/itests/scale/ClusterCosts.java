@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.bowline.itests.Agent;
 import org.bowline.itests.AgentFiles;
-import org.bowline.itests.Cluster;
+import org.bowline.itests.ClusterCalls;
 import org.bowline.itests.Site;
 
 /**
@@ -41,7 +41,7 @@ public final class ClusterCosts {
             List<Agent> all = site.agents();
             List<Agent> controlPlane = all.subList(0, CONTROL_PLANE);
             measureAtRest("no cluster", all, seconds);
-            Cluster.create(all.get(0), "", controlPlane, all.subList(CONTROL_PLANE, HOSTS));
+            ClusterCalls.create(all.get(0), "", controlPlane, all.subList(CONTROL_PLANE, HOSTS));
             measureAtRest("cluster", all, seconds);
             Timings failover = new Timings();
             for (int i = 0; i < kills; i++) {
@@ -74,7 +74,7 @@ public final class ClusterCosts {
     private static double changeAfterKill(Site site, List<Agent> controlPlane, int index) throws IOException {
         site.awaitSynced();
         for (Agent node : controlPlane) {
-            Site.await(node.name() + " leads", Site.SOON, () -> Cluster.hasToken(node));
+            Site.await(node.name() + " leads", Site.SOON, () -> ClusterCalls.hasToken(node));
         }
         Agent killed = controlPlane.get(index);
         Agent other = controlPlane.get((index + 1) % controlPlane.size());

@@ -13,7 +13,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.bowline.itests.Agent;
-import org.bowline.itests.Command;
+import org.bowline.itests.ExternalProgram;
 
 /**
  * What a process holds, as Linux and its JVM tell it.
@@ -142,7 +142,7 @@ public record ProcessUsage(Map<String, Integer> threads, int files, int sockets,
 
     /** What the JDK's {@code jcmd} says to that command. */
     public static String jcmd(long pid, String command) throws IOException {
-        return Command.run(
+        return ExternalProgram.run(
                 Path.of(System.getProperty("java.home"), "bin", "jcmd").toString(), Long.toString(pid), command);
     }
 }

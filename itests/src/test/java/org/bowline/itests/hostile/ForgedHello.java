@@ -10,7 +10,7 @@ import javax.net.ssl.SSLContext;
 import org.bowline.itests.Agent;
 
 /** Says hello on {@code pair/1} for a token whose one-time password it does not know. */
-record ForgedHello(SSLContext context, Agent leader, PairingToken token, String from) {
+record ForgedHello(SSLContext context, Agent leader, StolenToken token, String from) {
     private static final ObjectMapper JSON = new ObjectMapper();
 
     /** The named cause of the refusal; empty if it was let in. */

@@ -63,7 +63,7 @@ class HostileSlowIT {
     @Test
     @Order(1)
     void aManInTheMiddleIsRefusedBeforeDataIsSent() throws Exception {
-        PairingToken token = trio.shown();
+        StolenToken token = trio.shown();
         List<JsonNode> before = trio.states();
 
         try (ManInTheMiddle man = ManInTheMiddle.of(a, HostKey.fresh())) {
@@ -75,7 +75,7 @@ class HostileSlowIT {
     @Test
     @Order(2)
     void theLeadersCertificateWithoutItsKeyIsRefused() throws Exception {
-        PairingToken token = trio.shown();
+        StolenToken token = trio.shown();
         List<JsonNode> before = trio.states();
         HostKey own = HostKey.fresh();
         X509Certificate leaders;
@@ -90,7 +90,7 @@ class HostileSlowIT {
     }
 
     /** The follower comes, refuses that key, and tells it nothing. */
-    private static void assertUnmasked(ManInTheMiddle man, PairingToken token) throws Exception {
+    private static void assertUnmasked(ManInTheMiddle man, StolenToken token) throws Exception {
         assertThat(trio.failure(b, token.at(man.port()))).isEqualTo("wrong-key");
         assertThat(man.met()).isPositive();
         assertThat(man.believed()).isZero();
@@ -109,7 +109,7 @@ class HostileSlowIT {
                 wire += text(relay.captured(0, way)) + text(relay.captured(1, way));
             }
             assertThat(wire).as("what TLS shows of a link").contains("pair/1");
-            for (PairingToken token : trio.tokens()) {
+            for (StolenToken token : trio.tokens()) {
                 for (Map.Entry<String, byte[]> secret : token.secrets().entrySet()) {
                     assertThat(wire).as(secret.getKey()).doesNotContain(text(secret.getValue()));
                 }
@@ -230,7 +230,7 @@ class HostileSlowIT {
     @Test
     @Order(7)
     void anHonestHostLinksDuringTwoHundredForgedAttempts() throws Exception {
-        PairingToken token = trio.shown();
+        StolenToken token = trio.shown();
         long begun = System.nanoTime();
         List<Future<List<String>>> attackers = new ArrayList<>();
         ExecutorService pool = Executors.newFixedThreadPool(4);
@@ -286,7 +286,7 @@ class HostileSlowIT {
         for (Agent agent : trio.agents()) {
             for (Path file : filesOf(agent)) {
                 String content = text(Files.readAllBytes(file));
-                for (PairingToken token : trio.tokens()) {
+                for (StolenToken token : trio.tokens()) {
                     token.secrets()
                             .forEach((name, secret) -> assertThat(content.contains(text(secret)))
                                     .as(name + " in " + file)

@@ -185,7 +185,7 @@ class KillLinkSlowIT {
 
     private static RelayedLink detour(Relay.Attack attack) throws IOException {
         return new RelayedLink(
-                leader, follower, port -> PairingToken.of(Site.token(leader)).at(port), attack);
+                leader, follower, port -> StolenToken.of(Site.token(leader)).at(port), attack);
     }
 
     /** A relay that ends a host right after one record went on, and passes on all the rest. */

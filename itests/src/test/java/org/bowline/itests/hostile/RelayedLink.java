@@ -21,7 +21,7 @@ final class RelayedLink implements AutoCloseable {
 
     /** What the leader shows, made to lead to another port. */
     interface Tokens {
-        PairingToken at(int port) throws IOException;
+        StolenToken at(int port) throws IOException;
     }
 
     RelayedLink(Agent leader, Agent follower, Tokens tokens, Relay.Attack attack) throws IOException {

@@ -16,7 +16,7 @@ final class ThreeHosts implements AutoCloseable {
     private static final Duration SOON = Site.SOON;
 
     private final Site site;
-    private final List<PairingToken> tokens = new ArrayList<>();
+    private final List<StolenToken> tokens = new ArrayList<>();
 
     private ThreeHosts(Site site) {
         this.site = site;
@@ -52,23 +52,23 @@ final class ThreeHosts implements AutoCloseable {
         return site.agents();
     }
 
-    List<PairingToken> tokens() {
+    List<StolenToken> tokens() {
         return tokens;
     }
 
     /** The token shown now. */
-    PairingToken shown() throws IOException {
-        PairingToken token = PairingToken.of(Site.token(leader()));
+    StolenToken shown() throws IOException {
+        StolenToken token = StolenToken.of(Site.token(leader()));
         tokens.add(token);
         return token;
     }
 
-    String failure(Agent agent, PairingToken token) throws IOException {
+    String failure(Agent agent, StolenToken token) throws IOException {
         tokens.add(token);
         return Site.failure(agent, token.text(), SOON);
     }
 
-    void link(Agent agent, PairingToken token) throws IOException {
+    void link(Agent agent, StolenToken token) throws IOException {
         tokens.add(token);
         Site.link(agent, token.text(), SOON);
         awaitLinked(agent);
@@ -86,7 +86,7 @@ final class ThreeHosts implements AutoCloseable {
                 leader(),
                 agent,
                 port -> {
-                    PairingToken token = shown().at(port);
+                    StolenToken token = shown().at(port);
                     tokens.add(token);
                     return token;
                 },

@@ -13,7 +13,7 @@ import java.util.Properties;
 import java.util.TreeMap;
 import org.bowline.base.file.AtomicFiles;
 import org.bowline.itests.Agent;
-import org.bowline.itests.Command;
+import org.bowline.itests.ExternalProgram;
 import org.bowline.itests.Site;
 import org.bowline.itests.TestAgents;
 import org.bowline.itests.release.Fault;
@@ -43,7 +43,7 @@ class InstallerLongIT {
     @BeforeAll
     static void makeHome() throws IOException {
         home = TestAgents.fresh("installer-home");
-        Command.run("cp", "-a", TestAgents.home() + "/.", home.toString());
+        ExternalProgram.run("cp", "-a", TestAgents.home() + "/.", home.toString());
         Path startup = home.resolve("etc/startup.properties");
         Files.writeString(startup, Files.readString(startup).replaceAll("(?m)^.*bowline-update.*\\R", ""));
         Path features = home.resolve("etc/org.apache.karaf.features.cfg");

@@ -8,7 +8,7 @@ import java.net.http.HttpRequest.BodyPublishers;
 import java.util.List;
 import java.util.Map;
 import org.bowline.itests.Agent;
-import org.bowline.itests.Cluster;
+import org.bowline.itests.ClusterCalls;
 import org.bowline.itests.Rest;
 import org.bowline.itests.Shell;
 import org.bowline.itests.Site;
@@ -39,7 +39,7 @@ class ClusterNetnsIT {
         Site.link(b, Site.token(a), Site.SOON);
         Site.link(c, Site.token(a), Site.SOON);
         awaitGreen();
-        Cluster.create(a, "", List.of(a, b, c), List.of());
+        ClusterCalls.create(a, "", List.of(a, b, c), List.of());
         awaitThreeLeaders();
     }
 
@@ -107,11 +107,12 @@ class ClusterNetnsIT {
 
         assertThat(deleted.exitCode()).as(deleted.errors()).isZero();
         for (Agent agent : lan.agents()) {
-            Cluster.awaitGone(agent);
+            ClusterCalls.awaitGone(agent);
             Site.await(
                     "beta alone leads, seen by " + agent.name(),
                     Site.SOON,
-                    () -> Cluster.leaders(agent).equals(List.of("beta")) && Cluster.hasToken(agent) == (agent == b));
+                    () -> ClusterCalls.leaders(agent).equals(List.of("beta"))
+                            && ClusterCalls.hasToken(agent) == (agent == b));
         }
         awaitGreen();
         for (Agent agent : lan.agents()) {
@@ -125,7 +126,8 @@ class ClusterNetnsIT {
             Site.await(
                     agent.name() + " leads, of three",
                     Site.SOON.plusSeconds(60),
-                    () -> Cluster.hasToken(agent) && Cluster.leaders(agent).size() == 3);
+                    () -> ClusterCalls.hasToken(agent)
+                            && ClusterCalls.leaders(agent).size() == 3);
         }
     }
 

@@ -17,7 +17,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 import org.bowline.itests.Agent;
-import org.bowline.itests.Cluster;
+import org.bowline.itests.ClusterCalls;
 import org.bowline.itests.Rest;
 import org.bowline.itests.Site;
 import org.bowline.testkit.OperationHistory;
@@ -76,8 +76,8 @@ class OneOrderNetnsIT {
             Site.link(follower, Site.token(a), Site.SOON);
         }
         Site.awaitHosts(a, 4, Site::synced, "four Synced hosts", Site.SOON);
-        Cluster.create(a, "", List.of(a, b, c), List.of());
-        idOfD = Cluster.id(a, d);
+        ClusterCalls.create(a, "", List.of(a, b, c), List.of());
+        idOfD = ClusterCalls.id(a, d);
     }
 
     @Test
@@ -128,19 +128,20 @@ class OneOrderNetnsIT {
         b.start().awaitReady();
         awaitChanges(6);
 
-        String gamma = "/cluster/nodes/" + Cluster.id(a, c);
+        String gamma = "/cluster/nodes/" + ClusterCalls.id(a, c);
         Site.await( // refused until alpha hears beta again
                 "gamma loses its role",
                 Site.SOON,
-                () -> delete(a, gamma).status() < 300 || !Cluster.leaders(a).contains("gamma"));
-        Site.await("two leaders", Site.SOON, () -> Cluster.leaders(a).size() == 2);
+                () -> delete(a, gamma).status() < 300
+                        || !ClusterCalls.leaders(a).contains("gamma"));
+        Site.await("two leaders", Site.SOON, () -> ClusterCalls.leaders(a).size() == 2);
         awaitChanges(6);
         Site.await(
                 "gamma gets its role back",
                 Site.SOON,
-                () -> order(a, Cluster.node(a, c, "control-plane")).status() < 300
-                        || Cluster.leaders(a).contains("gamma"));
-        Site.await("three leaders", Site.SOON, () -> Cluster.leaders(a).size() == 3);
+                () -> order(a, ClusterCalls.node(a, c, "control-plane")).status() < 300
+                        || ClusterCalls.leaders(a).contains("gamma"));
+        Site.await("three leaders", Site.SOON, () -> ClusterCalls.leaders(a).size() == 3);
         awaitChanges(12);
     }
 

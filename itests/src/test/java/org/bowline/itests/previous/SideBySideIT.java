@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import org.bowline.itests.Agent;
-import org.bowline.itests.Cluster;
+import org.bowline.itests.ClusterCalls;
 import org.bowline.itests.RandomFile;
 import org.bowline.itests.Rest;
 import org.bowline.itests.Site;
@@ -165,9 +165,9 @@ class SideBySideIT {
     @Test
     @Order(7)
     void bothReleasesFormOneControlPlane() throws Exception {
-        Cluster.create(beta, "", all(), List.of());
+        ClusterCalls.create(beta, "", all(), List.of());
         for (Agent agent : all()) {
-            Site.await(agent.name() + " leads", SOON, () -> Cluster.hasToken(agent));
+            Site.await(agent.name() + " leads", SOON, () -> ClusterCalls.hasToken(agent));
             haveAll(all(), upload(agent, "brought-to-" + agent.name() + ".bin", MIB));
         }
 
@@ -178,9 +178,9 @@ class SideBySideIT {
         haveAll(all(), meanwhile);
         beta.rest().delete("/cluster");
         for (Agent agent : all()) {
-            Cluster.awaitGone(agent);
-            Cluster.awaitReady(beta, agent);
-            Cluster.awaitReady(agent, agent);
+            ClusterCalls.awaitGone(agent);
+            ClusterCalls.awaitReady(beta, agent);
+            ClusterCalls.awaitReady(agent, agent);
         }
     }
 

@@ -8,7 +8,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.bowline.itests.Agent;
-import org.bowline.itests.Cluster;
+import org.bowline.itests.ClusterCalls;
 import org.bowline.itests.TestAgents;
 import org.bowline.itests.release.ProductCopy;
 import org.bowline.itests.release.ReleaseSite;
@@ -53,7 +53,7 @@ class WholeAgentIT {
         before = Rollouts.versions(alpha, API).get(0);
         site.uploadReachesAll("by-the-old-one.bin");
         alpha.rest().change(SETTING, "*", Map.of("values", Map.of("servers", "192.0.2.7")));
-        Cluster.create(alpha, "", List.of(alpha), List.of(beta));
+        ClusterCalls.create(alpha, "", List.of(alpha), List.of(beta));
     }
 
     @Test
@@ -83,7 +83,7 @@ class WholeAgentIT {
         for (Agent agent : site.group()) {
             agent.awaitReady();
             assertThat(Rollouts.versions(agent, API)).containsExactly(version);
-            Cluster.awaitRunning(agent, 2);
+            ClusterCalls.awaitRunning(agent, 2);
             assertThat(names(agent)).contains("by-the-old-one.bin");
             assertThat(agent.rest().get(SETTING).toString()).contains("192.0.2.7");
         }

@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.concurrent.ThreadLocalRandom;
 import org.bowline.itests.Agent;
 import org.bowline.itests.AgentFiles;
-import org.bowline.itests.Cluster;
+import org.bowline.itests.ClusterCalls;
 import org.bowline.itests.ProviderFile;
 import org.bowline.itests.Site;
 import org.bowline.itests.TestAgents;
@@ -61,7 +61,7 @@ class EtcdClusterLongIT {
         String digest = first.rest().upload(provider, "etcd").path("digest").asText();
         Site.awaitHosts(first, all.size(), Site::synced, "Synced hosts", Site.SOON);
 
-        Cluster.create(first, digest, control, workers);
+        ClusterCalls.create(first, digest, control, workers);
     }
 
     private static Etcd etcd(Agent agent) {
@@ -97,21 +97,21 @@ class EtcdClusterLongIT {
         Agent leader = control.get(1);
         List<Map<String, String>> more = new ArrayList<>();
         for (Agent agent : free) {
-            more.add(Cluster.node(leader, agent, "control-plane"));
+            more.add(ClusterCalls.node(leader, agent, "control-plane"));
         }
         leader.rest().post("/cluster/nodes", Map.of("nodes", more));
-        Cluster.awaitRunning(leader, 7);
+        ClusterCalls.awaitRunning(leader, 7);
         control.addAll(free);
         assertWell(5, "red");
 
         control.removeAll(free);
         for (Agent agent : free) {
-            leader.rest().delete("/cluster/nodes/" + Cluster.id(leader, agent));
+            leader.rest().delete("/cluster/nodes/" + ClusterCalls.id(leader, agent));
         }
 
-        Cluster.awaitRunning(leader, 5);
+        ClusterCalls.awaitRunning(leader, 5);
         for (Agent agent : free) {
-            Cluster.awaitReady(leader, agent);
+            ClusterCalls.awaitReady(leader, agent);
             assertNothingRuns(agent);
         }
         assertWell(3, "red");
@@ -122,7 +122,7 @@ class EtcdClusterLongIT {
     void aMemberThatIsLostForGoodIsReplaced() throws Exception {
         Agent lost = control.remove(0);
         Agent leader = control.get(0);
-        long process = Cluster.process(lost);
+        long process = ClusterCalls.process(lost);
         lost.kill();
         assertThat(ProcessHandle.of(process).orElseThrow().destroyForcibly()).isTrue();
         Site.await(
@@ -133,15 +133,15 @@ class EtcdClusterLongIT {
 
         leader.rest()
                 .post(
-                        "/cluster/nodes/" + Cluster.id(leader, lost) + "/replace",
-                        Map.of("by", Cluster.id(leader, free.get(0))));
+                        "/cluster/nodes/" + ClusterCalls.id(leader, lost) + "/replace",
+                        Map.of("by", ClusterCalls.id(leader, free.get(0))));
 
         control.add(free.get(0));
         Site.await(free.get(0).name() + " has taken its place", Site.SOON, () -> {
-            List<String> names = Cluster.now(leader).findValuesAsText("name");
+            List<String> names = ClusterCalls.now(leader).findValuesAsText("name");
             return names.contains(free.get(0).name()) && !names.contains(lost.name());
         });
-        Cluster.awaitRunning(leader, 5);
+        ClusterCalls.awaitRunning(leader, 5);
         assertWell(3, "green");
     }
 
@@ -152,8 +152,8 @@ class EtcdClusterLongIT {
 
         for (Agent agent : site.agents()) {
             if (agent.alive()) {
-                Cluster.awaitGone(agent);
-                Cluster.awaitReady(agent, agent);
+                ClusterCalls.awaitGone(agent);
+                ClusterCalls.awaitReady(agent, agent);
                 assertNothingRuns(agent);
             }
             etcd(agent).awaitFree();
@@ -161,7 +161,7 @@ class EtcdClusterLongIT {
     }
 
     private static void assertNothingRuns(Agent agent) throws IOException {
-        assertThat(Cluster.process(agent)).as("process of " + agent.name()).isZero();
+        assertThat(ClusterCalls.process(agent)).as("process of " + agent.name()).isZero();
         assertThat(agent.base().resolve("data/cluster/process/nodes")).doesNotExist();
         etcd(agent).awaitFree();
     }

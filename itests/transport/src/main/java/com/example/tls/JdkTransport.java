@@ -55,7 +55,7 @@ public final class JdkTransport implements Transport {
     @Deactivate
     void stop() {
         handshakes.close();
-        open.forEach(TlsListener::shut);
+        open.forEach(JdkListener::shut);
     }
 
     @Override
@@ -75,18 +75,18 @@ public final class JdkTransport implements Transport {
         open.add(raw);
         try {
             SSLSocket tls = handshakes.dial(raw, address, expected, protocol, timeout);
-            return new TlsChannel(raw, tls, () -> open.remove(raw));
+            return new JdkChannel(raw, tls, () -> open.remove(raw));
         } catch (IOException e) {
             open.remove(raw);
-            TlsListener.shut(raw);
+            JdkListener.shut(raw);
             throw e;
         }
     }
 
     @Override
     public Closeable listen(Acceptor acceptor) throws IOException {
-        TlsListener listener = new TlsListener(
-                new ServerSocket(config.port(), TlsListener.BACKLOG, address(config.bind())),
+        JdkListener listener = new JdkListener(
+                new ServerSocket(config.port(), JdkListener.BACKLOG, address(config.bind())),
                 handshakes,
                 trust,
                 acceptor);

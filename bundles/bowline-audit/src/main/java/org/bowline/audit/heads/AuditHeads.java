@@ -76,7 +76,7 @@ public final class AuditHeads {
             if (value != null && !Arrays.equals(value, known.get(member))) {
                 read(value, now)
                         .ifPresent(head ->
-                                next.put(member, AuditHeadList.with(next.getOrDefault(member, List.of()), head)));
+                                next.put(member, RetainedHeads.with(next.getOrDefault(member, List.of()), head)));
             }
         }
         known = values;

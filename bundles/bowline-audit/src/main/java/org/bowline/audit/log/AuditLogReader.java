@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.PriorityQueue;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
-import org.bowline.audit.log.TimeIndex.Run;
+import org.bowline.audit.log.ClockJumpIndex.Run;
 
 /** Reads the log of this host. Safe for use by any thread; calls wait for the disk. */
 public final class AuditLogReader {
@@ -19,7 +19,7 @@ public final class AuditLogReader {
     public static final int MOST_BYTES = 1 << 20;
 
     private final ChainLog log;
-    private final Map<Path, TimeIndex> indexes = new ConcurrentHashMap<>();
+    private final Map<Path, ClockJumpIndex> indexes = new ConcurrentHashMap<>();
 
     public AuditLogReader(ChainLog log) {
         this.log = log;
@@ -42,11 +42,11 @@ public final class AuditLogReader {
      * @param after only lines of this time or later, in ms
      */
     public Page page(int most, long before, long after) throws IOException {
-        List<LogFileExtent> extents = log.extents();
-        indexes.keySet().retainAll(extents.stream().map(LogFileExtent::file).collect(Collectors.toSet()));
+        List<LogFileSnapshot> extents = log.extents();
+        indexes.keySet().retainAll(extents.stream().map(LogFileSnapshot::file).collect(Collectors.toSet()));
         List<RunReader> runs = new ArrayList<>();
         try {
-            for (LogFileExtent extent : extents) {
+            for (LogFileSnapshot extent : extents) {
                 addRuns(extent, before, runs);
             }
             return collect(runs, most, after);
@@ -57,9 +57,9 @@ public final class AuditLogReader {
         }
     }
 
-    private void addRuns(LogFileExtent extent, long before, List<RunReader> to) throws IOException {
+    private void addRuns(LogFileSnapshot extent, long before, List<RunReader> to) throws IOException {
         try {
-            TimeIndex index = indexes.computeIfAbsent(extent.file(), file -> new TimeIndex());
+            ClockJumpIndex index = indexes.computeIfAbsent(extent.file(), file -> new ClockJumpIndex());
             for (Run run : index.of(extent)) {
                 if (run.oldest() < before) {
                     to.add(new RunReader(extent, run, before));
@@ -118,10 +118,10 @@ public final class AuditLogReader {
     /** Opens all files at once, so that none is dropped while the ones before it are read. */
     private List<LineReader> open() throws IOException {
         while (true) {
-            List<LogFileExtent> extents = log.extents();
+            List<LogFileSnapshot> extents = log.extents();
             List<LineReader> files = new ArrayList<>();
             try {
-                for (LogFileExtent extent : extents) {
+                for (LogFileSnapshot extent : extents) {
                     if (Files.exists(extent.file())) {
                         files.add(new LineReader(extent));
                     }

@@ -39,8 +39,8 @@ public final class ChainLog implements Closeable {
 
     // guarded by this
     private Limits limits;
-    private final List<LogFileExtent> finished = new ArrayList<>(); // the oldest first
-    private @Nullable LogFileExtent newest;
+    private final List<LogFileSnapshot> finished = new ArrayList<>(); // the oldest first
+    private @Nullable LogFileSnapshot newest;
     private @Nullable LogOutput output;
     private LogTail tail = LogTail.EMPTY;
     private final List<AuditEvent> pending = new ArrayList<>(); // the log's own lines, still to be written
@@ -136,11 +136,11 @@ public final class ChainLog implements Closeable {
      *
      * @throws IOException if the log cannot be opened
      */
-    public synchronized List<LogFileExtent> extents() throws IOException {
+    public synchronized List<LogFileSnapshot> extents() throws IOException {
         if (newest == null) {
             ready();
         }
-        List<LogFileExtent> all = new ArrayList<>(finished);
+        List<LogFileSnapshot> all = new ArrayList<>(finished);
         if (newest != null) {
             all.add(newest);
         }
@@ -223,14 +223,14 @@ public final class ChainLog implements Closeable {
         }
     }
 
-    private void open(List<LogFileExtent> all) throws IOException {
+    private void open(List<LogFileSnapshot> all) throws IOException {
         tail = LogTail.of(all);
         if (all.isEmpty()) {
             newest = files.create(1);
             return;
         }
-        LogFileExtent last = all.get(all.size() - 1);
-        newest = new LogFileExtent(last.file(), last.first(), last.length() - tail.torn());
+        LogFileSnapshot last = all.get(all.size() - 1);
+        newest = new LogFileSnapshot(last.file(), last.first(), last.length() - tail.torn());
         finished.addAll(all.subList(0, all.size() - 1));
         if (tail.torn() > 0) {
             LOG.warn("{} bytes of an unfinished line are cut off {}", tail.torn(), last.file());
@@ -252,7 +252,7 @@ public final class ChainLog implements Closeable {
     }
 
     private void begin() throws IOException {
-        LogFileExtent next = files.create(tail.number() + 1);
+        LogFileSnapshot next = files.create(tail.number() + 1);
         if (newest != null && !newest.file().equals(next.file())) {
             finished.add(newest);
         }
@@ -301,7 +301,7 @@ public final class ChainLog implements Closeable {
 
     private void put(byte[] line) throws IOException {
         LogOutput to = output;
-        LogFileExtent file = newest;
+        LogFileSnapshot file = newest;
         if (to == null || file == null) {
             throw new IOException("the log is not open");
         }
@@ -309,9 +309,9 @@ public final class ChainLog implements Closeable {
         System.arraycopy(line, 0, bytes, 0, line.length);
         bytes[line.length] = '\n';
         to.append(bytes);
-        long time = TimeIndex.time(line).orElse(tail.time());
+        long time = ClockJumpIndex.time(line).orElse(tail.time());
         tail = new LogTail(tail.number() + 1, Sha256.hex(line), time, 0);
-        newest = new LogFileExtent(file.file(), file.first(), to.length());
+        newest = new LogFileSnapshot(file.file(), file.first(), to.length());
     }
 
     private byte[] line(AuditEvent event) throws IOException {

@@ -21,7 +21,7 @@ final class FileLogOutput implements LogOutput {
     }
 
     /** Opens a file; what is behind its length is cut off. */
-    static FileLogOutput open(LogFileExtent extent) throws IOException {
+    static FileLogOutput open(LogFileSnapshot extent) throws IOException {
         if (found(extent.file()) < extent.length()) {
             throw foreign(extent.file(), extent.length());
         }

@@ -23,11 +23,11 @@ public final class LineReader implements Closeable {
     private boolean feed;
 
     /** Reads what is part of the log. */
-    public LineReader(LogFileExtent extent) throws IOException {
+    public LineReader(LogFileSnapshot extent) throws IOException {
         this(extent, 0);
     }
 
-    LineReader(LogFileExtent extent, long from) throws IOException {
+    LineReader(LogFileSnapshot extent, long from) throws IOException {
         file = FileChannel.open(extent.file(), StandardOpenOption.READ);
         end = extent.length();
         read = from;

@@ -48,14 +48,14 @@ final class LogFiles {
     }
 
     /** All files, the oldest first. */
-    List<LogFileExtent> list() throws IOException {
+    List<LogFileSnapshot> list() throws IOException {
         try (Stream<Path> all = Files.list(directory)) {
             List<Path> files = all.filter(file -> NAME.matcher(name(file)).matches())
                     .sorted(Comparator.comparing(LogFiles::name))
                     .toList();
-            List<LogFileExtent> found = new ArrayList<>();
+            List<LogFileSnapshot> found = new ArrayList<>();
             for (Path file : files) {
-                found.add(new LogFileExtent(file, Long.parseLong(name(file).substring(0, 16)), Files.size(file)));
+                found.add(new LogFileSnapshot(file, Long.parseLong(name(file).substring(0, 16)), Files.size(file)));
             }
             return found;
         } catch (UncheckedIOException e) {
@@ -64,13 +64,13 @@ final class LogFiles {
     }
 
     /** A new, empty file; safe when this returns. An empty one that is there already is taken. */
-    LogFileExtent create(long first) throws IOException {
+    LogFileSnapshot create(long first) throws IOException {
         Path file = directory.resolve(String.format(Locale.ROOT, "%016d.jsonl", first));
         if (!Files.exists(file) || Files.size(file) > 0) {
             Files.createFile(file, mode("rw-------"));
         }
         force();
-        return new LogFileExtent(file, first, 0);
+        return new LogFileSnapshot(file, first, 0);
     }
 
     /**
@@ -97,7 +97,7 @@ final class LogFiles {
         return released;
     }
 
-    void delete(LogFileExtent extent) throws IOException {
+    void delete(LogFileSnapshot extent) throws IOException {
         Files.deleteIfExists(extent.file());
         force();
     }

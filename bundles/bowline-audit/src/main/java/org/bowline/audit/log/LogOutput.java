@@ -24,7 +24,7 @@ interface LogOutput extends Closeable {
          *
          * @throws ForeignException if it is shorter than that, or gone
          */
-        LogOutput open(LogFileExtent extent) throws IOException;
+        LogOutput open(LogFileSnapshot extent) throws IOException;
     }
 
     /** Somebody else changed the file. */

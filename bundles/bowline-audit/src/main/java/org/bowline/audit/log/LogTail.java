@@ -25,7 +25,7 @@ record LogTail(long number, String hash, long time, long torn) {
      *
      * @param files the oldest first
      */
-    static LogTail of(List<LogFileExtent> files) throws IOException {
+    static LogTail of(List<LogFileSnapshot> files) throws IOException {
         if (files.isEmpty()) {
             return EMPTY;
         }
@@ -33,7 +33,7 @@ record LogTail(long number, String hash, long time, long torn) {
         String hash = LineCodec.NO_LINE;
         long unread = 0;
         for (int i = files.size() - 1; i >= 0; i--) {
-            LogFileExtent file = files.get(i);
+            LogFileSnapshot file = files.get(i);
             long end = i == files.size() - 1 ? file.length() - torn : file.length();
             try (FileChannel channel = FileChannel.open(file.file(), StandardOpenOption.READ)) {
                 BackwardReader lines = new BackwardReader(channel, 0, end);
@@ -52,7 +52,7 @@ record LogTail(long number, String hash, long time, long torn) {
         return new LogTail(files.get(0).first() - 1 + unread, hash, 0, torn);
     }
 
-    private static long torn(LogFileExtent file) throws IOException {
+    private static long torn(LogFileSnapshot file) throws IOException {
         long end = file.length();
         ByteBuffer block = ByteBuffer.allocate(LineCodec.LONGEST);
         try (FileChannel channel = FileChannel.open(file.file(), StandardOpenOption.READ)) {

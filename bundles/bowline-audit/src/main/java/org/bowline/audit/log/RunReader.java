@@ -4,12 +4,12 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.StandardOpenOption;
-import org.bowline.audit.log.TimeIndex.Run;
+import org.bowline.audit.log.ClockJumpIndex.Run;
 import org.jspecify.annotations.Nullable;
 
 /** Reads one run backward, from the newest line that is older than a time. Opened when needed. */
 final class RunReader implements Closeable {
-    private final LogFileExtent extent;
+    private final LogFileSnapshot extent;
     private final Run run;
     private final long before;
     private @Nullable FileChannel file;
@@ -21,7 +21,7 @@ final class RunReader implements Closeable {
      *
      * @param before time in ms
      */
-    RunReader(LogFileExtent extent, Run run, long before) {
+    RunReader(LogFileSnapshot extent, Run run, long before) {
         this.extent = extent;
         this.run = run;
         this.before = before;
@@ -78,7 +78,7 @@ final class RunReader implements Closeable {
             try (LineReader forward = new LineReader(extent, start)) {
                 byte[] line = forward.next();
                 long end = forward.position();
-                if (line != null && TimeIndex.time(line).orElse(before) < before) {
+                if (line != null && ClockJumpIndex.time(line).orElse(before) < before) {
                     low = Math.min(end, high);
                 } else {
                     high = start;

@@ -51,7 +51,7 @@ class AuditHeadsTest {
         }
 
         assertThat(numbers(heads))
-                .hasSizeBetween(6, AuditHeadList.MOST)
+                .hasSizeBetween(6, RetainedHeads.MOST)
                 .isSorted()
                 .endsWith(20_000L);
         assertThat(numbers(heads).get(0)).isLessThan(10_000);
@@ -68,7 +68,7 @@ class AuditHeadsTest {
         }
 
         assertThat(heads.of(A)).contains(new AuditHead(500, hash(500), NOW, false));
-        assertThat(heads.of(A)).hasSizeLessThanOrEqualTo(AuditHeadList.MOST);
+        assertThat(heads.of(A)).hasSizeLessThanOrEqualTo(RetainedHeads.MOST);
     }
 
     @Test
@@ -84,7 +84,7 @@ class AuditHeadsTest {
         }
 
         assertThat(numbers(heads)).containsAll(real).contains(Long.MAX_VALUE);
-        assertThat(numbers(heads)).hasSizeLessThan(5 * AuditHeadList.MOST);
+        assertThat(numbers(heads)).hasSizeLessThan(5 * RetainedHeads.MOST);
         hear(heads, 501);
         assertThat(numbers(heads)).contains(501L);
     }

@@ -76,7 +76,7 @@ class LineCodecTest {
 
         assertThat(line.length).isLessThan(LineCodec.LONGEST);
         assertThat(LineCodec.read(line).parsed().event().detail()).hasSize(AuditEvent.MOST_DETAIL);
-        assertThat(TimeIndex.time(line)).hasValue(NOON.toEpochMilli());
+        assertThat(ClockJumpIndex.time(line)).hasValue(NOON.toEpochMilli());
     }
 
     @Test

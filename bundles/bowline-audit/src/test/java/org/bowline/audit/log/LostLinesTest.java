@@ -30,7 +30,7 @@ class LostLinesTest {
         private final Path file;
         private final LogOutput sink;
 
-        FullSink(LogFileExtent extent) throws IOException {
+        FullSink(LogFileSnapshot extent) throws IOException {
             file = extent.file();
             sink = FileLogOutput.open(extent);
         }

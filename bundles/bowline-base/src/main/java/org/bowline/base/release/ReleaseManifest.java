@@ -59,7 +59,7 @@ public record ReleaseManifest(
     public static final String START = "bin/bowline-jvm";
 
     /** Without these no launcher starts an agent, and no host knows its version. */
-    private static final List<String> NEEDED_AT_HOME = List.of(HOME + START, HOME + HomeConfig.FILE);
+    private static final List<String> NEEDED_AT_HOME = List.of(HOME + START, HOME + ProductDescriptor.FILE);
 
     private static final int MOST_BRIEF = 30; // features; the product has fewer
 

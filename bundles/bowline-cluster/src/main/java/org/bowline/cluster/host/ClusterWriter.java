@@ -10,7 +10,7 @@ import org.bowline.api.RefusedException;
 import org.bowline.api.cluster.Cluster;
 import org.bowline.api.cluster.Cluster.Node;
 import org.bowline.api.cluster.Cluster.Stage;
-import org.bowline.api.cluster.RoleRemoval;
+import org.bowline.api.cluster.PendingRoleRemoval;
 import org.bowline.api.group.Change;
 import org.bowline.api.group.Commit;
 import org.bowline.api.group.Group;
@@ -29,7 +29,8 @@ public record ClusterWriter(Group group, ClusterSlices slices, ClusterSecrets se
      * @param leaving hosts whose role ends with this entry
      * @return the cluster as it is in the log
      */
-    public Cluster commit(Cluster wanted, List<RoleRemoval> leaving, List<Precondition> preconditions, Actor actor)
+    public Cluster commit(
+            Cluster wanted, List<PendingRoleRemoval> leaving, List<Precondition> preconditions, Actor actor)
             throws IOException {
         boolean isNew = wanted.secretHash().isEmpty();
         Cluster next = isNew ? wanted.withSecret(secrets.create(wanted.id())) : wanted;

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * What a host says of its role, in presence under {@link #KEY}.
  *
  * @param cluster id of the cluster whose role runs here; empty if none does
- * @param left revision of the {@link org.bowline.api.cluster.Departure} that is over with here; 0 if there is none
+ * @param left revision of the {@link org.bowline.api.cluster.PendingRoleRemoval} that this host has finished; 0 if none
  * @param role how the role is; null if none runs
  */
 public record RoleReport(

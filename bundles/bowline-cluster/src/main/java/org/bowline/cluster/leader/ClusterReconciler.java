@@ -17,8 +17,8 @@ import org.bowline.api.cluster.Cluster;
 import org.bowline.api.cluster.Cluster.Node;
 import org.bowline.api.cluster.Cluster.Phase;
 import org.bowline.api.cluster.Cluster.Stage;
+import org.bowline.api.cluster.PendingRoleRemoval;
 import org.bowline.api.cluster.RoleDriver;
-import org.bowline.api.cluster.RoleRemoval;
 import org.bowline.api.group.Change;
 import org.bowline.api.group.Commit;
 import org.bowline.api.group.Group;
@@ -226,7 +226,7 @@ public final class ClusterReconciler {
                 cluster.phase(),
                 cluster.nodes().stream().filter(other -> !other.equals(node)).toList())));
         if (hosts.reachable(node.host())) {
-            changes.add(slices.put(new RoleRemoval(node.host(), cluster.id(), cluster.name())));
+            changes.add(slices.put(new PendingRoleRemoval(node.host(), cluster.id(), cluster.name())));
         }
         commit(snapshot, changes.toArray(Change[]::new));
         LOG.info("{} has left cluster {}", snapshot.view().name(node.host()), cluster.name());

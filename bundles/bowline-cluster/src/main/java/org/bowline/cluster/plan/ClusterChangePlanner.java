@@ -21,7 +21,7 @@ import org.bowline.api.cluster.Cluster.Stage;
 import org.bowline.api.cluster.ClusterChange;
 import org.bowline.api.cluster.ClusterPlan;
 import org.bowline.api.cluster.NodeRole;
-import org.bowline.api.cluster.RoleRemoval;
+import org.bowline.api.cluster.PendingRoleRemoval;
 import org.bowline.api.content.Digest;
 import org.bowline.api.group.GroupView;
 import org.bowline.api.group.Precondition;
@@ -44,7 +44,10 @@ public final class ClusterChangePlanner {
      * @param preconditions by which it was decided
      */
     public record Draft(
-            ClusterPlan plan, Optional<Cluster> next, List<RoleRemoval> leaving, List<Precondition> preconditions) {}
+            ClusterPlan plan,
+            Optional<Cluster> next,
+            List<PendingRoleRemoval> leaving,
+            List<Precondition> preconditions) {}
 
     private static final Pattern NAME = Pattern.compile("[a-z]([a-z0-9-]{0,61}[a-z0-9])?");
 
@@ -171,10 +174,10 @@ public final class ClusterChangePlanner {
             return refused();
         }
         Cluster next = snapshot.cluster().get().deletedBy(view.self());
-        List<RoleRemoval> leaving = next.nodes().stream()
+        List<PendingRoleRemoval> leaving = next.nodes().stream()
                 .filter(ClusterChangePlanner::mayRun)
                 .filter(node -> !snapshot.leaving().containsKey(node.host()))
-                .map(node -> new RoleRemoval(node.host(), next.id(), next.name()))
+                .map(node -> new PendingRoleRemoval(node.host(), next.id(), next.name()))
                 .toList();
         return draft(next, leaving, texts.delete(next));
     }
@@ -216,13 +219,13 @@ public final class ClusterChangePlanner {
         return nodes;
     }
 
-    private Draft draft(Cluster next, List<RoleRemoval> leaving, PlanTexts.Texts told) {
+    private Draft draft(Cluster next, List<PendingRoleRemoval> leaving, PlanTexts.Texts told) {
         preconditions.add(snapshot.unchanged());
         for (Node node : next.nodes()) {
             if (snapshot.cluster().flatMap(now -> now.node(node.host())).isEmpty()) {
                 String host = node.host().value();
                 preconditions.add(new Precondition(Precondition.MEMBERS, host, node.link()));
-                preconditions.add(new Precondition(RoleRemoval.SLICE, host, Precondition.ABSENT));
+                preconditions.add(new Precondition(PendingRoleRemoval.SLICE, host, Precondition.ABSENT));
             }
         }
         return new Draft(

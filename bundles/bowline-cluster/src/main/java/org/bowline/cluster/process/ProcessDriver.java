@@ -21,9 +21,9 @@ import org.bowline.cluster.process.provider.ProviderStore;
 import org.bowline.cluster.process.provider.ProviderStore.Unpacked;
 import org.bowline.cluster.process.run.FileTree;
 import org.bowline.cluster.process.run.PreparedCommand;
-import org.bowline.cluster.process.run.ProcessLimits;
 import org.bowline.cluster.process.run.ProcessSpec;
 import org.bowline.cluster.process.run.ProcessSupervisor;
+import org.bowline.cluster.process.run.SupervisionPolicy;
 import org.osgi.framework.Bundle;
 import org.osgi.framework.BundleContext;
 import org.osgi.service.component.annotations.Activate;
@@ -50,10 +50,10 @@ public final class ProcessDriver implements RoleDriver {
 
     @Activate
     public ProcessDriver(@Reference Host host, @Reference ContentStore store) throws IOException {
-        this(host, store, ProcessLimits.USUAL);
+        this(host, store, SupervisionPolicy.USUAL);
     }
 
-    ProcessDriver(Host host, ContentStore store, ProcessLimits limits) throws IOException {
+    ProcessDriver(Host host, ContentStore store, SupervisionPolicy limits) throws IOException {
         Path folder = Files.createDirectories(host.data().resolve("cluster/process"));
         Files.setPosixFilePermissions(folder, PosixFilePermissions.fromString("rwx------"));
         releases = host.data().resolve("releases");

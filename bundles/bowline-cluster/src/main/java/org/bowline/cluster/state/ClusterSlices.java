@@ -8,7 +8,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import org.bowline.api.cluster.Assignment;
 import org.bowline.api.cluster.Cluster;
-import org.bowline.api.cluster.RoleRemoval;
+import org.bowline.api.cluster.PendingRoleRemoval;
 import org.bowline.api.content.Digest;
 import org.bowline.api.group.Change;
 import org.bowline.api.group.Entry;
@@ -29,14 +29,14 @@ public final class ClusterSlices {
 
     private final Group group;
     private final Slice<Cluster> clusters;
-    private final Slice<RoleRemoval> removals;
+    private final Slice<PendingRoleRemoval> removals;
     private final Slice<JsonNode> voters;
     private final Slice<JsonNode> contents;
 
     public ClusterSlices(Group group) {
         this.group = group;
         this.clusters = group.slice(Cluster.SLICE, Cluster.class);
-        this.removals = group.slice(RoleRemoval.SLICE, RoleRemoval.class);
+        this.removals = group.slice(PendingRoleRemoval.SLICE, PendingRoleRemoval.class);
         this.voters = group.slice("group", JsonNode.class);
         this.contents = group.slice("content", JsonNode.class);
     }
@@ -46,7 +46,8 @@ public final class ClusterSlices {
      *
      * @param leaving by host
      */
-    public record Snapshot(GroupView view, Optional<Entry<Cluster>> entry, Map<HostId, Entry<RoleRemoval>> leaving) {
+    public record Snapshot(
+            GroupView view, Optional<Entry<Cluster>> entry, Map<HostId, Entry<PendingRoleRemoval>> leaving) {
         public Optional<Cluster> cluster() {
             return entry.map(Entry::value);
         }
@@ -80,7 +81,7 @@ public final class ClusterSlices {
         while (true) {
             GroupView before = group.view();
             Optional<Entry<Cluster>> cluster = clusters.get(Cluster.KEY);
-            Map<HostId, Entry<RoleRemoval>> leaving = leaving();
+            Map<HostId, Entry<PendingRoleRemoval>> leaving = leaving();
             GroupView after = group.view();
             if (before.id().equals(after.id()) && before.revision() == after.revision()) {
                 return new Snapshot(after, cluster, leaving);
@@ -88,8 +89,8 @@ public final class ClusterSlices {
         }
     }
 
-    private Map<HostId, Entry<RoleRemoval>> leaving() {
-        Map<HostId, Entry<RoleRemoval>> leaving = new TreeMap<>();
+    private Map<HostId, Entry<PendingRoleRemoval>> leaving() {
+        Map<HostId, Entry<PendingRoleRemoval>> leaving = new TreeMap<>();
         removals.all().values().forEach(entry -> leaving.put(entry.value().host(), entry));
         return leaving;
     }
@@ -118,7 +119,7 @@ public final class ClusterSlices {
         return clusters.remove(Cluster.KEY);
     }
 
-    public Change put(RoleRemoval removal) {
+    public Change put(PendingRoleRemoval removal) {
         return removals.put(removal.host().value(), removal);
     }
 

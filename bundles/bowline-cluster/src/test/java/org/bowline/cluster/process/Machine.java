@@ -12,7 +12,7 @@ import org.bowline.api.cluster.Assignment;
 import org.bowline.api.cluster.RoleState;
 import org.bowline.cluster.process.provider.Archive;
 import org.bowline.cluster.process.provider.Nodes;
-import org.bowline.cluster.process.run.ProcessLimits;
+import org.bowline.cluster.process.run.SupervisionPolicy;
 import org.bowline.testkit.AwaitDefaults;
 import org.bowline.testkit.MemoryContentStore;
 import org.bowline.testkit.TestHost;
@@ -42,7 +42,7 @@ final class Machine implements AutoCloseable {
         return new ProcessDriver(
                 TestHost.linkable("edge", data),
                 store,
-                new ProcessLimits(
+                new SupervisionPolicy(
                         Duration.ofMillis(10),
                         Duration.ofMillis(20),
                         Duration.ofMillis(300),

@@ -50,7 +50,7 @@ public final class RequestBody extends InputStream {
         if (length >= 0 && length <= most && in.available() >= length) {
             return in.readNBytes(length); // nobody waits for it
         }
-        if (!SlowBodies.ALL.enter(request)) {
+        if (!BodyReadLimiter.ALL.enter(request)) {
             throw new RefusedException(Refusal.REQUEST_TOO_SLOW, "Other bodies are waited for already");
         }
         Object attribute = request.getAttribute(Client.CONNECTION);
@@ -64,7 +64,7 @@ public final class RequestBody extends InputStream {
             }
             return body;
         } finally {
-            SlowBodies.ALL.leave(request);
+            BodyReadLimiter.ALL.leave(request);
         }
     }
 
@@ -93,7 +93,7 @@ public final class RequestBody extends InputStream {
      * {@code 100 Continue} has sent nothing.
      */
     public static void linger(HttpServletRequest request, HttpServletResponse response) {
-        if (request.getHeader("Expect") != null || !SlowBodies.ALL.enter(request)) {
+        if (request.getHeader("Expect") != null || !BodyReadLimiter.ALL.enter(request)) {
             return;
         }
         long end = System.nanoTime() + LONGEST.toNanos();
@@ -103,7 +103,7 @@ public final class RequestBody extends InputStream {
         } catch (IOException e) {
             LOG.debug("Who was answered sends and reads no more: {}", e.toString());
         } finally {
-            SlowBodies.ALL.leave(request);
+            BodyReadLimiter.ALL.leave(request);
         }
     }
 

@@ -26,7 +26,7 @@ import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLSocket;
 import javax.net.ssl.TrustManager;
 import javax.net.ssl.X509TrustManager;
-import org.bowline.rest.auth.Settings;
+import org.bowline.rest.auth.TestRestSettings;
 import org.bowline.testkit.TestHost;
 import org.bowline.testkit.TestIdentity;
 import org.eclipse.jetty.ee10.servlet.ServletContextHandler;
@@ -76,7 +76,7 @@ class HttpsListenerTest {
 
     @Test
     void listensByHttpsAloneWhereTheOperatorWants() throws Exception {
-        listener().start(Settings.fresh(5443));
+        listener().start(TestRestSettings.fresh(5443));
 
         assertThat(pushed("org.apache.felix.http.name")).isEqualTo("bowline");
         assertThat(pushed("org.apache.felix.http.enable")).isEqualTo("false");
@@ -90,7 +90,7 @@ class HttpsListenerTest {
     @Test
     void listensNoMoreWhenItEnds() throws Exception {
         HttpsListener listener = listener();
-        listener.start(Settings.fresh(5443));
+        listener.start(TestRestSettings.fresh(5443));
 
         listener.stop();
 
@@ -99,12 +99,12 @@ class HttpsListenerTest {
 
     @Test
     void keepsTheKeyFromEverybodyElseAndBetweenStarts() throws Exception {
-        listener().start(Settings.fresh(5443));
+        listener().start(TestRestSettings.fresh(5443));
         Path keys = Path.of(pushed("org.apache.felix.https.keystore"));
         String password = pushed("org.apache.felix.https.keystore.password");
         byte[] first = Files.readAllBytes(keys);
 
-        listener().start(Settings.fresh(5443));
+        listener().start(TestRestSettings.fresh(5443));
 
         assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(keys)))
                 .isEqualTo("rw-------");
@@ -114,13 +114,13 @@ class HttpsListenerTest {
 
     @Test
     void makesADamagedKeyFileAnew() throws Exception {
-        listener().start(Settings.fresh(5443));
+        listener().start(TestRestSettings.fresh(5443));
         Path keys = Path.of(pushed("org.apache.felix.https.keystore"));
         for (Path file : List.of(keys, Path.of(keys + ".copy"))) {
             Files.write(file, new byte[100]);
         }
 
-        listener().start(Settings.fresh(5443));
+        listener().start(TestRestSettings.fresh(5443));
 
         KeyStore store = KeyStore.getInstance("PKCS12");
         try (InputStream in = Files.newInputStream(keys)) {
@@ -231,7 +231,7 @@ class HttpsListenerTest {
         private final ServerConnector connector;
 
         Tls() throws Exception {
-            listener().start(Settings.fresh(5443));
+            listener().start(TestRestSettings.fresh(5443));
             SslContextFactory.Server ssl = new SslContextFactory.Server();
             ssl.setKeyStorePath(pushed("org.apache.felix.https.keystore"));
             ssl.setKeyStoreType(pushed("org.apache.felix.https.keystore.type"));

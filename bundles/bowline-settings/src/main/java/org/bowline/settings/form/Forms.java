@@ -28,14 +28,14 @@ public final class Forms {
             "identity", "It lives as long as the data directory.");
 
     private final List<Form> all = List.of(
-            shared(Ntp.PID, FormCheck.each("servers", FieldTexts::isHost, "an address or a name")),
+            shared(Ntp.PID, FormCheck.each("servers", FieldValidators::isHost, "an address or a name")),
             shared(Dns.PID, dns()),
             shared(Proxy.PID, proxy()),
-            shared(Certificates.PID, FormCheck.each("pem", FieldTexts::isCertificates, "a list of certificates")),
+            shared(Certificates.PID, FormCheck.each("pem", FieldValidators::isCertificates, "a list of certificates")),
             shared(SshKeys.PID, sshKeys()),
             shared(Tags.PID, FormCheck.each("tags", tag -> tag.matches("\\S+"), "a single word")),
             shared(Transfer.PID, values -> Optional.empty()),
-            shared(TrustedPublishers.PID, FormCheck.each("keys", FieldTexts::isKeyId, "the id of a key, in hex")),
+            shared(TrustedPublishers.PID, FormCheck.each("keys", FieldValidators::isKeyId, "the id of a key, in hex")),
             shared(Banner.PID, values -> Optional.empty()),
             shared(Log.PID, values -> Optional.empty()),
             new Form(
@@ -49,15 +49,15 @@ public final class Forms {
     }
 
     private static FormCheck dns() {
-        return FormCheck.each("servers", FieldTexts::isAddress, "an IP address")
-                .and(FormCheck.each("searchDomains", FieldTexts::isName, "a domain"));
+        return FormCheck.each("servers", FieldValidators::isAddress, "an IP address")
+                .and(FormCheck.each("searchDomains", FieldValidators::isName, "a domain"));
     }
 
     private static FormCheck proxy() {
         String expected = "a proxy such as http://proxy.example:3128";
-        return FormCheck.each("http", FieldTexts::isProxy, expected)
-                .and(FormCheck.each("https", FieldTexts::isProxy, expected))
-                .and(FormCheck.each("exceptions", FieldTexts::isException, "a name or an address"))
+        return FormCheck.each("http", FieldValidators::isProxy, expected)
+                .and(FormCheck.each("https", FieldValidators::isProxy, expected))
+                .and(FormCheck.each("exceptions", FieldValidators::isException, "a name or an address"))
                 .and(values ->
                         values.one("user").isEmpty() && !values.one("password").isEmpty()
                                 ? Optional.of("There is a password, but no user")
@@ -65,8 +65,8 @@ public final class Forms {
     }
 
     private static FormCheck sshKeys() {
-        return FormCheck.each("keys", FieldTexts::isSshKey, "a public key as in authorized_keys")
-                .and(FormCheck.each("user", FieldTexts::isUser, "the name of a user"));
+        return FormCheck.each("keys", FieldValidators::isSshKey, "a public key as in authorized_keys")
+                .and(FormCheck.each("user", FieldValidators::isUser, "the name of a user"));
     }
 
     private static boolean isHostName(String name) {

@@ -15,7 +15,7 @@ import org.bowline.api.settings.Setting.OnHost;
 import org.bowline.api.settings.Setting.Scope;
 import org.bowline.api.settings.Setting.State;
 import org.bowline.settings.form.Form;
-import org.bowline.settings.system.OperatingSystem.Reach;
+import org.bowline.settings.system.SystemDrivers.Reach;
 
 /**
  * What the hosts report about their settings at one moment.

@@ -28,9 +28,9 @@ import org.bowline.settings.state.GroupSettingStore;
 import org.bowline.settings.state.HostSettingStore;
 import org.bowline.settings.state.JsonFile;
 import org.bowline.settings.state.SettingStore.Stored;
-import org.bowline.settings.system.OperatingSystem;
-import org.bowline.settings.system.OperatingSystem.Reach;
 import org.bowline.settings.system.SystemDriver;
+import org.bowline.settings.system.SystemDrivers;
+import org.bowline.settings.system.SystemDrivers.Reach;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -53,7 +53,7 @@ public final class SettingsReconciler {
     private final HostSettingStore own;
     private final Configurations configurations;
     private final Map<String, SystemDriver> agent;
-    private final OperatingSystem system;
+    private final SystemDrivers system;
     private final JsonFile<AppliedSettings> file;
     private AppliedSettings memory;
     private boolean failing; // so that the log says it only once
@@ -78,7 +78,7 @@ public final class SettingsReconciler {
             GroupSettingStore shared,
             HostSettingStore own,
             Configurations configurations,
-            OperatingSystem system,
+            SystemDrivers system,
             Path folder)
             throws IOException {
         this.group = group;

@@ -10,7 +10,7 @@ import java.util.TreeSet;
 import org.bowline.api.peers.Presence;
 import org.bowline.api.peers.PresenceReport;
 import org.bowline.base.json.Json;
-import org.bowline.settings.system.OperatingSystem.Reach;
+import org.bowline.settings.system.SystemDrivers.Reach;
 
 /**
  * What a host says of its settings in presence.

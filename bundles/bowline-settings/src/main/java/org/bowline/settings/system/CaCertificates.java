@@ -13,7 +13,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.bowline.base.hash.Sha256;
-import org.bowline.settings.form.FieldTexts;
+import org.bowline.settings.form.FieldValidators;
 import org.bowline.settings.form.FormValues;
 
 /** CA certificates, each in a file of its own named by its SHA-256. */
@@ -78,7 +78,7 @@ final class CaCertificates implements SystemDriver {
         try {
 
             Base64.Encoder lines = Base64.getMimeEncoder(64, new byte[] {'\n'});
-            for (X509Certificate one : FieldTexts.certificates(pem)) {
+            for (X509Certificate one : FieldValidators.certificates(pem)) {
                 byte[] der = one.getEncoded();
                 String name = Sha256.hex(der).substring(0, 16);
                 files.put(

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Map;
 import org.bowline.api.RefusedException;
 import org.bowline.api.settings.Setting.Scope;
-import org.bowline.settings.system.Pem;
+import org.bowline.settings.system.TestCertificates;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -79,7 +79,7 @@ class FormsTest {
 
     @Test
     void takesSeveralCertificatesButNothingBesideThem() throws Exception {
-        String both = Pem.fresh() + "\n\n" + Pem.fresh();
+        String both = TestCertificates.fresh() + "\n\n" + TestCertificates.fresh();
 
         assertThatCode(() -> fill("bowline.certificates", "pem", both)).doesNotThrowAnyException();
         assertThatThrownBy(() -> fill("bowline.certificates", "pem", both + "\n-----BEGIN KEY"))

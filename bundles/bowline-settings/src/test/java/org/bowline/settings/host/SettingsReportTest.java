@@ -10,7 +10,7 @@ import org.bowline.api.peers.Presence;
 import org.bowline.api.peers.PresenceReport;
 import org.bowline.settings.form.Form;
 import org.bowline.settings.form.Forms;
-import org.bowline.settings.system.OperatingSystem.Reach;
+import org.bowline.settings.system.SystemDrivers.Reach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;

@@ -11,7 +11,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Map;
 import org.bowline.settings.form.FormValues;
-import org.bowline.settings.system.OperatingSystem.Reach;
+import org.bowline.settings.system.SystemDrivers.Reach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -24,7 +24,7 @@ class DriversTest {
     private Path folder;
 
     private void apply(String pid, Map<String, List<String>> values) throws IOException {
-        OperatingSystem system = OperatingSystem.of(true, folder, "debian");
+        SystemDrivers system = SystemDrivers.of(true, folder, "debian");
         system.drivers().get(pid).apply(new FormValues(values), false);
     }
 
@@ -132,8 +132,10 @@ class DriversTest {
     void certificatesComeAndGoBesideThoseOfOthers() throws Exception {
         put(CaCertificates.FOLDER + "own.crt", "the operator's");
 
-        apply("bowline.certificates", Map.of("pem", List.of(Pem.fresh() + "\n" + Pem.fresh())));
-        apply("bowline.certificates", Map.of("pem", List.of(Pem.fresh())));
+        apply(
+                "bowline.certificates",
+                Map.of("pem", List.of(TestCertificates.fresh() + "\n" + TestCertificates.fresh())));
+        apply("bowline.certificates", Map.of("pem", List.of(TestCertificates.fresh())));
 
         try (var files = Files.list(file(CaCertificates.FOLDER))) {
             assertThat(files).hasSize(2).anyMatch(path -> path.endsWith("own.crt"));
@@ -147,7 +149,7 @@ class DriversTest {
     @Test
     void whoeverKeepsCertificatesIsToldWhichOnesAreGone() throws Exception {
         put(CaCertificates.LIST, "mozilla/one.crt\n!mozilla/two.crt");
-        apply("bowline.certificates", Map.of("pem", List.of(Pem.fresh())));
+        apply("bowline.certificates", Map.of("pem", List.of(TestCertificates.fresh())));
         String name;
         try (var files = Files.list(file(CaCertificates.FOLDER))) {
             name = files.findFirst().orElseThrow().getFileName().toString();
@@ -319,9 +321,9 @@ class DriversTest {
 
     @Test
     void aSystemIsLeftAloneThatIsNotAllowedOrNotKnown() throws IOException {
-        assertThat(OperatingSystem.of(false, folder, "debian").reach()).isEqualTo(Reach.OFF);
-        assertThat(OperatingSystem.of(true, folder, "fedora").reach()).isEqualTo(Reach.UNKNOWN);
+        assertThat(SystemDrivers.of(false, folder, "debian").reach()).isEqualTo(Reach.OFF);
+        assertThat(SystemDrivers.of(true, folder, "fedora").reach()).isEqualTo(Reach.UNKNOWN);
         put("/etc/debian_version", "12.5");
-        assertThat(OperatingSystem.of(true, folder, "kali").reach()).isEqualTo(Reach.OPEN);
+        assertThat(SystemDrivers.of(true, folder, "kali").reach()).isEqualTo(Reach.OPEN);
     }
 }

@@ -81,8 +81,8 @@ public abstract class BowlineCommand implements Action {
     protected abstract int run(CommandOutput out) throws Exception;
 
     /** The services of the other modules. */
-    protected final ModuleServices services() {
-        return new ModuleServices(injected(bundles));
+    protected final ServiceLookup services() {
+        return new ServiceLookup(injected(bundles));
     }
 
     /** The service of another module; refused while that module is away. */

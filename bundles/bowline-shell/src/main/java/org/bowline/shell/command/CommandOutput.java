@@ -135,7 +135,7 @@ public final class CommandOutput {
      * @param values that {@link #text} takes
      */
     public void line(String text, Object... values) {
-        out.println(values.length == 0 ? TerminalEscapes.text(text) : formatted(text, values));
+        out.println(values.length == 0 ? TerminalSanitizer.text(text) : formatted(text, values));
     }
 
     /**
@@ -160,7 +160,7 @@ public final class CommandOutput {
         return text.formatted(Arrays.stream(values)
                 .map(value -> value instanceof Number // formats ask for them as they are
                         ? value
-                        : value instanceof ColouredText ? cell(value) : TerminalEscapes.text(text(value)))
+                        : value instanceof ColouredText ? cell(value) : TerminalSanitizer.text(text(value)))
                 .toArray());
     }
 
@@ -169,7 +169,7 @@ public final class CommandOutput {
         if (value instanceof Optional<?> optional) {
             return cell(optional.orElse(null));
         }
-        String text = TerminalEscapes.cell(text(value));
+        String text = TerminalSanitizer.cell(text(value));
         boolean painted = value instanceof ColouredText && !text.isEmpty() && is(COLOURS) && terminal();
         return painted ? ((ColouredText) value).colour() + text + PLAIN : text;
     }
@@ -182,7 +182,7 @@ public final class CommandOutput {
     /** Prints a record or a tree of them as JSON or YAML. */
     public void tree(String format, Object value) throws UsageException {
         JsonNode tree = ApiJson.tree(value);
-        out.print(TerminalEscapes.quoted(
+        out.print(TerminalSanitizer.quoted(
                 switch (format) {
                     case "json" -> ApiJson.text(tree) + "\n";
                     case "yaml" -> YamlOutput.text(tree);
@@ -196,15 +196,15 @@ public final class CommandOutput {
 
     /** Says on standard error what is missing from the output. */
     public void warn(String text) {
-        error.println(TerminalEscapes.text(text));
+        error.println(TerminalSanitizer.text(text));
     }
 
     /** Says why something is refused, once, on standard error. */
     void refused(RefusedException refused) {
         Reason reason = refused.reason();
-        String title = TerminalEscapes.cell(reason.title());
+        String title = TerminalSanitizer.cell(reason.title());
         error.println((is(COLOURS) ? ColouredText.RED + title + PLAIN : title)
-                + TerminalEscapes.text(": " + reason.detail() + "\n" + reason.fix()));
+                + TerminalSanitizer.text(": " + reason.detail() + "\n" + reason.fix()));
     }
 
     /**
@@ -237,7 +237,7 @@ public final class CommandOutput {
     }
 
     private String ask(String question, @Nullable Character mask) throws IOException {
-        String prompt = TerminalEscapes.text(question);
+        String prompt = TerminalSanitizer.text(question);
         if (session.getTerminal() != null && isOfSession(0)) {
             return edited(prompt, mask);
         }

@@ -46,12 +46,13 @@ public final class Completers {
 
         @Override
         public final int complete(Session session, CommandLine line, List<String> candidates) {
-            List<String> words = words(line).filter(TerminalEscapes::isHarmless).toList();
+            List<String> words =
+                    words(line).filter(TerminalSanitizer::isHarmless).toList();
             return new StringsCompleter(words).complete(session, line, candidates);
         }
 
         final <T, R> Stream<R> ask(Class<T> type, Function<T, List<R>> question) {
-            return new ModuleServices(Objects.requireNonNull(bundles))
+            return new ServiceLookup(Objects.requireNonNull(bundles))
                     .ask(type, question)
                     .flatMap(List::stream);
         }

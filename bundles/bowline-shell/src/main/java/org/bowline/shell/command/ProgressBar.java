@@ -56,7 +56,7 @@ public final class ProgressBar {
             to.print("\r[" + "#".repeat(filled) + " ".repeat(BAR - filled) + "] " + text + "\u001B[K");
             drawn = true;
         } else {
-            to.println(TerminalEscapes.text(what) + ": " + text.strip());
+            to.println(TerminalSanitizer.text(what) + ": " + text.strip());
         }
         to.flush();
     }

@@ -51,7 +51,7 @@ public final class Table<T> {
             case "table", "wide" -> {
                 List<Column<T>> chosen = chosen(names, format.equals("wide"));
                 if (bare) {
-                    rows.forEach(row -> out.row(joined(chosen, row, "\t", TerminalEscapes::cell)));
+                    rows.forEach(row -> out.row(joined(chosen, row, "\t", TerminalSanitizer::cell)));
                 } else if (rows.isEmpty()) {
                     out.line(empty);
                 } else {

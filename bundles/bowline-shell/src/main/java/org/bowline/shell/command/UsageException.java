@@ -8,6 +8,6 @@ public final class UsageException extends CommandException {
 
     /** @param message what is wrong and how it goes right */
     public UsageException(String message) {
-        super(TerminalEscapes.text(message), TerminalEscapes.text(message));
+        super(TerminalSanitizer.text(message), TerminalSanitizer.text(message));
     }
 }

@@ -38,17 +38,17 @@ public final class AuditVerifyCommand extends ListingCommand {
     protected int run(CommandOutput out) throws Exception {
         List<HostRow> wanted = wanted(argument(words, "host"));
         Audit audit = service(Audit.class);
-        List<AuditProof> proofs =
-                wanted.stream().map(row -> AuditProof.of(audit, row)).toList();
-        Table<AuditProof> table = new Table<AuditProof>()
-                .column("host", AuditProof::name)
+        List<AuditVerifyResult> proofs =
+                wanted.stream().map(row -> AuditVerifyResult.of(audit, row)).toList();
+        Table<AuditVerifyResult> table = new Table<AuditVerifyResult>()
+                .column("host", AuditVerifyResult::name)
                 .column("lines", proof -> proof.last() == 0 ? "" : proof.first() + "-" + proof.last())
-                .column("state", AuditProof::state)
-                .column("problem", AuditProof::problem)
-                .wide("head", AuditProof::head)
-                .wide("host-id", AuditProof::host);
+                .column("state", AuditVerifyResult::state)
+                .column("problem", AuditVerifyResult::problem)
+                .wide("head", AuditVerifyResult::head)
+                .wide("host-id", AuditVerifyResult::host);
         print(out, table, proofs, "There is no host.");
-        return proofs.stream().allMatch(AuditProof::whole) ? OK : PARTLY;
+        return proofs.stream().allMatch(AuditVerifyResult::whole) ? OK : PARTLY;
     }
 
     private List<HostRow> wanted(@Nullable String host) throws Exception {

@@ -8,10 +8,10 @@ import org.bowline.api.RefusedException;
 import org.bowline.api.Subscription;
 import org.bowline.api.operation.Operation;
 import org.bowline.api.operation.Operations;
-import org.bowline.shell.command.ModuleServices;
+import org.bowline.shell.command.ServiceLookup;
 
 /** Finds the operations of all modules. */
-record OperationLookup(ModuleServices services) {
+record OperationLookup(ServiceLookup services) {
     /** One operation and the module that does it. */
     record Found(Operations module, Operation operation) {}
 

@@ -6,7 +6,7 @@ import java.util.concurrent.CancellationException;
 import org.apache.karaf.shell.support.CommandException;
 import org.bowline.api.Refusal;
 import org.bowline.api.RefusedException;
-import org.bowline.shell.command.TerminalEscapes;
+import org.bowline.shell.command.TerminalSanitizer;
 
 /**
  * How one command ended.
@@ -29,7 +29,7 @@ record CommandOutcome(int code, String message) {
         if (thrown instanceof RefusedException refused) {
             return new CommandOutcome(
                     refused.refusal().exitCode(),
-                    TerminalEscapes.text(refused.refusal().title()
+                    TerminalSanitizer.text(refused.refusal().title()
                             + ": "
                             + refused.detail()
                             + "\n"
@@ -56,7 +56,8 @@ record CommandOutcome(int code, String message) {
             default ->
                 new CommandOutcome(
                         1,
-                        TerminalEscapes.text(Refusal.INTERNAL.title() + ": " + thrown + "\n" + Refusal.INTERNAL.fix()));
+                        TerminalSanitizer.text(
+                                Refusal.INTERNAL.title() + ": " + thrown + "\n" + Refusal.INTERNAL.fix()));
         };
     }
 }

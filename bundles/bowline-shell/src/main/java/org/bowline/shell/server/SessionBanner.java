@@ -1,6 +1,6 @@
 package org.bowline.shell.server;
 
-import org.bowline.shell.command.TerminalEscapes;
+import org.bowline.shell.command.TerminalSanitizer;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Modified;
@@ -21,7 +21,7 @@ public final class SessionBanner {
     @Activate
     @Modified
     void change(Config config) {
-        text = TerminalEscapes.text(config.text());
+        text = TerminalSanitizer.text(config.text());
     }
 
     /** Empty if there is none. */

@@ -49,8 +49,9 @@ public final class ReleaseCommands {
                 .column("problem", ReleaseView::refused)
                 .wide(
                         "parts",
-                        release ->
-                                release.parts().stream().map(Releases::change).collect(Collectors.joining(", ")))
+                        release -> release.parts().stream()
+                                .map(ReleaseLookup::change)
+                                .collect(Collectors.joining(", ")))
                 .wide("way-back", ReleaseView::wayBack)
                 .wide("digest", ReleaseView::digest)
                 .wide("keys", ReleaseView::keys);
@@ -82,8 +83,8 @@ public final class ReleaseCommands {
         protected int run(CommandOutput out) throws Exception {
             List<String> wanted = arguments(words);
             Updates updates = service(Updates.class);
-            UpdatePlan plan = updates.plan(Releases.find(updates, wanted).digest());
-            print(out, plan, () -> Releases.lines(plan).forEach(out::line));
+            UpdatePlan plan = updates.plan(ReleaseLookup.find(updates, wanted).digest());
+            print(out, plan, () -> ReleaseLookup.lines(plan).forEach(out::line));
             RefusedException.throwIf(plan.refused());
             return OK;
         }

@@ -35,7 +35,7 @@ public final class RolloutCommands {
             String[] id = {""};
             return carryOut(
                     out,
-                    new Plan(plan, Releases.lines(plan), plan.refused()),
+                    new Plan(plan, ReleaseLookup.lines(plan), plan.refused()),
                     question,
                     () -> {
                         id[0] = start.call();
@@ -67,7 +67,7 @@ public final class RolloutCommands {
             int most = number("--max-failures", maxFailures, 0, Integer.MAX_VALUE);
             Updates updates = service(Updates.class);
 
-            Digest release = Releases.find(updates, wanted).digest();
+            Digest release = ReleaseLookup.find(updates, wanted).digest();
             UpdatePlan plan = updates.plan(release);
             String question = "Roll %s out to %d hosts?"
                     .formatted(plan.title(), plan.steps().size());

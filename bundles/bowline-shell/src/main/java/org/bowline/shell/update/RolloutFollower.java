@@ -11,14 +11,14 @@ import org.bowline.api.update.Updates;
 import org.bowline.shell.command.BowlineCommand;
 import org.bowline.shell.command.ColouredText;
 import org.bowline.shell.command.CommandOutput;
-import org.bowline.shell.command.ModuleServices;
+import org.bowline.shell.command.ServiceLookup;
 
 /**
  * Follows one rollout, and prints each new state of a host.
  *
  * @param updates the module as it was at the beginning; the rollout may replace it
  */
-record RolloutFollower(CommandOutput out, Updates updates, ModuleServices services) {
+record RolloutFollower(CommandOutput out, Updates updates, ServiceLookup services) {
     /**
      * Waits until that rollout goes on no more.
      *

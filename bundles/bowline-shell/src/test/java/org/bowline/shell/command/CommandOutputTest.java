@@ -126,7 +126,7 @@ class CommandOutputTest {
 
     @Test
     void tabOffersOnlyWhatCanBeShown() {
-        assertThat(Stream.of("beta", EVIL, "a\nb", "\u202Egnp").filter(TerminalEscapes::isHarmless))
+        assertThat(Stream.of("beta", EVIL, "a\nb", "\u202Egnp").filter(TerminalSanitizer::isHarmless))
                 .containsExactly("beta");
     }
 }

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import org.bowline.api.RefusedException;
 import org.bowline.api.operation.Operation.Status;
-import org.bowline.shell.command.ModuleServices;
+import org.bowline.shell.command.ServiceLookup;
 import org.bowline.shell.server.TestServices;
 import org.bowline.testkit.FakeOperations;
 import org.junit.jupiter.api.Test;
@@ -20,7 +20,7 @@ class OperationFollowerTest {
     @Test
     void anOperationThatNobodyKnowsAnyMoreIsGivenUp() throws Exception {
         operations.stands("b", Status.IN_PROGRESS, "");
-        OperationLookup lookup = new OperationLookup(new ModuleServices(TestServices.context(List.of(operations))));
+        OperationLookup lookup = new OperationLookup(new ServiceLookup(TestServices.context(List.of(operations))));
         OperationFollower follower = new OperationFollower(lookup, "b", time::get);
         assertThat(follower.rests()).isFalse();
 

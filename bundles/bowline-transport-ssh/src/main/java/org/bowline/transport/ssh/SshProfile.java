@@ -82,7 +82,7 @@ final class SshProfile {
      */
     void applyTo(AbstractFactoryManager side, Function<DHFactory, KeyExchangeFactory> exchange) {
         side.setKeyExchangeFactories(NamedFactory.setUpTransformedFactories(false, KEY_EXCHANGES, exchange));
-        side.setSignatureFactories(List.of(ShownKey.FACTORY));
+        side.setSignatureFactories(List.of(KeyCapturingSignature.FACTORY));
         side.setCipherFactories(List.of(BuiltinCiphers.aes256gcm, BuiltinCiphers.aes128gcm));
         side.setMacFactories(List.of(BuiltinMacs.hmacsha256etm)); // AES-GCM needs none
         side.setCompressionFactories(List.of(BuiltinCompressions.none));

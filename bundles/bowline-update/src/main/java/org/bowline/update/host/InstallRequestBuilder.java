@@ -15,7 +15,7 @@ import org.bowline.update.plan.ExtraFeature;
 import org.bowline.update.plan.FeatureSets;
 import org.bowline.update.plan.InstalledProduct;
 import org.bowline.update.plan.RolloutTiming;
-import org.bowline.update.release.JarName;
+import org.bowline.update.release.BundleIdentity;
 import org.bowline.update.release.ReleaseStore;
 
 /** Makes the requests for the installer. */
@@ -76,7 +76,7 @@ final class InstallRequestBuilder {
         for (ExtraFeature part : prepared.parts()) {
             ReleaseManifest manifest = prepared.byDigest().get(part.release());
             for (var bundle : manifest.feature(part.feature()).orElseThrow().bundles()) {
-                if (!JarName.of(releases.file(bundle.path())).fragment()) {
+                if (!BundleIdentity.of(releases.file(bundle.path())).fragment()) {
                     bundles.put(bundle.symbolicName(), bundle.version());
                 }
             }

@@ -68,8 +68,8 @@ public final class ReleaseReconciler {
     private final Path folder;
     private final Presence presence;
     private final StagingFolder staging;
-    private final LastInstall lastOrder;
-    private final JsonTypes types = new JsonTypes();
+    private final InstallMonitor lastOrder;
+    private final JacksonCacheCleaner types = new JacksonCacheCleaner();
     private UpdateStateFile saved;
     private volatile @Nullable HostReport reported;
     private String refused = ""; // as it was recorded last
@@ -106,7 +106,7 @@ public final class ReleaseReconciler {
         preparation = new ReleasePreparation(content, releases, homes);
         requests = new InstallRequestBuilder(releases, timing);
         probe = new PeerProbe(presence, rest, group.view().self(), nanos, timing.steady());
-        lastOrder = new LastInstall(installer, probe, audit, nanos, this::save);
+        lastOrder = new InstallMonitor(installer, probe, audit, nanos, this::save);
         saved = UpdateStateFile.read(folder);
     }
 

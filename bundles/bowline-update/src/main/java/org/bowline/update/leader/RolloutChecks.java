@@ -17,9 +17,9 @@ import org.bowline.base.release.ReleaseManifest;
 import org.bowline.update.plan.ExtraFeature;
 import org.bowline.update.plan.FeatureSets;
 import org.bowline.update.plan.InstalledProduct;
-import org.bowline.update.release.ReleaseContents;
+import org.bowline.update.release.ReleaseContentsCheck;
 import org.bowline.update.release.VerifiedRelease;
-import org.bowline.update.state.ReleaseLine;
+import org.bowline.update.state.LastOrderedRelease;
 import org.bowline.update.state.ReleaseSlice;
 import org.bowline.update.state.Rollout;
 import org.bowline.update.state.WantedReleases;
@@ -29,7 +29,7 @@ public final class RolloutChecks {
     private final ReleaseSlice slice;
     private final InstalledProduct product;
     private final Catalog catalog;
-    private final HostLookup hosts;
+    private final HostStatuses hosts;
     private final Function<Digest, Optional<VerifiedRelease>> known;
     private final LongSupplier millis;
 
@@ -41,7 +41,7 @@ public final class RolloutChecks {
             ReleaseSlice slice,
             InstalledProduct product,
             Catalog catalog,
-            HostLookup hosts,
+            HostStatuses hosts,
             Function<Digest, Optional<VerifiedRelease>> known,
             LongSupplier millis) {
         this.slice = slice;
@@ -108,13 +108,13 @@ public final class RolloutChecks {
         requireFit(now, manifest);
         requireTrusted(now, release);
         RefusedException.throwIf(hosts.report(now.view().self())
-                .flatMap(report -> report.lacks(ReleaseContents.unpacked(manifest)))
+                .flatMap(report -> report.lacks(ReleaseContentsCheck.unpacked(manifest)))
                 .map(lacking -> new Reason(Refusal.STORE_FULL, lacking)));
     }
 
     /** That a release, signed by a publisher of this host, fits what the group has. */
     public void requireFit(ReleaseSlice.Snapshot now, ReleaseManifest manifest) throws RefusedException {
-        Optional<ReleaseLine> newer = slice.line(manifest.name())
+        Optional<LastOrderedRelease> newer = slice.line(manifest.name())
                 .map(Entry::value)
                 .filter(last -> !manifest.older() && last.sequence() > manifest.sequence());
         if (newer.isPresent()) {

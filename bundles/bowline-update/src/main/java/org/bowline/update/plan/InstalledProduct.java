@@ -7,9 +7,9 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.bowline.base.release.HomeConfig;
+import org.bowline.base.release.ProductDescriptor;
+import org.bowline.update.release.BundleIdentity;
 import org.bowline.update.release.FeatureXml;
-import org.bowline.update.release.JarName;
 import org.osgi.framework.Version;
 
 /**
@@ -34,7 +34,7 @@ public record InstalledProduct(String version, Map<String, String> features, Map
      * @throws IOException if this is no home of an agent
      */
     public static InstalledProduct read(Path home, Path etc) throws IOException {
-        HomeConfig config = HomeConfig.read(etc.resolve("org.apache.karaf.features.cfg"));
+        ProductDescriptor config = ProductDescriptor.read(etc.resolve("org.apache.karaf.features.cfg"));
         Path system = home.resolve("system/org/bowline");
         return new InstalledProduct(config.version(), config.features(), bundles(system, config.version()));
     }
@@ -71,7 +71,7 @@ public record InstalledProduct(String version, Map<String, String> features, Map
                 Matcher jar = JAR.matcher(url);
                 if (jar.matches()) {
                     String artifact = jar.group(1);
-                    JarName name = JarName.of(system.resolve(artifact)
+                    BundleIdentity name = BundleIdentity.of(system.resolve(artifact)
                             .resolve(jar.group(2))
                             .resolve(artifact + "-" + jar.group(2) + ".jar"));
                     if (!name.fragment()) {

@@ -88,9 +88,9 @@ public final class ReleaseStore {
             publishers.signers(envelope);
             ReleaseManifest manifest = envelope.manifest();
             Predicate<ReleaseManifest.Entry> kept =
-                    entry -> ReleaseContents.isLookedInto(entry) || withHome && entry.ofHome();
+                    entry -> ReleaseContentsCheck.isLookedInto(entry) || withHome && entry.ofHome();
             staging.requireSpace(manifest.size(kept));
-            ReleaseContents.unpack(reader, manifest, files.path(), kept);
+            ReleaseContentsCheck.unpack(reader, manifest, files.path(), kept);
             for (ReleaseManifest.Entry entry : manifest.files()) {
                 if (entry.ofRepository()) {
                     place(entry, files.path().resolve(entry.path()), digest);
@@ -103,7 +103,7 @@ public final class ReleaseStore {
             AtomicFiles.replace(envelope(digest), envelope.json());
             return manifest;
         } catch (ReleaseFormatException e) {
-            throw ReleaseContents.notARelease(e);
+            throw ReleaseContentsCheck.notARelease(e);
         }
     }
 
@@ -158,7 +158,7 @@ public final class ReleaseStore {
             }
             return envelope.manifest();
         } catch (ReleaseFormatException e) {
-            throw ReleaseContents.notARelease(e);
+            throw ReleaseContentsCheck.notARelease(e);
         }
     }
 

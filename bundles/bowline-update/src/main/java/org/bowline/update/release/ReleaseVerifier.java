@@ -129,7 +129,7 @@ public final class ReleaseVerifier {
         try {
             envelope = reader.envelope();
         } catch (ReleaseFormatException e) {
-            return refused(digest, Optional.empty(), List.of(), ReleaseContents.notARelease(e));
+            return refused(digest, Optional.empty(), List.of(), ReleaseContentsCheck.notARelease(e));
         }
         List<Publishers.Publisher> signers;
         try {
@@ -141,12 +141,12 @@ public final class ReleaseVerifier {
         try {
             manifest = envelope.manifest();
         } catch (ReleaseFormatException e) {
-            return refused(digest, Optional.empty(), envelope.keys(), ReleaseContents.notARelease(e));
+            return refused(digest, Optional.empty(), envelope.keys(), ReleaseContentsCheck.notARelease(e));
         }
         Optional<Reason> refused = Optional.empty();
         try {
-            staging.requireSpace(manifest.size(ReleaseContents::isLookedInto));
-            ReleaseContents.unpack(reader, manifest, folder, ReleaseContents::isLookedInto);
+            staging.requireSpace(manifest.size(ReleaseContentsCheck::isLookedInto));
+            ReleaseContentsCheck.unpack(reader, manifest, folder, ReleaseContentsCheck::isLookedInto);
         } catch (RefusedException e) {
             refused = Optional.of(e.reason());
         }

@@ -86,8 +86,8 @@ public final class ReleaseSlice {
         }
     }
 
-    public Optional<Entry<ReleaseLine>> line(String name) {
-        return get(ReleaseLine.key(name), ReleaseLine.class);
+    public Optional<Entry<LastOrderedRelease>> line(String name) {
+        return get(LastOrderedRelease.key(name), LastOrderedRelease.class);
     }
 
     /** The history, the newest first. */

@@ -13,7 +13,7 @@ final class OneShotCommand implements Closeable {
     private static final long POLL_PAUSE = 50; // ms
 
     private final PreparedCommand command;
-    private final ProcessOutput output;
+    private final ProcessOutputFile output;
     private final String secret;
     private final Path record;
     private final DetachedProcess process;
@@ -36,7 +36,7 @@ final class OneShotCommand implements Closeable {
             throws IOException {
         this.command = command;
         this.secret = secret;
-        output = new ProcessOutput(records.output(name));
+        output = new ProcessOutputFile(records.output(name));
         record = records.ofCommand(name);
         Files.deleteIfExists(output.file());
         end = System.nanoTime() + command.within().toNanos();

@@ -5,17 +5,17 @@ import java.util.Optional;
 
 /** The log of the process: never longer than it may be, however much is written. */
 final class ProcessLog {
-    private final ProcessOutput output;
-    private final ProcessLimits limits;
+    private final ProcessOutputFile output;
+    private final SupervisionPolicy limits;
     private Optional<Long> cut = Optional.empty(); // when, by System.nanoTime
     private Optional<Long> flooded = Optional.empty();
 
-    ProcessLog(ProcessOutput output, ProcessLimits limits) {
+    ProcessLog(ProcessOutputFile output, SupervisionPolicy limits) {
         this.output = output;
         this.limits = limits;
     }
 
-    ProcessOutput output() {
+    ProcessOutputFile output() {
         return output;
     }
 

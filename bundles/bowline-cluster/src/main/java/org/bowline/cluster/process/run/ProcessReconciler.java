@@ -34,7 +34,7 @@ final class ProcessReconciler {
     private static final String PREPARE = "prepare";
 
     private final ProcessRecords records;
-    private final ProcessLimits limits;
+    private final SupervisionPolicy limits;
     private final ProcessLog log;
     private final Backoff restarts;
     private Optional<RunningProcess> running;
@@ -46,10 +46,10 @@ final class ProcessReconciler {
     private volatile ProcessStatus status = ProcessStatus.NOTHING;
 
     /** Finds what an agent before this one kept running, and leaves it alone. */
-    ProcessReconciler(ProcessRecords records, Path log, ProcessLimits limits) throws IOException {
+    ProcessReconciler(ProcessRecords records, Path log, SupervisionPolicy limits) throws IOException {
         this.records = records;
         this.limits = limits;
-        this.log = new ProcessLog(new ProcessOutput(log), limits);
+        this.log = new ProcessLog(new ProcessOutputFile(log), limits);
         this.restarts = new Backoff(System::nanoTime, limits.pause(), limits.longestPause());
         Optional<Kept> kept = records.read();
         running = kept.isPresent() && !kept.get().fingerprint().descendants().isEmpty()

@@ -39,7 +39,7 @@ public final class ProcessSupervisor {
      *
      * @param folder of its own: {@code log}, {@code process.json}, {@code commands}
      */
-    public ProcessSupervisor(Path folder, ProcessLimits limits) throws IOException {
+    public ProcessSupervisor(Path folder, SupervisionPolicy limits) throws IOException {
         records = new ProcessRecords(folder);
         records.endCommands();
         reconciler = new ProcessReconciler(records, folder.resolve("log"), limits);

@@ -1,0 +1,73 @@
+package org.bowline.installer;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.bowline.base.installer.FeatureVersions;
+
+/** Whether the modules are those that were ordered, and work as they did before. */
+record PostInstallCheck(FeatureVersions bundles, ComponentBaseline before) {
+
+    /** What is wrong; empty if all is well. */
+    Optional<String> problem(ComponentSnapshot look) {
+        Optional<String> bundle = bundleProblem(look);
+        return bundle.isPresent() ? bundle : componentProblem(look);
+    }
+
+    /** Whether each bundle is active in its version, and in no other one besides. */
+    Optional<String> bundleProblem(ComponentSnapshot look) {
+        for (Map.Entry<String, String> wanted : bundles.versions().entrySet()) {
+            List<ComponentSnapshot.BundleStatus> found = look.named(wanted.getKey());
+            if (found.isEmpty()) {
+                return Optional.of(wanted.getKey() + " " + wanted.getValue() + " is not installed");
+            }
+            if (found.size() > 1) {
+                return Optional.of("%s is installed %d times: %s"
+                        .formatted(
+                                wanted.getKey(),
+                                found.size(),
+                                found.stream()
+                                        .map(ComponentSnapshot.BundleStatus::version)
+                                        .toList()));
+            }
+            ComponentSnapshot.BundleStatus one = found.get(0);
+            if (!one.version().equals(wanted.getValue())) {
+                return Optional.of(
+                        "%s is there in version %s, not %s".formatted(one.name(), one.version(), wanted.getValue()));
+            }
+            if (!one.active()) {
+                return Optional.of("%s %s is %s, not active".formatted(one.name(), one.version(), one.state()));
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** A failed activation is named first: what waits for a failed component is only its consequence. */
+    private Optional<String> componentProblem(ComponentSnapshot look) {
+        Map<String, ComponentSnapshot.ComponentStatus> sorted = new TreeMap<>(look.components());
+        for (Map.Entry<String, ComponentSnapshot.ComponentStatus> component : sorted.entrySet()) {
+            if (component.getValue().failed() && matters(component.getKey())) {
+                return Optional.of(
+                        component.getKey() + " failed: " + component.getValue().failure());
+            }
+        }
+        for (Map.Entry<String, ComponentSnapshot.ComponentStatus> component : sorted.entrySet()) {
+            if (!component.getValue().satisfied() && before.satisfied().contains(component.getKey())) {
+                return Optional.of(component.getKey() + " lacks what it needs");
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** A component that did not work before the order does not count against it. */
+    private boolean matters(String component) {
+        return !before.known().contains(component) || before.satisfied().contains(component);
+    }
+
+    /** Whether a component failed, which does not heal by waiting. */
+    boolean hopeless(ComponentSnapshot look) {
+        return look.components().entrySet().stream()
+                .anyMatch(each -> each.getValue().failed() && matters(each.getKey()));
+    }
+}

@@ -1,0 +1,89 @@
+package org.bowline.pairing;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowableOfType;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Optional;
+import org.bowline.api.Refusal;
+import org.bowline.api.RefusedException;
+import org.bowline.api.operation.Operation.Status;
+import org.bowline.api.pairing.LinkPreview;
+import org.bowline.api.pairing.LinkView.Operation;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** B is linked to A. */
+class LeaderRediscoveryTest {
+    private static final Optional<Duration> LOST = Optional.of(Duration.ofSeconds(3));
+
+    private Lan lan;
+    private TestAgent a;
+    private TestAgent b;
+
+    @BeforeEach
+    void aFollower(@TempDir Path data) throws IOException {
+        lan = new Lan(data);
+        a = lan.host("a");
+        b = lan.host("b");
+        b.link(a.lead());
+    }
+
+    @AfterEach
+    void end() throws IOException {
+        lan.close();
+    }
+
+    @Test
+    void aTokenOfTheLostLeaderTellsWhereItIsAndChangesNothingElse() throws IOException {
+        String token = a.lead();
+        b.group.loseLeader(LOST);
+        String before = a.state() + b.state();
+
+        LinkPreview preview = b.pairing().preview(token);
+        b.group.loseLeader(Optional.empty()); // found meanwhile, because it was looked at
+        Operation found = b.link(token);
+
+        assertThat(preview.leaderName()).isEqualTo("a");
+        assertThat(preview.passed()).isTrue();
+        assertThat(found.status()).isEqualTo(Status.COMPLETED);
+        assertThat(found.leader()).isEqualTo("a");
+        assertThat(found.steps()).hasSize(1);
+        b.group.loseLeader(LOST);
+        assertThat(a.state() + b.state()).isEqualTo(before);
+        assertThat(lan.host("c").link(token).status()).isEqualTo(Status.COMPLETED);
+    }
+
+    @Test
+    void aTokenOfAnotherLeaderIsRefusedAllTheSame() throws IOException {
+        String other = lan.host("c").lead();
+        b.group.loseLeader(LOST);
+
+        assertThat(refusal(other)).isEqualTo(Refusal.ALREADY_FOLLOWER);
+    }
+
+    @Test
+    void aLeaderThatAnswersIsNotLookedFor() throws IOException {
+        assertThat(refusal(a.lead())).isEqualTo(Refusal.ALREADY_FOLLOWER);
+    }
+
+    @Test
+    void aLeaderThatIsNotThereEitherIsNamed() throws IOException {
+        String token = a.lead();
+        b.group.loseLeader(LOST);
+        lan.network.isolate(a.id());
+
+        Operation sought = b.link(token);
+
+        assertThat(sought.reason().orElseThrow().refusal()).isEqualTo(Refusal.LEADER_UNREACHABLE);
+    }
+
+    private Refusal refusal(String token) {
+        return catchThrowableOfType(RefusedException.class, () -> b.pairing().link(token, TestAgent.OPERATOR))
+                .refusal();
+    }
+}

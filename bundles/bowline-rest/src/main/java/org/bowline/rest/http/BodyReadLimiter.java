@@ -1,0 +1,56 @@
+package org.bowline.rest.http;
+
+import jakarta.servlet.http.HttpServletRequest;
+import java.util.HashMap;
+import java.util.Map;
+import org.bowline.base.connection.HalfOpenConnections;
+
+/**
+ * Limits the threads that wait for the rest of a body. Each user has a share of them. Anonymous clients have their own,
+ * and the one that has kept a thread waiting longest is closed for the next. Safe for use by any thread.
+ */
+final class BodyReadLimiter {
+    static final int MOST_OF_USER = 6;
+    private static final int MOST_OF_USERS = 12;
+    private static final int MOST_ANONYMOUS = 8;
+
+    // One for the server, as its threads are.
+    static final BodyReadLimiter ALL = new BodyReadLimiter();
+
+    private final HalfOpenConnections<Client.Connection> anonymous =
+            new HalfOpenConnections<>(MOST_ANONYMOUS, address -> false, Client.Connection::close);
+    private final Map<String, Integer> byUser = new HashMap<>(); // guarded by this
+    private int ofUsers; // guarded by this
+
+    /** Whether one more thread may wait; if so, {@link #leave} must follow for the same request. */
+    boolean enter(HttpServletRequest request) {
+        if (request.getAttribute(Client.ATTRIBUTE) instanceof Client client && client.role() != Role.ANYONE) {
+            return enter(client.name());
+        }
+        return !(request.getAttribute(Client.CONNECTION) instanceof Client.Connection connection)
+                || anonymous.enter(connection, connection.source());
+    }
+
+    private synchronized boolean enter(String user) {
+        int own = byUser.getOrDefault(user, 0);
+        if (own >= MOST_OF_USER || ofUsers >= MOST_OF_USERS) {
+            return false;
+        }
+        byUser.put(user, own + 1);
+        ofUsers++;
+        return true;
+    }
+
+    void leave(HttpServletRequest request) {
+        if (request.getAttribute(Client.ATTRIBUTE) instanceof Client client && client.role() != Role.ANYONE) {
+            leave(client.name());
+        } else if (request.getAttribute(Client.CONNECTION) instanceof Client.Connection connection) {
+            anonymous.leave(connection);
+        }
+    }
+
+    private synchronized void leave(String user) {
+        byUser.computeIfPresent(user, (name, count) -> count == 1 ? null : count - 1);
+        ofUsers--;
+    }
+}

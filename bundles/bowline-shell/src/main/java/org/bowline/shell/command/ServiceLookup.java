@@ -1,0 +1,51 @@
+package org.bowline.shell.command;
+
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.osgi.framework.BundleContext;
+import org.osgi.framework.InvalidSyntaxException;
+
+/**
+ * The services of other modules as they are now. Commands look them up instead of having them injected: an update may
+ * replace a module while a command waits for that update, and Karaf would take all commands away while one module is
+ * missing.
+ */
+public record ServiceLookup(BundleContext bundles) {
+    /** All services of that type. */
+    public <T> List<T> all(Class<T> type) {
+        return all(type, null);
+    }
+
+    <T> List<T> all(Class<T> type, @Nullable String filter) {
+        try {
+            return bundles.getServiceReferences(type, filter).stream()
+                    .map(bundles::getService)
+                    .filter(Objects::nonNull)
+                    .toList();
+        } catch (InvalidSyntaxException e) {
+            throw new IllegalArgumentException("filter " + filter, e);
+        } catch (IllegalStateException e) {
+            return List.of(); // this module itself is being replaced
+        }
+    }
+
+    /** The one service of that type; empty while its module is away. */
+    public <T> Optional<T> find(Class<T> type) {
+        return all(type).stream().findFirst();
+    }
+
+    /** What all services of that type answer, except for those whose module stops while it is asked. */
+    public <T, R> Stream<R> ask(Class<T> type, Function<T, R> question) {
+        return all(type).stream().flatMap(service -> {
+            try {
+                return Stream.of(question.apply(service));
+            } catch (IllegalStateException e) {
+                return Stream.empty();
+            }
+        });
+    }
+}

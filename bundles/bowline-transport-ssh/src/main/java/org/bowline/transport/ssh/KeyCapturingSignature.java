@@ -1,0 +1,34 @@
+package org.bowline.transport.ssh;
+
+import java.security.PublicKey;
+import org.apache.sshd.common.NamedFactory;
+import org.apache.sshd.common.keyprovider.KeyPairProvider;
+import org.apache.sshd.common.session.SessionContext;
+import org.apache.sshd.common.signature.Signature;
+import org.apache.sshd.common.signature.SignatureECDSA;
+
+/**
+ * ECDSA with P-256 that tells a dialling session whose key the peer shows, before the signature is checked: so a peer
+ * that shows the key of another host can be told from one that shows its own.
+ */
+final class KeyCapturingSignature extends SignatureECDSA.SignatureECDSA256 {
+    static final NamedFactory<Signature> FACTORY = new NamedFactory<>() {
+        @Override
+        public String getName() {
+            return KeyPairProvider.ECDSA_SHA2_NISTP256;
+        }
+
+        @Override
+        public Signature create() {
+            return new KeyCapturingSignature();
+        }
+    };
+
+    @Override
+    public void initVerifier(SessionContext session, PublicKey key) throws Exception {
+        if (session instanceof DialledSession dialled) {
+            dialled.shown(key);
+        }
+        super.initVerifier(session, key);
+    }
+}

@@ -1,0 +1,38 @@
+package org.bowline.update.leader;
+
+import java.util.Optional;
+import org.bowline.api.identity.HostId;
+import org.bowline.api.peers.Presence;
+import org.bowline.api.peers.PresenceReport;
+import org.bowline.update.host.HostReport;
+
+/** What can be said of each host now. Safe for use by any thread; no call waits. */
+public final class HostStatuses {
+    private final Presence presence;
+    private final HostId self;
+
+    public HostStatuses(Presence presence, HostId self) {
+        this.presence = presence;
+        this.self = self;
+    }
+
+    public boolean reachable(HostId host) {
+        PresenceReport said = presence.heard().get(host);
+        return host.equals(self) || said != null && said.reachable();
+    }
+
+    /** Whether it can be reached, can be updated, and does not complain of its health. */
+    public boolean well(HostId host) {
+        PresenceReport said = presence.heard().get(host);
+        return reachable(host)
+                && report(host).isPresent()
+                && said != null
+                && said.text("health")
+                        .filter(text -> text.contains("\"unhealthy\""))
+                        .isEmpty();
+    }
+
+    public Optional<HostReport> report(HostId host) {
+        return HostReport.of(presence.heard().get(host));
+    }
+}

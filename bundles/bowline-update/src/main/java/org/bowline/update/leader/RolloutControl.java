@@ -1,0 +1,284 @@
+package org.bowline.update.leader;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.function.Function;
+import java.util.function.LongSupplier;
+import org.bowline.api.Actor;
+import org.bowline.api.Refusal;
+import org.bowline.api.RefusedException;
+import org.bowline.api.content.Digest;
+import org.bowline.api.group.Change;
+import org.bowline.api.group.Commit;
+import org.bowline.api.group.Entry;
+import org.bowline.api.group.Group;
+import org.bowline.api.group.Precondition;
+import org.bowline.api.update.RolloutView.State;
+import org.bowline.base.release.ReleaseManifest;
+import org.bowline.update.plan.ExtraFeature;
+import org.bowline.update.plan.FeatureSets;
+import org.bowline.update.plan.RolloutSequence;
+import org.bowline.update.release.Publishers;
+import org.bowline.update.release.VerifiedRelease;
+import org.bowline.update.state.HostRolloutValue;
+import org.bowline.update.state.LastOrderedRelease;
+import org.bowline.update.state.ReleaseSlice;
+import org.bowline.update.state.Rollout;
+import org.bowline.update.state.RolloutHistoryEntry;
+import org.bowline.update.state.UpdateFreeze;
+import org.bowline.update.state.WantedReleases;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Starts, pauses, resumes and rolls back rollouts. Each command is one commit, whose preconditions are all that it was
+ * decided by. Safe for use by any thread.
+ */
+public final class RolloutControl {
+    private static final int ATTEMPTS = 10;
+
+    private final Group group;
+    private final ReleaseSlice slice;
+    private final RolloutChecks checks;
+    private final HostStatuses hosts;
+    private final LongSupplier millis;
+
+    /** @param millis the time, since 1970 */
+    public RolloutControl(
+            Group group, ReleaseSlice slice, RolloutChecks checks, HostStatuses hosts, LongSupplier millis) {
+        this.group = group;
+        this.slice = slice;
+        this.checks = checks;
+        this.hosts = hosts;
+        this.millis = millis;
+    }
+
+    /** That this host can change the group now. */
+    public void requireLeader() throws RefusedException {
+        checks.requireLeader(slice.snapshot());
+    }
+
+    /**
+     * Orders a release to be rolled out.
+     *
+     * @param maxFailures hosts that may fail without stopping the rollout
+     */
+    public Rollout start(VerifiedRelease release, int maxFailures, Actor actor) throws IOException {
+        if (maxFailures < 0) {
+            throw new IllegalArgumentException("at most " + maxFailures + " failures");
+        }
+        ReleaseSlice.Snapshot now = slice.snapshot();
+        checks.requireOrder(now, release);
+        ReleaseManifest manifest = release.required();
+        Optional<Entry<LastOrderedRelease>> line = slice.line(manifest.name());
+        List<ExtraFeature> parts = FeatureSets.with(now.want().parts(), manifest, release.digest());
+        WantedReleases set = manifest.bringsAgent()
+                ? new WantedReleases(parts, manifest.product(), release.digest())
+                : now.want().with(parts);
+        WantedReleases before = checks.before(now, manifest, set);
+        Optional<Rollout> stuck = now.run().filter(checks::stuck);
+        boolean canGoBack = manifest.wayBack() && stuck.isEmpty();
+        Rollout run = rollout(now, release.digest(), manifest.title(), canGoBack, maxFailures, set, before, actor);
+        List<String> signers =
+                release.signers().stream().map(Publishers.Publisher::id).toList();
+        List<Change> changes = changes(now, run, signers);
+        changes.add(slice.put(
+                LastOrderedRelease.key(manifest.name()),
+                new LastOrderedRelease(manifest.sequence(), manifest.version(), release.digest())));
+        stuck.ifPresent(
+                old -> { // who has that one may have it for good
+                    end(old, old.state() == State.PAUSED ? "Another took its place" : old.reason(), changes);
+                    changes.add(slice.remove(Rollout.HELD_KEY));
+                });
+        List<Precondition> preconditions = preconditions(now);
+        preconditions.add(ReleaseSlice.still(LastOrderedRelease.key(manifest.name()), line));
+        group.commit(new Commit(changes, preconditions, actor));
+        return run;
+    }
+
+    /**
+     * Orders the way back to the set before the rollout under way, else the last that was kept. From there only what
+     * was kept on all hosts is brought back again without being ordered anew.
+     */
+    public Rollout rollBack(Actor actor) throws IOException {
+        return retrying(
+                run -> run.id() + (run.state() == State.ENDED), // then it leads from another one
+                now -> rollBack(now, actor));
+    }
+
+    /** Orders the way back from that rollout alone, and only while it goes on. */
+    public Rollout cancel(String id, Actor actor) throws IOException {
+        return retrying(run -> run.id() + run.over(), now -> {
+            if (now.run().filter(run -> run.id().equals(id) && !run.over()).isEmpty()) {
+                throw new RefusedException(Refusal.NO_ROLLOUT, "It has ended; to go back is an order of its own");
+            }
+            return rollBack(now, actor);
+        });
+    }
+
+    private Rollout rollBack(ReleaseSlice.Snapshot now, Actor actor) throws IOException {
+        checks.requireWayBack(now);
+        Rollout old = checks.wayBack(now);
+        boolean kept = old.state() == State.DONE;
+        Rollout run =
+                rollout(now, null, "back from " + old.title(), kept, old.maxFailures(), old.before(), old.set(), actor);
+        List<Change> changes = changes(now, run, List.of());
+        end(old, "Rolled back", changes);
+        group.commit(new Commit(changes, preconditions(now), actor));
+        return run;
+    }
+
+    /** In the history; its line may be too old to be there. */
+    private void end(Rollout old, String outcome, List<Change> changes) {
+        slice.past().stream()
+                .map(Entry::value)
+                .filter(past -> past.number() == old.number())
+                .findFirst()
+                .ifPresent(past -> changes.add(slice.put(RolloutHistoryEntry.key(past.number()), past.ended(outcome))));
+    }
+
+    /** @param release null if it leads back */
+    private Rollout rollout(
+            ReleaseSlice.Snapshot now,
+            @Nullable Digest release,
+            String title,
+            boolean canGoBack,
+            int maxFailures,
+            WantedReleases set,
+            WantedReleases before,
+            Actor actor) {
+        long time = millis.getAsLong();
+        long number = 1
+                + slice.past().stream()
+                        .findFirst()
+                        .map(past -> past.value().number())
+                        .orElse(0L);
+        String random =
+                HexFormat.of().toHexDigits((short) ThreadLocalRandom.current().nextInt());
+        List<HostRolloutValue> lanes = RolloutSequence.of(now.view(), hosts::well).stream()
+                .map(one -> HostRolloutValue.waiting(one.host(), one.name(), one.wave(), time))
+                .toList();
+        return new Rollout(
+                number + "-" + random,
+                number,
+                release,
+                title,
+                canGoBack,
+                maxFailures,
+                set,
+                before,
+                State.RUNNING,
+                "",
+                1,
+                actor,
+                time,
+                lanes);
+    }
+
+    private List<Change> changes(ReleaseSlice.Snapshot now, Rollout run, List<String> signedBy) {
+        List<Change> changes = new ArrayList<>();
+        changes.add(slice.put(Rollout.KEY, run));
+        now.run()
+                .filter(Rollout::held)
+                .map(old -> slice.put(Rollout.HELD_KEY, old.with(List.of())))
+                .ifPresent(changes::add);
+        changes.add(slice.put(
+                RolloutHistoryEntry.key(run.number()),
+                new RolloutHistoryEntry(run.number(), run.title(), signedBy, run.orderedBy(), run.orderedAt(), "")));
+        slice.past().stream()
+                .skip(ReleaseSlice.MOST_PAST - 1)
+                .forEach(old -> changes.add(
+                        slice.remove(RolloutHistoryEntry.key(old.value().number()))));
+        return changes;
+    }
+
+    private static List<Precondition> preconditions(ReleaseSlice.Snapshot now) {
+        List<Precondition> all = new ArrayList<>();
+        all.add(ReleaseSlice.still(Rollout.KEY, now.rollout()));
+        all.add(ReleaseSlice.still(WantedReleases.KEY, now.wanted()));
+        all.add(ReleaseSlice.still(UpdateFreeze.KEY, now.frozen()));
+        return all;
+    }
+
+    /** Lets no further host begin. */
+    public Rollout pause(Actor actor) throws IOException {
+        return retrying(Rollout::id, now -> {
+            Rollout run = underWay(now);
+            return run.state() == State.RUNNING
+                    ? replace(now, run.to(State.PAUSED, "Paused by " + actor.name()), actor)
+                    : run;
+        });
+    }
+
+    /** Lets it go on; hosts that failed try again. If it is stopped at the same moment it stays stopped. */
+    public Rollout resume(Actor actor) throws IOException {
+        return retrying(run -> run.id() + run.state(), now -> {
+            Rollout run = underWay(now);
+            checks.requireNotFrozen(now);
+            if (run.state() == State.RUNNING) {
+                return run;
+            }
+            long time = millis.getAsLong();
+            Rollout next = run.tryAgain(run.lanes().stream()
+                    .map(lane -> lane.failed() || lane.lost() ? lane.again(time) : lane)
+                    .toList());
+            return replace(now, next, actor);
+        });
+    }
+
+    /** What becomes of the rollout. */
+    private interface Decision {
+        Rollout of(ReleaseSlice.Snapshot now) throws IOException;
+    }
+
+    /**
+     * While hosts finish, the leader commits a step every moment: what such a step overtook is decided again.
+     *
+     * @param meant by what the actor knows the rollout: where that has changed, nobody asked for it
+     */
+    private Rollout retrying(Function<Rollout, String> meant, Decision decision) throws IOException {
+        ReleaseSlice.Snapshot now = slice.snapshot();
+        for (int attempt = 1; ; attempt++) {
+            try {
+                return decision.of(now);
+            } catch (RefusedException e) {
+                ReleaseSlice.Snapshot next = slice.snapshot();
+                boolean still = next.run().map(meant).equals(now.run().map(meant));
+                if (e.refusal() != Refusal.STALE_REVISION || !still || attempt == ATTEMPTS) {
+                    throw e;
+                }
+                now = next;
+            }
+        }
+    }
+
+    private Rollout underWay(ReleaseSlice.Snapshot now) throws RefusedException {
+        checks.requireLeader(now);
+        return now.run()
+                .filter(run -> !run.over())
+                .orElseThrow(() -> new RefusedException(Refusal.NO_ROLLOUT, "No rollout is under way"));
+    }
+
+    private Rollout replace(ReleaseSlice.Snapshot now, Rollout next, Actor actor) throws IOException {
+        group.commit(new Commit(
+                List.of(slice.put(Rollout.KEY, next)), List.of(ReleaseSlice.still(Rollout.KEY, now.rollout())), actor));
+        return next;
+    }
+
+    /**
+     * Forbids rollouts, or allows them again.
+     *
+     * @param reason empty: allowed again
+     */
+    public void freeze(String reason, Actor actor) throws IOException {
+        ReleaseSlice.Snapshot now = slice.snapshot();
+        checks.requireLeader(now);
+        Change change = reason.isEmpty()
+                ? slice.remove(UpdateFreeze.KEY)
+                : slice.put(UpdateFreeze.KEY, new UpdateFreeze(reason));
+        group.commit(new Commit(List.of(change), List.of(ReleaseSlice.still(UpdateFreeze.KEY, now.frozen())), actor));
+    }
+}

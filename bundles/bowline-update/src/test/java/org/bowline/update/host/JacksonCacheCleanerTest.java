@@ -1,0 +1,54 @@
+package org.bowline.update.host;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.fasterxml.jackson.databind.type.TypeFactory;
+import java.io.IOException;
+import java.io.InputStream;
+import java.lang.ref.WeakReference;
+import java.util.Map;
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Test;
+
+class JacksonCacheCleanerTest {
+    /** Is read through a class loader of its own. */
+    public static final class Word {
+        public String said = "";
+    }
+
+    /** As a bundle's: it defines that class itself. */
+    private static final class ModuleLoader extends ClassLoader {
+        Class<?> word() throws IOException {
+            String path = Word.class.getName().replace('.', '/') + ".class";
+            try (InputStream in = Word.class.getClassLoader().getResourceAsStream(path)) {
+                byte[] bytes = in.readAllBytes();
+                return defineClass(Word.class.getName(), bytes, 0, bytes.length);
+            }
+        }
+    }
+
+    @Test
+    void aModuleThatWasReplacedIsNotKeptByTheTypesThatItRead() throws Exception {
+        JacksonCacheCleaner types = new JacksonCacheCleaner();
+        types.forgetOthersThan(Map.of("bowline-content", "0.1.0"));
+        WeakReference<ClassLoader> gone = readInAModule();
+        System.gc();
+        assertThat(gone.get()).as("Jackson's shared cache keeps it").isNotNull();
+
+        types.forgetOthersThan(Map.of("bowline-content", "0.1.1"));
+
+        Awaitility.await().until(() -> {
+            System.gc();
+            return gone.get() == null;
+        });
+    }
+
+    private static WeakReference<ClassLoader> readInAModule() throws IOException {
+        Class<?> word = new ModuleLoader().word();
+        assertThat(word).isNotEqualTo(Word.class);
+        TypeFactory.defaultInstance().constructType(word);
+        assertThat(new JsonMapper().readValue("{\"said\":\"x\"}", word)).isInstanceOf(word);
+        return new WeakReference<>(word.getClassLoader());
+    }
+}

@@ -1,0 +1,118 @@
+package org.bowline.itests;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeSet;
+import java.util.stream.StreamSupport;
+
+/** A group's cluster as a script makes and watches it, over REST. */
+public final class ClusterCalls {
+    private static final ObjectMapper JSON = new ObjectMapper();
+
+    private ClusterCalls() {}
+
+    /**
+     * Creates one named {@code edge} and waits until all of its nodes run.
+     *
+     * @param by a control-plane node of it
+     * @param provider digest of what it runs; empty for roles alone
+     */
+    public static void create(Agent by, String provider, List<Agent> leaders, List<Agent> workers) throws IOException {
+        submit(by, "/cluster", order(by, provider, leaders, workers));
+        awaitRunning(by, leaders.size() + workers.size());
+    }
+
+    /** Orders it as soon as nothing is missing: a host may be syncing, or unheard for a moment. */
+    public static void submit(Agent by, String path, Object order) throws IOException {
+        Site.await("nothing is missing for POST " + path, Site.SOON, () -> {
+            Rest.Answer plan = by.rest().send("POST", path + "?dryRun=true", Rest.json(order));
+            return plan.status() < 300 && plan.body().path("missing").isEmpty();
+        });
+        by.rest().post(path, order);
+    }
+
+    /** The order for {@link #create}, as JSON. */
+    public static Map<String, Object> order(Agent by, String provider, List<Agent> leaders, List<Agent> workers)
+            throws IOException {
+        List<Map<String, String>> nodes = new ArrayList<>();
+        for (Agent leader : leaders) {
+            nodes.add(node(by, leader, "control-plane"));
+        }
+        for (Agent worker : workers) {
+            nodes.add(node(by, worker, "worker"));
+        }
+        return provider.isEmpty()
+                ? Map.of("name", "edge", "driver", "roles-only", "nodes", nodes)
+                : Map.of("name", "edge", "driver", "process", "content", provider, "nodes", nodes);
+    }
+
+    /** One host's part in an order. */
+    public static Map<String, String> node(Agent seenBy, Agent host, String role) throws IOException {
+        return Map.of("host", id(seenBy, host), "role", role);
+    }
+
+    /** The id of a linked host. */
+    public static String id(Agent seenBy, Agent host) throws IOException {
+        return Site.row(seenBy, host.name()).path("id").asText();
+    }
+
+    /** Waits until the cluster runs with so many nodes. */
+    public static void awaitRunning(Agent seenBy, int nodes) throws IOException {
+        Site.await("a cluster of " + nodes + " that runs, seen by " + seenBy.name(), Site.SOON, () -> {
+            JsonNode cluster = now(seenBy);
+            return cluster.path("state").asText().equals("running")
+                    && cluster.path("nodes").size() == nodes;
+        });
+    }
+
+    /** Waits until that host could get a role. */
+    public static void awaitReady(Agent seenBy, Agent host) throws IOException {
+        Site.await(host.name() + " is Ready, seen by " + seenBy.name(), Site.SOON, () -> {
+            JsonNode row = Site.row(seenBy, host.name());
+            return row.path("status").asText().equals("ready")
+                    && row.path("health").path("state").asText().equals("healthy")
+                    && Site.synced(row);
+        });
+    }
+
+    /** Waits until there is no cluster any more. */
+    public static void awaitGone(Agent seenBy) throws IOException {
+        Site.await(
+                "no cluster, seen by " + seenBy.name(),
+                Site.SOON,
+                () -> now(seenBy).isNull());
+    }
+
+    /** The cluster; null in JSON if there is none. */
+    public static JsonNode now(Agent seenBy) throws IOException {
+        return seenBy.rest().get("/cluster").path("cluster");
+    }
+
+    /** Number of the process that a host runs for its cluster; zero if there is none. */
+    public static long process(Agent agent) throws IOException {
+        Path note = agent.base().resolve("data/cluster/process/run/process.json");
+        return Files.exists(note)
+                ? JSON.readTree(note.toFile()).at("/trace/pid").asLong()
+                : 0;
+    }
+
+    /** Names of the hosts that lead, as that one sees it. */
+    public static List<String> leaders(Agent seenBy) throws IOException {
+        JsonNode rows = seenBy.rest().get("/hosts").path("items");
+        return List.copyOf(new TreeSet<>(StreamSupport.stream(rows.spliterator(), false)
+                .filter(row -> row.path("leader").asBoolean())
+                .map(row -> row.path("name").asText())
+                .toList()));
+    }
+
+    /** Whether that host shows a token. */
+    public static boolean hasToken(Agent agent) throws IOException {
+        return !agent.rest().get("/leader").path("token").isNull();
+    }
+}
