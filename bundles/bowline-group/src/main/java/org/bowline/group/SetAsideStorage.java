@@ -29,7 +29,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The directory {@code group/aside/}: for each group that this host left with something that no other host had, one
- * file {@code <group>.json}, an {@link SetAsideChanges} as JSON.
+ * file {@code <group>.json}, a {@link SetAsideChanges} as JSON.
  */
 final class SetAsideStorage {
     private static final Logger LOG = LoggerFactory.getLogger(SetAsideStorage.class);

@@ -9,7 +9,7 @@ import java.util.stream.Collectors;
 import org.bowline.base.installer.FeatureVersions;
 
 /**
- * One look at the modules.
+ * The state of the OSGi bundles and their components at one moment.
  *
  * @param bundles all bundles, whatever their state
  * @param components of each module and of each bundle asked for, as {@code bundle/component}

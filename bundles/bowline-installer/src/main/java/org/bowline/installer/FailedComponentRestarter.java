@@ -10,8 +10,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Declarative Services never starts a component again that failed in its activation, such as on a full disk. This has
- * it try again, at first after a second and then ever more seldom, and says why it fails. One thread calls it.
+ * Declarative Services never starts a component again whose activation failed, such as on a full disk. This restarts it
+ * with growing pauses, and says why it fails. One thread calls it.
  */
 final class FailedComponentRestarter {
     private static final Logger LOG = LoggerFactory.getLogger(FailedComponentRestarter.class);

@@ -18,7 +18,7 @@ import org.bowline.base.thread.ReconcileLoop;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Tells a leader that this host holds its membership for good; without that it is taken out again. */
+/** Tells the leader that this host has stored its membership. Without that the leader removes it again. */
 final class JoinAcknowledgement {
     private static final Logger LOG = LoggerFactory.getLogger(JoinAcknowledgement.class);
     private static final Duration DIALLING = Duration.ofSeconds(5);

@@ -11,9 +11,9 @@ import org.bowline.api.pairing.LinkPreview;
 import org.bowline.api.transport.Channel;
 
 /**
- * The leader that a follower has lost, as after both were moved to other addresses. A token of that leader says where
- * it is now: it is dialled there, and {@link org.bowline.api.peers.Peers} remembers where a member has proven its key.
- * Nothing else changes, and the token is not used up.
+ * Finds a lost leader again, as after both hosts got new addresses. A token of that leader says where it is now. It is
+ * dialled there, and {@link org.bowline.api.peers.Peers} remembers the address. Nothing else changes, and the token is
+ * not used up.
  */
 final class LeaderRediscovery {
     private final PairingServices services;

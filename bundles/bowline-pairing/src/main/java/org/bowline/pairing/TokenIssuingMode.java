@@ -36,8 +36,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * This host as a leader: begins and ends that, keeps a live token shown, and takes hosts out again that were admitted
- * and never confirmed. Whether it leads is in the group's log, so it leads again after a restart.
+ * Starts and stops this host's leading, keeps a valid token shown, and removes hosts that were admitted and never
+ * confirmed. The group's log says whether it leads, so it leads again after a restart.
  */
 final class TokenIssuingMode {
     /** How long an admitted host has to confirm. */

@@ -6,8 +6,8 @@ import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Modified;
 
 /**
- * Which of the publishers whose keys an operator installed the group still wants: its setting
- * {@code bowline.publishers}. Releases are verified again when it changes. Safe for use by any thread.
+ * The setting {@code bowline.publishers}: which of the installed publisher keys the group still trusts. Releases are
+ * verified again when it changes. Safe for use by any thread.
  */
 @Component(service = PublisherAllowList.class, configurationPid = "bowline.publishers")
 public final class PublisherAllowList {

@@ -3,8 +3,8 @@ package org.bowline.api.cluster;
 import org.bowline.api.identity.HostId;
 
 /**
- * That a host has no role any more and did not say yet that all of it has ended there: the value at its host's id in
- * the slice {@link #SLICE}. Such a host is shown as {@code In-Use (deleting)}.
+ * A host that has lost its role and has not yet reported that all of it has ended. It is stored under the id of the
+ * host in the slice {@link #SLICE}, and the host is shown as {@code In-Use (deleting)}.
  *
  * @param host which one
  * @param cluster the id of the cluster that it was in

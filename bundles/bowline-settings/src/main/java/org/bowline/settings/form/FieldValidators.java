@@ -16,8 +16,8 @@ import java.util.regex.Pattern;
 import org.bowline.api.identity.IpLiteral;
 
 /**
- * What people write into fields: names, keys, certificates. All of it ends in files of the operating system, so nothing
- * passes that could mean more there than it does here.
+ * Validates names, keys and certificates that people enter. They end up in files of the operating system, so nothing
+ * passes that has a special meaning there.
  */
 public final class FieldValidators {
     private static final String LABEL = "[A-Za-z0-9_]([A-Za-z0-9_-]{0,61}[A-Za-z0-9_])?";

@@ -10,7 +10,7 @@ import org.bowline.settings.form.Forms.Proxy;
 import org.bowline.settings.form.Forms.SshKeys;
 
 /**
- * What the group's settings can do to the host below the agent.
+ * The drivers that apply settings to the operating system, and whether they may do so.
  *
  * @param reach whether they may, and can
  * @param drivers by the PID of the setting; used only where it can be reached

@@ -3,8 +3,8 @@ package org.bowline.shell.command;
 import java.util.regex.Pattern;
 
 /**
- * Takes out of text from elsewhere what steers a terminal: on another host a host, a content bundle or a group may be
- * called anything.
+ * Removes control characters from text before a terminal shows it. Other hosts choose the names of hosts, content and
+ * groups.
  */
 public final class TerminalSanitizer {
     /** ESC and all else of C0 and C1, ends of lines, and what turns the direction of writing. */

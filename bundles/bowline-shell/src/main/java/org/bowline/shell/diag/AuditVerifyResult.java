@@ -10,7 +10,7 @@ import org.bowline.api.pairing.HostRow;
 import org.bowline.shell.command.ColouredText;
 
 /**
- * What came of reading through one host's audit log.
+ * The result of verifying one host's audit log.
  *
  * @param host whose log
  * @param name what people call it

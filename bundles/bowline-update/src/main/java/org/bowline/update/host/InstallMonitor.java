@@ -15,8 +15,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Follows the last order through the installer, says whether to keep it, and storage how it ended. Only the thread of
- * the module uses it.
+ * Follows the last order through the installer, tells the installer whether to keep it, and stores how it ended. Only
+ * the thread of the module uses it.
  */
 final class InstallMonitor {
     private static final Logger LOG = LoggerFactory.getLogger(InstallMonitor.class);

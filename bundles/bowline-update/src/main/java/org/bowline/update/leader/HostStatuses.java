@@ -6,7 +6,7 @@ import org.bowline.api.peers.Presence;
 import org.bowline.api.peers.PresenceReport;
 import org.bowline.update.host.HostReport;
 
-/** What can be said of each host now. Safe for use by any thread; no call waits. */
+/** Whether each host is reachable and healthy, and what it reports. Safe for use by any thread; no call waits. */
 public final class HostStatuses {
     private final Presence presence;
     private final HostId self;

@@ -13,7 +13,7 @@ import org.osgi.framework.Constants;
 import org.osgi.framework.Version;
 
 /**
- * What a jar, whose bytes are known to be the right ones, says it is.
+ * What the manifest of a verified jar says about its OSGi bundle.
  *
  * @param fragment whether it only adds to another bundle, and never becomes active
  */

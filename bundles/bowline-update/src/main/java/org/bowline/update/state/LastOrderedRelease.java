@@ -2,7 +2,7 @@ package org.bowline.update.state;
 
 import org.bowline.api.content.Digest;
 
-/** What was ordered last of a line of releases; under the key {@link #key}. */
+/** The release of a line that was ordered last, stored under {@link #key}. */
 public record LastOrderedRelease(long sequence, String version, Digest release) {
     public static String key(String name) {
         return "line/" + name;

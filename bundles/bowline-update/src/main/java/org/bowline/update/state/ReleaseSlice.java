@@ -42,7 +42,7 @@ public final class ReleaseSlice {
      * All of it, as of one moment.
      *
      * @param known whether the group's state is here: until then that something is missing means nothing
-     * @param held the last rollout before this one that held; a leader of the release before does not keep it
+     * @param held the last rollout before this one that held
      */
     public record Snapshot(
             GroupView view,

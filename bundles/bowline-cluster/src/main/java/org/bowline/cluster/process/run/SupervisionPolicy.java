@@ -3,7 +3,7 @@ package org.bowline.cluster.process.run;
 import java.time.Duration;
 
 /**
- * How a process is looked after.
+ * How often a process is checked, and how soon it is started again.
  *
  * @param look pause between two looks at it
  * @param pause before it is started again; twice as long each further time
