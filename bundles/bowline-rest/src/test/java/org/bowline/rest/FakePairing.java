@@ -199,8 +199,8 @@ public final class FakePairing implements Pairing {
     }
 
     @Override
-    public void newIdentity(Actor actor) throws RefusedException {
-        throw new RefusedException(Refusal.BEING_UPDATED, "Its services start again");
+    public void newIdentity(Actor actor) {
+        acts.add("new identity");
     }
 
     @Override
