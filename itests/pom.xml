@@ -24,6 +24,9 @@
     <tests.run>**/*IT.java</tests.run>
     <!-- Test classes that run in parallel. Agents mostly wait. -->
     <tests.at.once>2</tests.at.once>
+    <!-- The agents of tests live for a minute, in which the JVM's second compiler costs much and brings little.
+      Without it, TLS carries only about 10 MB a second. -->
+    <agent.jvm.options>-XX:TieredStopAtLevel=1</agent.jvm.options>
     <!-- The profiles follow a default build, which has run the unit tests. -->
     <tests.unit.skip>false</tests.unit.skip>
   </properties>
@@ -323,6 +326,9 @@
             <exclude>${tests.root}</exclude>
             <exclude>${tests.previous}</exclude>
           </excludes>
+          <environmentVariables>
+            <BOWLINE_JVM_OPTS>${agent.jvm.options}</BOWLINE_JVM_OPTS>
+          </environmentVariables>
           <systemPropertyVariables>
             <bowline.home>${bowline.home}</bowline.home>
             <bowline.previous>${project.build.directory}/previous/home</bowline.previous>
@@ -363,6 +369,7 @@
       <properties>
         <tests.unit.skip>true</tests.unit.skip>
         <tests.long>none</tests.long>
+        <agent.jvm.options>-XX:TieredStopAtLevel=4</agent.jvm.options>
         <tests.run>**/*LongIT.java</tests.run>
       </properties>
     </profile>
@@ -383,6 +390,7 @@
       <properties>
         <tests.unit.skip>true</tests.unit.skip>
         <tests.previous>none</tests.previous>
+        <agent.jvm.options>-XX:TieredStopAtLevel=4</agent.jvm.options>
         <tests.run>**/previous/*IT.java</tests.run>
       </properties>
       <build>

@@ -44,14 +44,14 @@ class ContentIT {
         site = TestAgents.site("content");
         a = site.start(TestAgents.agent("alpha"));
         b = site.start(TestAgents.agent("beta"));
-        c = site.start(TestAgents.agent("gamma").with("store: {quota: 80MiB}"));
+        c = site.start(TestAgents.agent("gamma").with("store: {quota: 20MiB}"));
         site.awaitReady();
     }
 
     @Test
     @Order(1)
     void anUploadThatExceedsTheQuotaIsRefusedAndLeavesNothing() throws Exception {
-        Path file = random("large.bin", 96 << 20);
+        Path file = random("large.bin", 24 << 20);
 
         var known = c.rest().send("PUT", "/uploads/large.bin", BodyPublishers.ofFile(file));
         var unknown = c.rest().send("PUT", "/uploads/large.bin", ofUnknownLength(file));
@@ -59,7 +59,7 @@ class ContentIT {
         assertThat(List.of(known.refusal(), unknown.refusal())).containsOnly("store-full");
         assertThat(known.body().path("detail").asText()).matches("Needs .* has .*");
         assertThat(c.rest().get("/content").path("items")).isEmpty();
-        Path fits = random("fits.bin", 8 << 20);
+        Path fits = random("fits.bin", 2 << 20);
         Site.await("the space of the refused uploads is free again", SOON, () -> {
             Rest.Answer answer = c.rest().send("PUT", "/uploads/fits.bin", BodyPublishers.ofFile(fits));
             return answer.status() < 300;
@@ -81,7 +81,7 @@ class ContentIT {
     @Order(2)
     void aFileReachesEveryHostWithItsDigest() throws Exception {
         site.linkAll();
-        Path file = random("first.bin", 8 << 20);
+        Path file = random("first.bin", 2 << 20);
 
         String digest = a.rest().upload(file, "first.bin").path("digest").asText();
 
@@ -110,12 +110,12 @@ class ContentIT {
         for (Agent agent : site.agents()) {
             groups.add(Site.state(agent).path("group"));
         }
-        fetchAtMost("4"); // or beta could be done before it is killed
+        fetchAtMost("1"); // or beta could be done before it is killed
         Site.await("the limit applies on all hosts", SOON, ContentIT::isLimited);
 
         c.kill();
-        a.rest().upload(random("second.bin", 40 << 20), "second.bin");
-        Site.await("beta has fetched a part", SOON, () -> heldOnDisk(b) > (16 << 20));
+        a.rest().upload(random("second.bin", 10 << 20), "second.bin");
+        Site.await("beta has fetched a part", SOON, () -> heldOnDisk(b) > (4 << 20));
         b.kill();
         long kept = heldOnDisk(b);
         fetchAtMost();
@@ -125,9 +125,9 @@ class ContentIT {
         }
         site.awaitReady();
 
-        assertThat(kept).as("bytes of chunks that survive").isBetween(16L << 20, (48L << 20) - 1);
+        assertThat(kept).as("bytes of chunks that survive").isBetween(4L << 20, (12L << 20) - 1);
         site.awaitSynced();
-        a.rest().upload(random("last.bin", 4 << 20), "last.bin");
+        a.rest().upload(random("last.bin", 1 << 20), "last.bin");
         site.awaitSynced();
         for (int i = 0; i < groups.size(); i++) {
             Agent agent = site.agents().get(i);
@@ -192,7 +192,7 @@ class ContentIT {
     @Test
     @Order(6)
     void aFullStoreStopsOneHostUntilThereIsSpace() throws Exception {
-        Path file = random("third.bin", 50 << 20);
+        Path file = random("third.bin", 13 << 20);
 
         JsonNode taken = a.rest().upload(file, "third.bin");
 

@@ -80,7 +80,7 @@ class UpdateSlowIT {
     @Test
     @Order(2)
     void aModuleIsReplacedOnAllHostsWhileContentSyncs() throws Exception {
-        Path large = site.random("large.bin", 160 << 20);
+        Path large = site.random("large.bin", 40 << 20);
         String update = rollouts.upload(releases.next(CONTENT, "0.1.1", 2));
         String digest = a.rest().upload(large, "large.bin").path("digest").asText();
 

@@ -2,6 +2,7 @@ package org.bowline.itests.container;
 
 import static org.ops4j.pax.exam.CoreOptions.options;
 import static org.ops4j.pax.exam.CoreOptions.systemTimeout;
+import static org.ops4j.pax.exam.CoreOptions.vmOptions;
 import static org.ops4j.pax.exam.karaf.options.KarafDistributionOption.configureConsole;
 import static org.ops4j.pax.exam.karaf.options.KarafDistributionOption.editConfigurationFilePut;
 import static org.ops4j.pax.exam.karaf.options.KarafDistributionOption.karafDistributionConfiguration;
@@ -33,6 +34,7 @@ final class PackedKaraf {
                         .unpackDirectory(TARGET.resolve("exam").toFile())
                         .useDeployFolder(false),
                 keepRuntimeFolder(),
+                vmOptions("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC"), // it does not live long
                 systemTimeout(Duration.ofMinutes(10).toMillis()),
                 configureConsole().ignoreLocalConsole().ignoreRemoteShell(),
                 editConfigurationFilePut("etc/system.properties", "bowline.base", base.toString()),
