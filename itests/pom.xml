@@ -314,6 +314,8 @@
           <!-- By default Maven controls the test JVM through its standard input. Pax Exam reads that too. -->
           <forkNode implementation="org.apache.maven.plugin.surefire.extensions.SurefireForkNodeFactory" />
           <forkCount>${tests.at.once}</forkCount>
+          <!-- Each JVM of the profile netns has a LAN of its own. -->
+          <argLine>-XX:+UseSerialGC -Dbowline.lan=${surefire.forkNumber}</argLine>
           <!-- ContentIT takes longest and so begins first. The default order depends on the disk. -->
           <runOrder>alphabetical</runOrder>
           <includes>
@@ -379,8 +381,6 @@
       <properties>
         <tests.unit.skip>true</tests.unit.skip>
         <tests.root>none</tests.root>
-        <!-- All tests use the same network bridge. -->
-        <tests.at.once>1</tests.at.once>
         <tests.run>**/netns/*IT.java</tests.run>
       </properties>
     </profile>

@@ -1,6 +1,8 @@
 package org.bowline.itests.netns;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.bowline.itests.netns.VirtualNetwork.address;
+import static org.bowline.itests.netns.VirtualNetwork.addressElsewhere;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
@@ -54,13 +56,13 @@ class NetnsIT {
     @Test
     @Order(1)
     void aFollowerWhoseAddressChangedIsFoundAgainAndItsRowShowsBoth() throws Exception {
-        lan.host(d).moveTo("10.77.0.24");
+        lan.host(d).moveTo(address(24));
 
         for (Agent agent : List.of(a, b, c)) {
-            awaitRow(agent, "delta", row -> isAt(row, "10.77.0.24"), HEALED);
+            awaitRow(agent, "delta", row -> isAt(row, address(24)), HEALED);
             JsonNode moved = row(agent, "delta").path("moved");
-            assertThat(moved.path("from").path(0).asText()).isEqualTo("10.77.0.14");
-            assertThat(moved.path("to").path(0).asText()).isEqualTo("10.77.0.24");
+            assertThat(moved.path("from").path(0).asText()).isEqualTo(address(14));
+            assertThat(moved.path("to").path(0).asText()).isEqualTo(address(24));
         }
         assertUploadReaches("after-move.bin", List.of(a, b, c, d));
     }
@@ -68,10 +70,10 @@ class NetnsIT {
     @Test
     @Order(2)
     void aLeaderWhoseAddressChangedIsFoundAgainByAll() throws Exception {
-        lan.host(a).moveTo("10.77.0.21");
+        lan.host(a).moveTo(address(21));
 
         for (Agent agent : List.of(b, c, d)) {
-            awaitRow(agent, "alpha", row -> isAt(row, "10.77.0.21"), HEALED);
+            awaitRow(agent, "alpha", row -> isAt(row, address(21)), HEALED);
         }
         assertUploadReaches("after-leaders-move.bin", List.of(a, b, c, d));
     }
@@ -187,7 +189,7 @@ class NetnsIT {
         int number = 11;
         for (VirtualNetwork.Host host : lan.hosts(a, b, c, d)) {
             host.hearNoAnnouncements();
-            host.moveTo("10.78.0." + number++);
+            host.moveTo(addressElsewhere(number++));
         }
         Agent leader = rest(a).get("/leader").path("leading").asBoolean() ? a : b;
         Site.await(
@@ -197,7 +199,7 @@ class NetnsIT {
 
         String token = rest(leader).get("/leader/token").path("text").asText();
         rest(d).post("/link", Map.of("token", token));
-        awaitRow(leader, "delta", row -> isAt(row, "10.78.0.14"), SOON);
+        awaitRow(leader, "delta", row -> isAt(row, addressElsewhere(14)), SOON);
 
         lan.heal();
         awaitGreen(HEALED);

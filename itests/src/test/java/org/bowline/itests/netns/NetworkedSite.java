@@ -22,7 +22,7 @@ final class NetworkedSite implements AutoCloseable {
         site = TestAgents.site(name);
     }
 
-    /** Starts an agent at 10.77.0.{@code number}; does not wait. */
+    /** Starts an agent at the address of that number; does not wait. */
     Agent start(String name, int number) throws IOException {
         VirtualNetwork.Host host = lab.host(number);
         AgentFiles files =

@@ -9,16 +9,22 @@ import java.util.concurrent.TimeUnit;
 
 /**
  * A LAN of network namespaces on one bridge, as root: each host has a namespace and an address of its own, this process
- * is 10.77.0.1 on the bridge. Made of {@code ip}, {@code tc} and {@code iptables}; what it made is gone after
+ * has number 1 on the bridge. Made of {@code ip}, {@code tc} and {@code iptables}; what it made is gone after
  * {@link #close}.
  */
 final class VirtualNetwork implements AutoCloseable {
-    static final String SELF = "10.77.0.1";
+    /** JVMs that run at the same time have different numbers, and so share no bridge and no subnet. */
+    private static final int LAN = Integer.getInteger("bowline.lan", 0);
+
+    static final String SELF = address(1);
 
     /** This process again, on the same LAN in another subnet. */
-    private static final String SELF_ELSEWHERE = "10.78.0.1";
+    private static final String SELF_ELSEWHERE = addressElsewhere(1);
 
-    private static final String BRIDGE = "bowline0";
+    private static final String BRIDGE = "bowline" + LAN;
+
+    /** Of the names of namespaces and cards. */
+    private static final String PREFIX = "bw" + LAN + "-";
 
     private final List<Host> hosts = new ArrayList<>();
 
@@ -30,7 +36,17 @@ final class VirtualNetwork implements AutoCloseable {
         run("ip link set " + BRIDGE + " up");
     }
 
-    /** One more host, at 10.77.0.{@code number}. */
+    /** The address of that number on this LAN. */
+    static String address(int number) {
+        return "10.77." + LAN + "." + number;
+    }
+
+    /** The address of that number in the other subnet of this LAN. */
+    static String addressElsewhere(int number) {
+        return "10.78." + LAN + "." + number;
+    }
+
+    /** One more host, at the {@link #address} of that number. */
     Host host(int number) throws IOException {
         Host host = new Host(number);
         hosts.add(host);
@@ -44,9 +60,9 @@ final class VirtualNetwork implements AutoCloseable {
         private String ip;
 
         private Host(int number) throws IOException {
-            namespace = "bowline" + number;
-            card = "bw" + number;
-            ip = "10.77.0." + number;
+            namespace = PREFIX + number;
+            card = PREFIX + number;
+            ip = address(number);
             run("ip netns add " + namespace);
             run("ip link add " + card + " type veth peer name eth0 netns " + namespace);
             run("ip link set " + card + " master " + BRIDGE + " up");
@@ -146,11 +162,11 @@ final class VirtualNetwork implements AutoCloseable {
     public void close() throws IOException {
         List<String> commands = new ArrayList<>();
         for (String namespace : lines("ip netns list")) {
-            if (namespace.startsWith("bowline")) {
+            if (namespace.startsWith(PREFIX)) {
                 commands.add("ip netns del " + namespace.split(" ")[0]);
             }
         }
-        if (lines("ip -br link show type bridge").stream().anyMatch(line -> line.startsWith(BRIDGE))) {
+        if (lines("ip -br link show type bridge").stream().anyMatch(line -> line.startsWith(BRIDGE + " "))) {
             commands.add("ip link del " + BRIDGE);
         }
         for (String command : commands) {
