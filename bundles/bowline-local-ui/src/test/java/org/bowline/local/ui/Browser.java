@@ -8,6 +8,7 @@ import java.io.InputStream;
 import java.net.ConnectException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
@@ -80,6 +81,12 @@ final class Browser implements AutoCloseable {
     /** Lets the agent's clock stand at another time from now on. */
     void setClock(Instant time) {
         clock = Optional.of(time);
+    }
+
+    /** Sets the browser's own clock ahead, as if that time had passed. Timers fire when they would have. */
+    void skip(Duration time) {
+        String ahead = "(function(now){Date.now=function(){return now()+%d;};})(Date.now)";
+        act(() -> page.executeJavaScript(ahead.formatted(time.toMillis())));
     }
 
     /** What is shown now. */

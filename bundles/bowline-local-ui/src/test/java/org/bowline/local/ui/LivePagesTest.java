@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.time.Duration;
 import java.time.ZonedDateTime;
 import java.time.format.DateTimeFormatter;
 import org.junit.jupiter.api.Test;
@@ -129,6 +130,7 @@ class LivePagesTest extends PageTest {
         browser.see("Live");
 
         agent.close();
+        browser.skip(Duration.ofSeconds(40)); // the silence after which a page gives up its stream
 
         browser.see("Reconnecting", "old");
         assertThat(browser.attribute(".live .age", "role")).isEqualTo("timer");

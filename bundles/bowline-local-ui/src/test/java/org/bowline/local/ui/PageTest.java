@@ -2,8 +2,11 @@ package org.bowline.local.ui;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 
-/** A browser before a fake agent, both new for each test. */
+/** A browser before a fake agent, both new for each test. Tests share nothing, and so run in parallel. */
+@Execution(ExecutionMode.CONCURRENT)
 abstract class PageTest {
     FakeAgent agent;
     Browser browser;
