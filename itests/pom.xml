@@ -362,6 +362,8 @@
       <properties>
         <tests.unit.skip>true</tests.unit.skip>
         <tests.slow>none</tests.slow>
+        <!-- Several wait for minutes, such as for a token to expire. -->
+        <tests.at.once>3</tests.at.once>
         <tests.run>**/*SlowIT.java</tests.run>
       </properties>
     </profile>
