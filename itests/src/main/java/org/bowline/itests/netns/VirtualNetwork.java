@@ -2,6 +2,8 @@ package org.bowline.itests.netns;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -12,7 +14,7 @@ import java.util.concurrent.TimeUnit;
  * has number 1 on the bridge. Made of {@code ip}, {@code tc} and {@code iptables}; what it made is gone after
  * {@link #close}.
  */
-final class VirtualNetwork implements AutoCloseable {
+public final class VirtualNetwork implements AutoCloseable {
     /** JVMs that run at the same time have different numbers, and so share no bridge and no subnet. */
     private static final int LAN = Integer.getInteger("bowline.lan", 0);
 
@@ -28,7 +30,7 @@ final class VirtualNetwork implements AutoCloseable {
 
     private final List<Host> hosts = new ArrayList<>();
 
-    VirtualNetwork() throws IOException {
+    public VirtualNetwork() throws IOException {
         close(); // what a killed run left behind
         run("ip link add " + BRIDGE + " type bridge");
         run("ip addr add " + SELF + "/24 dev " + BRIDGE);
@@ -47,17 +49,29 @@ final class VirtualNetwork implements AutoCloseable {
     }
 
     /** One more host, at the {@link #address} of that number. */
-    Host host(int number) throws IOException {
+    public Host host(int number) throws IOException {
         Host host = new Host(number);
         hosts.add(host);
         return host;
     }
 
+    /** Whether the kernel can delay and lose packets. */
+    public boolean hasNetem() throws IOException {
+        try {
+            run("tc qdisc add dev " + BRIDGE + " root netem delay 1ms");
+        } catch (IOException e) {
+            return false;
+        }
+        run("tc qdisc del dev " + BRIDGE + " root");
+        return true;
+    }
+
     /** One namespace with one network card. */
-    static final class Host {
+    public static final class Host {
         private final String namespace;
         private final String card;
         private String ip;
+        private boolean shaped;
 
         private Host(int number) throws IOException {
             namespace = PREFIX + number;
@@ -71,12 +85,12 @@ final class VirtualNetwork implements AutoCloseable {
             in("ip link set eth0 up");
         }
 
-        String ip() {
+        public String ip() {
             return ip;
         }
 
         /** What starts a process in there. */
-        String[] command() {
+        public String[] command() {
             return new String[] {"ip", "netns", "exec", namespace};
         }
 
@@ -115,6 +129,63 @@ final class VirtualNetwork implements AutoCloseable {
 
         void fast() throws IOException {
             in("tc qdisc del dev eth0 root");
+        }
+
+        /**
+         * Limits both directions by a token bucket. Its burst holds a whole frame of 64 KiB, as the kernel passes them
+         * to a card, and its queue 50 ms.
+         *
+         * @param mbits per second; 0 takes the limit away, and with it delay and loss
+         */
+        public void shape(double mbits) throws IOException {
+            if (shaped) {
+                run("tc qdisc del dev " + card + " root");
+                fast();
+            }
+            shaped = mbits > 0;
+            if (shaped) {
+                long bytes = (long) (mbits * 1e6 / 8); // per second
+                String bucket = " root handle 1: tbf rate " + bytes * 8 + "bit burst " + Math.max(70_000, bytes / 500)
+                        + " limit " + Math.max(256 << 10, bytes / 20);
+                run("tc qdisc add dev " + card + bucket);
+                in("tc qdisc add dev eth0" + bucket);
+            }
+        }
+
+        /** Delays and loses packets on their way to this host. Needs netem, and a link that is shaped. */
+        public void impair(double delayMillis, double lossPercent) throws IOException {
+            run("tc qdisc add dev " + card + " parent 1:1 netem limit 20000 delay " + delayMillis + "ms loss "
+                    + lossPercent + "%");
+        }
+
+        /** Sets the congestion control of new TCP connections, such as {@code reno}. */
+        public void congestionControl(String name) throws IOException {
+            in("sysctl -qw net.ipv4.tcp_congestion_control=" + name);
+        }
+
+        /** Takes it off the bridge, or puts it back. Its own card stays up. */
+        public void connect(boolean connected) throws IOException {
+            run("ip link set " + card + (connected ? " master " + BRIDGE : " nomaster"));
+        }
+
+        /** Bytes that it has sent so far, with headers. */
+        public long sent() throws IOException {
+            return counter(0); // what the bridge's end has received
+        }
+
+        /** Bytes that it has received so far, with headers. */
+        public long received() throws IOException {
+            return counter(8);
+        }
+
+        private long counter(int column) throws IOException {
+            for (String line : Files.readAllLines(Path.of("/proc/self/net/dev"))) {
+                String[] words = line.strip().split("[: ]+");
+                if (words[0].equals(card)) {
+                    return Long.parseLong(words[1 + column]);
+                }
+            }
+            throw new IOException("there is no card " + card);
         }
 
         /** Loses nothing any more, and hears everybody. */

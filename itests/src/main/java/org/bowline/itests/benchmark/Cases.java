@@ -1,0 +1,139 @@
+package org.bowline.itests.benchmark;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+
+/** Runs cases on one group. Each run ends with a check of the bytes on every host, and leaves the group empty. */
+final class Cases {
+    private static final double MB = 1e6; // bytes
+
+    private final Group group;
+    private final Path random;
+    private final PlainTools plain;
+
+    /** @param folder for the files that the runs write */
+    Cases(Group group, Path folder) {
+        this.group = group;
+        random = folder.resolve("payload");
+        plain = new PlainTools(folder);
+    }
+
+    /** Lets the JVMs compile what moves content, if the options ask for that. */
+    void warmUp(Options options) throws IOException {
+        if (options.bytes("warm-up") > 0) {
+            distribute(Payload.random(random, options.bytes("warm-up")), 0);
+            group.clear();
+        }
+    }
+
+    Figures run(Options options) throws IOException {
+        Optional<Path> file = options.file("file");
+        Payload payload = file.isPresent() ? Payload.of(file.get()) : Payload.random(random, options.bytes("size"));
+        group.shape(options);
+        Figures figures = switch (options.name()) {
+            case "fanout", "cpu" -> fanout(options, payload);
+            case "slow" -> slow(options, payload);
+            case "kill" -> kill(options, payload);
+            case "join" -> join(options, payload);
+            case "update" -> update(options, payload);
+            case "resume" -> resume(payload);
+            default -> throw new IllegalArgumentException("unknown case " + options.name());
+        };
+        group.unshape(); // a host that is behind catches up sooner
+        group.check(payload);
+        group.clear();
+        return figures.remark("digests right");
+    }
+
+    private Figures distribute(Payload payload, double mbits) throws IOException {
+        try (Transfer transfer = new Transfer(group, group.nodes(), payload)) {
+            return transfer.finish(mbits);
+        }
+    }
+
+    private Figures fanout(Options options, Payload payload) throws IOException {
+        double mbits = options.number("rate");
+        Figures figures = distribute(payload, mbits);
+        PlainTools.Copy copy = plain.chain(group.nodes(), payload);
+        figures.put("socat seconds", copy.seconds());
+        if (mbits > 0) {
+            figures.put("socat x", copy.seconds() / payload.secondsAt(mbits));
+        }
+        return figures.put("socat CPU s, all", copy.cpuSeconds());
+    }
+
+    private Figures slow(Options options, Payload payload) throws IOException {
+        Node slow = group.followers().get(options.which());
+        Group.shape(slow, options, options.number("rate") / 10);
+        try (Transfer transfer = new Transfer(group, without(slow), payload)) {
+            return finish(transfer, options, slow, payload);
+        }
+    }
+
+    private Figures kill(Options options, Payload payload) throws IOException {
+        Node killed = group.followers().get(options.which());
+        Figures figures;
+        try (Transfer transfer = new Transfer(group, without(killed), payload)) {
+            transfer.awaitHalf(List.of(killed));
+            killed.agent().kill();
+            figures = finish(transfer, options, killed, payload);
+        }
+        killed.agent().start().awaitReady();
+        return figures;
+    }
+
+    /** The late host runs all the time, since the start of a JVM would take the CPU from the others. */
+    private Figures join(Options options, Payload payload) throws IOException {
+        Node late = group.followers().get(options.which());
+        List<Node> others = without(late);
+        late.link().connect(false);
+        group.awaitUnreachable(late);
+        try (Transfer transfer = new Transfer(group, others, payload)) {
+            transfer.awaitHalf(others.subList(1, others.size()));
+            late.link().connect(true);
+            return finish(transfer, options, late, payload);
+        }
+    }
+
+    /** Also tells how far the one follower had come when the others were done. */
+    private static Figures finish(Transfer transfer, Options options, Node one, Payload payload) throws IOException {
+        return transfer.finish(options.number("rate"))
+                .put("that one received/size", (double) transfer.received(one) / payload.size());
+    }
+
+    private List<Node> without(Node one) {
+        return group.nodes().stream().filter(node -> node != one).toList();
+    }
+
+    private Figures update(Options options, Payload next) throws IOException {
+        Payload old = Payload.of(options.file("old").orElseThrow());
+        distribute(old, 0);
+        group.check(old);
+        Figures figures;
+        try (Transfer transfer = new Transfer(group, group.nodes(), next)) {
+            figures = transfer.finish(options.number("rate"))
+                    .put("received MB", transfer.received(group.followers().get(0)) / MB);
+        }
+        return figures.put("rsync -z MB", plain.rsync(old, next) / MB).put("size MB", next.size() / MB);
+    }
+
+    private Figures resume(Payload payload) throws IOException {
+        Node receiver = group.followers().get(0);
+        try (Transfer transfer = new Transfer(group, without(receiver), payload)) {
+            transfer.awaitHalf(List.of(receiver));
+            receiver.agent().kill();
+            double first = transfer.received(receiver);
+            receiver.agent().start();
+            double seconds = transfer.awaitHeld(group.nodes());
+            double all = transfer.received(receiver);
+            receiver.agent().awaitReady();
+            return new Figures()
+                    .put("seconds", seconds)
+                    .put("before the kill/size", first / payload.size())
+                    .put("received/size", all / payload.size())
+                    .remark(transfer.status());
+        }
+    }
+}

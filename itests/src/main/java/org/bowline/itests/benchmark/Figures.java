@@ -1,0 +1,55 @@
+package org.bowline.itests.benchmark;
+
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.stream.Collectors;
+
+/** What one run has measured, as a row of a table. One thread at a time uses it. */
+final class Figures {
+    private static final int NARROWEST = 7; // characters
+
+    private final Map<String, Double> columns = new LinkedHashMap<>();
+    private String remarks = "";
+
+    Figures put(String column, double value) {
+        columns.put(column, value);
+        return this;
+    }
+
+    /** Adds words to the end of the row. */
+    Figures remark(String text) {
+        remarks += "  " + text;
+        return this;
+    }
+
+    /** The median of each column, of runs that have the same columns. */
+    static Figures median(List<Figures> runs) {
+        Figures median = new Figures();
+        for (String column : runs.get(0).columns.keySet()) {
+            double[] sorted = runs.stream()
+                    .mapToDouble(run -> run.columns.get(column))
+                    .sorted()
+                    .toArray();
+            median.put(column, (sorted[(sorted.length - 1) / 2] + sorted[sorted.length / 2]) / 2);
+        }
+        return median;
+    }
+
+    String header() {
+        return columns.keySet().stream().map(column -> cell(column, column)).collect(Collectors.joining(" | "));
+    }
+
+    @Override
+    public String toString() {
+        return columns.keySet().stream()
+                        .map(column -> cell(column, String.format(Locale.ROOT, "%.3f", columns.get(column))))
+                        .collect(Collectors.joining(" | "))
+                + remarks;
+    }
+
+    private static String cell(String column, String text) {
+        return String.format("%" + Math.max(NARROWEST, column.length()) + "s", text);
+    }
+}

@@ -1,0 +1,124 @@
+package org.bowline.itests.benchmark;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.locks.LockSupport;
+import org.bowline.itests.Site;
+
+/** One upload on its way to the followers, with the clock and the counters from its start. One thread uses it. */
+final class Transfer implements AutoCloseable {
+    private static final Duration POLL = Duration.ofMillis(10);
+    private static final Duration LIMIT = Duration.ofMinutes(30);
+
+    private final Payload payload;
+    private final List<Node> measured;
+    private final Map<Node, Counters> before = new HashMap<>();
+    private final long began; // nanos
+    private final Process upload;
+    private final StatusWatch watch;
+
+    private record Counters(long sent, long received, double cpuSeconds) {}
+
+    /**
+     * Starts the upload.
+     *
+     * @param measured the hosts that nothing is done to, the leader first
+     */
+    Transfer(Group group, List<Node> measured, Payload payload) throws IOException {
+        this.payload = payload;
+        this.measured = measured;
+        for (Node node : group.nodes()) {
+            before.put(
+                    node,
+                    new Counters(
+                            node.link().sent(),
+                            node.link().received(),
+                            node.agent().cpuSeconds()));
+        }
+        began = System.nanoTime();
+        upload = group.leader().upload(payload);
+        watch = new StatusWatch(measured);
+    }
+
+    /** Waits until one of these hosts has received half as many bytes as the content has. */
+    void awaitHalf(List<Node> nodes) throws IOException {
+        await("half of the content has arrived", () -> {
+            for (Node node : nodes) {
+                boolean held = node.holds(payload); // first, or all may arrive between the two looks
+                if (received(node) >= payload.size() / 2) {
+                    return true;
+                }
+                if (held) {
+                    throw new IOException("the content arrived in less than half of its size; use random bytes");
+                }
+            }
+            return false;
+        });
+    }
+
+    /** Waits until these hosts hold the content; returns the seconds since the start. */
+    double awaitHeld(List<Node> nodes) throws IOException {
+        await("all hold the content", () -> nodes.stream().allMatch(node -> node.holds(payload)));
+        return (System.nanoTime() - began) / 1e9;
+    }
+
+    private void await(String what, Site.Condition condition) throws IOException {
+        while (!condition.holds()) {
+            if (!upload.isAlive() && upload.exitValue() != 0) {
+                byte[] answer = upload.getInputStream().readAllBytes();
+                throw new IOException("the upload failed: " + new String(answer, StandardCharsets.UTF_8));
+            }
+            if (System.nanoTime() - began > LIMIT.toNanos()) {
+                throw new IOException("not within " + LIMIT.toMinutes() + " minutes: " + what + "; " + watch);
+            }
+            LockSupport.parkNanos(POLL.toNanos());
+        }
+    }
+
+    /** Bytes since the start. */
+    long received(Node node) throws IOException {
+        return node.link().received() - before.get(node).received();
+    }
+
+    /**
+     * Waits until the measured hosts hold the content, and tells what that took.
+     *
+     * @param mbits the rate of the links; 0 if they are unshaped
+     */
+    Figures finish(double mbits) throws IOException {
+        double seconds = awaitHeld(measured);
+        Node leader = measured.get(0);
+        double sent = leader.link().sent() - before.get(leader).sent();
+        Figures figures = new Figures().put("seconds", seconds);
+        if (mbits > 0) {
+            figures.put("x", seconds / payload.secondsAt(mbits));
+        }
+        double followers = measured.stream()
+                .skip(1)
+                .mapToDouble(this::cpuSeconds)
+                .average()
+                .orElseThrow();
+        return figures.put("leader sent/size", sent / payload.size())
+                .put("leader CPU s", cpuSeconds(leader))
+                .put("follower CPU s", followers)
+                .remark(status());
+    }
+
+    private double cpuSeconds(Node node) {
+        return node.agent().cpuSeconds() - before.get(node).cpuSeconds();
+    }
+
+    /** What the tables of hosts have shown so far. */
+    String status() {
+        return watch.toString();
+    }
+
+    @Override
+    public void close() {
+        watch.close();
+    }
+}
