@@ -72,6 +72,7 @@
     <version.htmlunit>5.5.0</version.htmlunit>
     <version.jetty.test>12.1.14</version.jetty.test>
     <version.zxing>3.5.3</version.zxing>
+    <version.jmh>1.37</version.jmh>
 
     <version.spotless>3.10.4</version.spotless>
     <version.palantir.java.format>2.103.0</version.palantir.java.format>
@@ -297,6 +298,16 @@
         <artifactId>awaitility</artifactId>
         <version>${version.awaitility}</version>
       </dependency>
+      <dependency>
+        <groupId>org.openjdk.jmh</groupId>
+        <artifactId>jmh-core</artifactId>
+        <version>${version.jmh}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.openjdk.jmh</groupId>
+        <artifactId>jmh-generator-annprocess</artifactId>
+        <version>${version.jmh}</version>
+      </dependency>
     </dependencies>
   </dependencyManagement>
 
@@ -453,4 +464,14 @@ Import-Package: org.jspecify.annotations;resolution:=optional,*
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <profile>
+      <!-- On demand: JMH, see docs/measurements.md. -->
+      <id>benchmarks</id>
+      <modules>
+        <module>benchmarks</module>
+      </modules>
+    </profile>
+  </profiles>
 </project>

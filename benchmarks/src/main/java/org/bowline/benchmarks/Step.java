@@ -1,0 +1,28 @@
+package org.bowline.benchmarks;
+
+import java.util.SplittableRandom;
+import org.openjdk.jmh.annotations.Fork;
+import org.openjdk.jmh.annotations.Measurement;
+import org.openjdk.jmh.annotations.OperationsPerInvocation;
+import org.openjdk.jmh.annotations.Scope;
+import org.openjdk.jmh.annotations.State;
+import org.openjdk.jmh.annotations.Warmup;
+
+/** What all benchmarks share: a call handles the same random bytes, and an operation is one MiB of them. */
+@State(Scope.Thread)
+@Fork(value = 1, jvmArgsAppend = "-XX:+UseSerialGC")
+@Warmup(iterations = 3, time = 2)
+@Measurement(iterations = 5, time = 2)
+@OperationsPerInvocation(Step.MIB)
+public abstract class Step {
+    static final int MIB = 64;
+
+    /** Bytes of an average chunk. */
+    protected static final int CHUNK = 256 << 10;
+
+    protected final byte[] bytes = new byte[MIB << 20];
+
+    protected Step() {
+        new SplittableRandom(1).nextBytes(bytes);
+    }
+}
