@@ -33,6 +33,16 @@ public interface Presence {
      */
     void say(String key, byte[] value);
 
+    /**
+     * As {@link #say}, for a value that changes all the time, such as a percentage. It reaches other hosts up to a
+     * second later, in one message with the progress of all others.
+     *
+     * @since 1.4
+     */
+    default void sayProgress(String key, byte[] value) {
+        say(key, value);
+    }
+
     /** What every host said last, this host included. */
     Map<HostId, PresenceReport> heard();
 

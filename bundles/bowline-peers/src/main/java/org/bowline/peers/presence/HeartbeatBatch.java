@@ -63,13 +63,13 @@ final class HeartbeatBatch {
             some.add(entry);
             size += entry.size();
             if (size >= FRAME) {
-                frames.add(codec.encode(table.message(some, List.of())));
+                frames.add(codec.encode(table.message(some, List.of()).ofProgress(news.progress())));
                 some = new ArrayList<>();
                 size = 0;
             }
         }
         if (!some.isEmpty()) {
-            frames.add(codec.encode(table.message(some, List.of())));
+            frames.add(codec.encode(table.message(some, List.of()).ofProgress(news.progress())));
         }
         return new Batch(news.upTo(), frames);
     }

@@ -57,6 +57,7 @@ public final class HeartbeatPresence implements Presence, ProtocolHandler {
     private final PresenceMessageCodec codec = new PresenceMessageCodec();
     private final ScheduledThreadPoolExecutor ticker = ThreadPools.timer("bowline-presence");
     private final AtomicBoolean flushDue = new AtomicBoolean();
+    private final AtomicBoolean progressWaits = new AtomicBoolean(); // for the next heartbeat
     private final PresenceDiallers diallers;
     private volatile long flushedAt = System.nanoTime() - TimeUnit.SECONDS.toNanos(1);
     private ClockDifference clock = new ClockDifference(0); // the ticker alone
@@ -110,14 +111,26 @@ public final class HeartbeatPresence implements Presence, ProtocolHandler {
 
     @Override
     public void say(String key, byte[] value) {
+        check(key, value);
+        if (table.say(key, value)) {
+            changed();
+        }
+    }
+
+    @Override
+    public void sayProgress(String key, byte[] value) {
+        check(key, value);
+        if (table.sayProgress(key, value)) {
+            progressed();
+        }
+    }
+
+    private static void check(String key, byte[] value) {
         if (key.isBlank() || key.length() > PresenceMessageCodec.MAX_KEY) {
             throw new IllegalArgumentException("key of " + key.length() + " characters: " + key);
         }
         if (value.length > MAX_VALUE) {
             throw new IllegalArgumentException(key + " of " + value.length + " bytes, expected at most " + MAX_VALUE);
-        }
-        if (table.say(key, value)) {
-            changed();
         }
     }
 
@@ -176,12 +189,16 @@ public final class HeartbeatPresence implements Presence, ProtocolHandler {
         try {
             changed(); // the peer is told everything at once
             InputStream in = new BufferedInputStream(channel.input());
+            DeltaDecoder deltas = new DeltaDecoder();
             for (Optional<PresenceMessage> message = codec.read(channel, in);
                     message.isPresent();
                     message = codec.read(channel, in)) {
-                boolean news = table.hear(link.state, message.get());
+                PresenceMessage whole = deltas.complete(message.get(), host -> table.mayReport(channel.peer(), host));
+                boolean news = table.hear(link.state, whole);
                 links.received(link);
-                if (news) {
+                if (news && whole.progress()) {
+                    progressed();
+                } else if (news) {
                     changed();
                 }
             }
@@ -194,6 +211,15 @@ public final class HeartbeatPresence implements Presence, ProtocolHandler {
     private void trustChanged() {
         Set<HostId> members = trust.all().stream().map(TrustedHost::id).collect(Collectors.toUnmodifiableSet());
         if (table.members(members)) {
+            changed();
+        }
+    }
+
+    /** A failure detector collects the progress of all hosts, and sends it to all peers with its next heartbeat. */
+    private void progressed() {
+        if (table.isDetector()) {
+            progressWaits.set(true);
+        } else {
             changed();
         }
     }
@@ -221,7 +247,7 @@ public final class HeartbeatPresence implements Presence, ProtocolHandler {
     private void beat() {
         try {
             registry.withdraw(table.isReplaced());
-            boolean news = table.beat();
+            boolean news = table.beat() | progressWaits.getAndSet(false);
             news |= table.say(COPIES, copies());
             news |= table.say(ClockDifference.KEY, clock());
             if (news) {

@@ -1,21 +1,27 @@
 package org.bowline.peers.presence;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
 import java.nio.ByteBuffer;
 import java.util.Map;
 import java.util.Optional;
+import java.util.zip.DeflaterOutputStream;
+import java.util.zip.InflaterInputStream;
 import org.bowline.api.peers.Presence;
 import org.bowline.api.transport.Channel;
 import org.bowline.api.transport.Frames;
 
 /**
- * Messages on the wire: four bytes of length, then JSON with values in base64. What a later release adds is ignored.
- * Safe for use by any thread.
+ * Messages on the wire: four bytes of length, then JSON with values in base64. What a later release adds is ignored. A
+ * message with values is compressed: its frame holds a zero byte, and then such a frame in the zlib format. Each is
+ * compressed on its own, so that a leader does it once for all followers. Safe for use by any thread.
  */
 final class PresenceMessageCodec {
     static final int MAX_KEYS = 32;
@@ -25,7 +31,8 @@ final class PresenceMessageCodec {
     /** More than any group has: bounds what a faulty leader can make this host hold. */
     static final int MAX_HOSTS = 4096;
 
-    private static final int MAX_FRAME = 1 << 20; // bytes
+    private static final int MAX_FRAME = 1 << 20; // bytes, also after inflating
+    private static final byte COMPRESSED = 0;
 
     private final ObjectMapper json = JsonMapper.builder()
             .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
@@ -34,13 +41,35 @@ final class PresenceMessageCodec {
     /** A whole frame. */
     byte[] encode(PresenceMessage message) {
         try {
-            byte[] text = json.writeValueAsBytes(message);
-            return ByteBuffer.allocate(4 + text.length)
-                    .putInt(text.length)
-                    .put(text)
-                    .array();
-        } catch (JsonProcessingException e) {
+            byte[] frame = frame(json.writeValueAsBytes(message));
+            return message.hosts().isEmpty() ? frame : frame(deflate(frame));
+        } catch (IOException e) {
             throw new IllegalStateException("a message is always JSON", e);
+        }
+    }
+
+    private static byte[] frame(byte[] body) {
+        return ByteBuffer.allocate(4 + body.length)
+                .putInt(body.length)
+                .put(body)
+                .array();
+    }
+
+    private static byte[] deflate(byte[] frame) throws IOException {
+        ByteArrayOutputStream body = new ByteArrayOutputStream();
+        body.write(COMPRESSED);
+        try (OutputStream out = new DeflaterOutputStream(body)) {
+            out.write(frame);
+        }
+        return body.toByteArray();
+    }
+
+    private static byte[] inflate(Channel channel, byte[] body) throws IOException {
+        if (body[0] != COMPRESSED) {
+            return body;
+        }
+        try (InputStream in = new InflaterInputStream(new ByteArrayInputStream(body, 1, body.length - 1))) {
+            return Frames.read(channel, in, MAX_FRAME).orElseThrow(() -> new EOFException("frame is cut"));
         }
     }
 
@@ -55,9 +84,12 @@ final class PresenceMessageCodec {
         if (text.isEmpty()) {
             return Optional.empty();
         }
-        PresenceMessage message = json.readValue(text.get(), PresenceMessage.class);
+        PresenceMessage message = json.readValue(inflate(channel, text.get()), PresenceMessage.class);
         if (message == null) {
             throw new IOException("null is no message");
+        }
+        if (message.boot().isEmpty()) { // passed on, its entries would look like deltas
+            throw new IOException("a message without a boot id");
         }
         atMost(MAX_BOOT, message.boot().length(), "characters of a boot id");
         atMost(MAX_HOSTS, message.hosts().size(), "hosts");
@@ -80,7 +112,7 @@ final class PresenceMessageCodec {
         }
     }
 
-    private static void atMost(int most, int there, String what) throws IOException {
+    static void atMost(int most, int there, String what) throws IOException {
         if (there > most) {
             throw new IOException(there + " " + what + ", expected at most " + most);
         }

@@ -6,10 +6,10 @@ import org.bowline.api.identity.HostId;
 /** What this host knows of another one. Guarded by the {@link PresenceTable}. */
 final class PresenceRecord {
     final HostId id;
+    final ReportedValues values = new ReportedValues();
     String boot;
     long count = -1; // of the values, by the host itself
     long beat = -1; // the highest known
-    Map<String, byte[]> values = Map.of();
     long heardAt; // nanoTime of its last message, to whichever host
     long directAt; // nanoTime of its last message to this host
     boolean heardDirectly;
@@ -29,13 +29,13 @@ final class PresenceRecord {
         boot = newBoot;
         count = -1;
         beat = -1;
-        values = Map.of();
+        values.replace(Map.of(), revision);
         steady = 0;
     }
 
     /** For the wire, given its age in ms. */
     PresenceMessage.Entry entry(long age) {
-        return new PresenceMessage.Entry(id, boot, count, beat, age, reachable, values);
+        return new PresenceMessage.Entry(id, boot, count, beat, age, reachable, values.all());
     }
 
     /** For the wire, given its age in ms. */

@@ -53,7 +53,7 @@ final class PresenceRecords {
     void welcome(HostId host) {
         PresenceRecord record = byId.get(host);
         if (record != null) {
-            changed(record);
+            renewed(record);
         }
     }
 
@@ -64,7 +64,7 @@ final class PresenceRecords {
             record = add(host, message.boot(), now, true);
         } else if (!record.boot.equals(message.boot())) {
             record.startedAgain(message.boot());
-            changed(record);
+            renewed(record);
         }
         if (!record.reachable && message.beat() > record.beat) {
             record.steady = now - record.heardAt <= timing.missed() ? record.steady + 1 : 1;
@@ -123,7 +123,7 @@ final class PresenceRecords {
         boolean newer = policy.mode() == Mode.DETECTOR ? heardAt > record.heardAt : !hearsDirectly(record, now);
         if (newer) {
             record.startedAgain(entry.boot());
-            changed(record);
+            renewed(record);
         }
         return newer ? record : null;
     }
@@ -181,15 +181,15 @@ final class PresenceRecords {
     private PresenceRecord add(HostId id, String boot, long heardAt, boolean reachable) {
         PresenceRecord record = new PresenceRecord(id, boot, heardAt, reachable);
         byId.put(id, record);
-        changed(record);
+        renewed(record);
         return record;
     }
 
     private void values(PresenceRecord record, PresenceMessage.Entry entry) {
         if (entry.count() > record.count) {
             record.count = entry.count();
-            record.values = entry.values();
             changed(record);
+            record.values.replace(entry.values(), revision);
         }
     }
 
@@ -202,6 +202,12 @@ final class PresenceRecords {
 
     private void changed(PresenceRecord record) {
         record.revision = ++revision;
+    }
+
+    /** Peers may know nothing of this start of that host, so they are sent all its values. */
+    private void renewed(PresenceRecord record) {
+        changed(record);
+        record.values.reset(revision);
     }
 
     private static long before(long now, long millis) {

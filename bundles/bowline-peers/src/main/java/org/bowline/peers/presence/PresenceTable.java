@@ -29,8 +29,9 @@ final class PresenceTable {
      * What changed since some revision.
      *
      * @param upTo the revision this leads to
+     * @param progress whether nothing changed but this host's progress
      */
-    record News(long upTo, List<PresenceMessage.Entry> entries) {}
+    record News(long upTo, List<PresenceMessage.Entry> entries, boolean progress) {}
 
     /** Once the first of two machines with one key is away for so long, the other has its place. */
     private static final Duration VACANT = Duration.ofMinutes(5);
@@ -47,9 +48,10 @@ final class PresenceTable {
     private final PresenceRecords records;
     private final CopyDetector copies = new CopyDetector();
     private final Map<HostId, Long> replaced = new HashMap<>(); // who takes another for this: since
-    private Map<String, byte[]> own = Map.of();
+    private final ReportedValues own = new ReportedValues();
     private long ownCount = 1;
     private long ownRevision = 1;
+    private long urgentRevision = 1; // of the last own change that was more than progress
     private long beat;
     private Set<HostId> members = Set.of();
     private boolean withdrawn;
@@ -66,11 +68,17 @@ final class PresenceTable {
 
     /** Whether that is news. */
     synchronized boolean say(String key, byte[] value) {
-        byte[] before = own.getOrDefault(key, new byte[0]);
+        boolean news = sayProgress(key, value);
+        urgentRevision = news ? ownRevision : urgentRevision;
+        return news;
+    }
+
+    synchronized boolean sayProgress(String key, byte[] value) {
+        byte[] before = own.all().getOrDefault(key, new byte[0]);
         if (Arrays.equals(before, value)) {
             return false;
         }
-        Map<String, byte[]> next = new HashMap<>(own);
+        Map<String, byte[]> next = new HashMap<>(own.all());
         if (value.length == 0) {
             next.remove(key);
         } else {
@@ -80,9 +88,9 @@ final class PresenceTable {
             throw new IllegalArgumentException(
                     key + " would be one key more than the " + PresenceMessageCodec.MAX_KEYS + " allowed");
         }
-        own = Map.copyOf(next);
         ownCount++;
         ownRevision = records.next();
+        own.replace(next, ownRevision);
         return true;
     }
 
@@ -92,10 +100,10 @@ final class PresenceTable {
         for (PresenceRecord record : records.all()) {
             if (members.contains(record.id)) {
                 Duration age = Duration.ofMillis(millis(now - record.heardAt));
-                heard.put(record.id, new PresenceReport(record.boot, record.values, age, record.reachable));
+                heard.put(record.id, new PresenceReport(record.boot, record.values.all(), age, record.reachable));
             }
         }
-        heard.put(self, new PresenceReport(boot, own, Duration.ZERO, true));
+        heard.put(self, new PresenceReport(boot, own.all(), Duration.ZERO, true));
         return heard;
     }
 
@@ -151,7 +159,12 @@ final class PresenceTable {
         replaced.remove(state.peer);
     }
 
-    /** Takes a message; whether anything changed. */
+    /** Whether entries about that host count if they come from that peer. */
+    synchronized boolean mayReport(HostId peer, HostId about) {
+        return about.equals(peer) || about.equals(self) || policy.isLeader(peer);
+    }
+
+    /** Takes a message whose entries have all values; whether anything changed. */
     synchronized boolean hear(ChannelState state, PresenceMessage message) throws IOException {
         long before = records.revision();
         long now = clock.getAsLong();
@@ -242,7 +255,7 @@ final class PresenceTable {
     synchronized List<byte[]> believed(String key) {
         return records.all().stream()
                 .filter(record -> record.reachable && believes(record.id))
-                .flatMap(record -> Stream.ofNullable(record.values.get(key)))
+                .flatMap(record -> Stream.ofNullable(record.values.all().get(key)))
                 .toList();
     }
 
@@ -341,16 +354,16 @@ final class PresenceTable {
         long now = clock.getAsLong();
         List<PresenceMessage.Entry> entries = new ArrayList<>();
         if (ownRevision > since) {
-            entries.add(new PresenceMessage.Entry(self, boot, ownCount, beat, 0, true, own));
+            entries.add(own.since(since, new PresenceMessage.Entry(self, boot, ownCount, beat, 0, true, own.all())));
         }
         if (isDetector()) {
             for (PresenceRecord record : records.all()) {
                 if (record.revision > since && members.contains(record.id)) {
-                    entries.add(record.entry(millis(now - record.heardAt)));
+                    entries.add(record.values.since(since, record.entry(millis(now - record.heardAt))));
                 }
             }
         }
-        return new News(records.revision(), entries);
+        return new News(records.revision(), entries, !isDetector() && urgentRevision <= since);
     }
 
     /** Whom this host hears of, for another failure detector. */

@@ -3,7 +3,10 @@ package org.bowline.peers.presence;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 import java.util.Base64;
+import java.util.List;
+import java.util.Map;
 import org.bowline.api.identity.Endpoint;
 import org.bowline.peers.Node;
 import org.bowline.testkit.Fuzz;
@@ -51,5 +54,18 @@ class PresenceFuzzTest {
 
         Fuzz.feed(json -> heard(Fuzz.framed(json)), message);
         Fuzz.feed(this::heard, Fuzz.framed(message));
+    }
+
+    @Test
+    void anyCompressedDelta() {
+        presence.start();
+        PresenceMessageCodec codec = new PresenceMessageCodec();
+        PresenceMessage.Entry whole =
+                new PresenceMessage.Entry(other.id(), "x", 1, 7, 0, true, Map.of("a", new byte[9]));
+        PresenceMessage.Entry delta =
+                new PresenceMessage.Entry(other.id(), "", 2, 7, 0, true, Map.of("a", new byte[0]));
+        byte[] frame = codec.encode(new PresenceMessage("x", 7, List.of(whole, delta), List.of()));
+
+        Fuzz.feed(body -> heard(Fuzz.framed(body)), Arrays.copyOfRange(frame, Integer.BYTES, frame.length));
     }
 }

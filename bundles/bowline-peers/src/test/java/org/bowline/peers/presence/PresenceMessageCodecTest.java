@@ -55,6 +55,9 @@ class PresenceMessageCodecTest {
         assertRefused("[]");
         assertRefused("{}");
         assertRefused("null");
+        assertRefused("{\"boot\":\"\"}");
+        assertRefused("\0");
+        assertRefused("\0not compressed");
         assertRefused("{\"boot\":\"b\",\"hosts\":[null]}");
         assertRefused("{\"boot\":\"b\",\"hosts\":[{\"id\":\"../../etc\",\"boot\":\"b\"}]}");
         assertRefused("{\"boot\":\"b\",\"hosts\":[{\"boot\":\"b\"}]}");
@@ -92,6 +95,14 @@ class PresenceMessageCodecTest {
         byte[] huge = ByteBuffer.allocate(4).putInt(Integer.MAX_VALUE).array();
 
         assertThatThrownBy(() -> read(huge)).hasMessageContaining("at most");
+    }
+
+    @Test
+    void aSmallFrameThatInflatesBeyondTheLimitIsRefused() {
+        byte[] bomb = said(Map.of("key", new byte[1 << 20]));
+
+        assertThat(bomb).hasSizeLessThan(4 << 10);
+        assertThatThrownBy(() -> read(bomb)).hasMessageContaining("at most " + (1 << 20));
     }
 
     @Test

@@ -82,6 +82,21 @@ class PresenceTest {
     }
 
     @Test
+    void progressReachesAllAndTheLeadersWatchersToo() {
+        Talker leader = talker(FAST);
+        Talker one = talker(FAST);
+        Talker other = talker(FAST);
+        lead(leader, one, other);
+        await().until(() -> other.reaches(one));
+        List<Optional<String>> told = new CopyOnWriteArrayList<>();
+        leader.presence.watch(() -> told.add(leader.hears(one)));
+
+        one.presence.sayProgress("content", "40 %".getBytes(UTF_8));
+
+        await().until(() -> other.hears(one).isPresent() && told.contains(Optional.of("40 %")));
+    }
+
+    @Test
     void aValueThatIsTakenBackIsGoneEverywhere() {
         Talker leader = talker(FAST);
         Talker one = talker(FAST);
