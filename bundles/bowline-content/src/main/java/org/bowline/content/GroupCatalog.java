@@ -20,7 +20,6 @@ import org.bowline.api.group.Group;
 import org.bowline.api.group.GroupView;
 import org.bowline.api.group.Member;
 import org.bowline.api.identity.HostId;
-import org.bowline.api.peers.Presence;
 import org.bowline.content.catalog.ContentSlice;
 import org.bowline.content.catalog.SetAsideContent;
 import org.bowline.content.catalog.WantedContent;
@@ -44,12 +43,11 @@ public final class GroupCatalog implements Catalog {
             @Reference Group group,
             @Reference ContentSlice listing,
             @Reference ContentSync sync,
-            @Reference Presence presence,
             @Reference Audit audit) {
         this.group = group;
         this.listing = listing;
         this.sync = sync;
-        this.reports = new HostContentReports(presence, listing);
+        this.reports = sync.reports();
         this.audit = audit;
     }
 

@@ -133,7 +133,7 @@ final class Site implements AutoCloseable {
             store = DiskContentStore.at(data.resolve("store"), quota);
             uploads = new DiskUploads(store, listing, group, audit);
             sync = new ContentSync(store, listing, group, peers, presence, audit, TransferRateLimit.unlimited());
-            catalog = new GroupCatalog(group, listing, sync, presence, audit);
+            catalog = new GroupCatalog(group, listing, sync, audit);
             peers.host(new ContentServer(store));
             sync.start();
         }
@@ -154,7 +154,7 @@ final class Site implements AutoCloseable {
             store = DiskContentStore.at(data.resolve("store"), quota);
             uploads = new DiskUploads(store, listing, group, audit);
             sync = new ContentSync(store, listing, group, peers, presence, audit, TransferRateLimit.unlimited());
-            catalog = new GroupCatalog(group, listing, sync, presence, audit);
+            catalog = new GroupCatalog(group, listing, sync, audit);
             peers.host(new ContentServer(store));
             sync.start();
         }

@@ -2,7 +2,6 @@ package org.bowline.content.sync;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.ExecutorService;
@@ -12,7 +11,6 @@ import org.bowline.api.ChangeListeners;
 import org.bowline.api.Subscription;
 import org.bowline.api.audit.Audit;
 import org.bowline.api.content.CatalogItem;
-import org.bowline.api.content.ContentReport;
 import org.bowline.api.content.HostContentStatus;
 import org.bowline.api.group.Group;
 import org.bowline.api.peers.Peers;
@@ -23,7 +21,6 @@ import org.bowline.content.catalog.ContentSlice;
 import org.bowline.content.catalog.WantedContent;
 import org.bowline.content.store.DiskContentStore;
 import org.bowline.content.wire.TransferRateLimit;
-import org.jspecify.annotations.Nullable;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Deactivate;
@@ -44,12 +41,13 @@ public final class ContentSync {
     private static final Duration BETWEEN_CALLBACKS = Duration.ofMillis(50);
     private static final Duration STOP_TIMEOUT = Duration.ofSeconds(5);
 
-    private final DiskContentStore store;
     private final ContentSlice listing;
     private final Group group;
     private final Presence presence;
     private final HeldContentReconciler reconciler;
     private final FetchQueue fetches;
+    private final HostContentReports reports;
+    private final ContentReporter reporter;
     private final ChangeListeners listeners = new ChangeListeners();
     private final ReconcileLoop loop = new ReconcileLoop("bowline-content-sync", this::round);
     private final ExecutorService threads = Executors.newCachedThreadPool(new NamedThreads("bowline-content-fetch"));
@@ -58,8 +56,6 @@ public final class ContentSync {
     private volatile boolean changed = true; // since the listeners were called last
     // Used only by the loop's thread.
     private long calledBack = System.nanoTime() - BETWEEN_CALLBACKS.toNanos();
-    private @Nullable ContentReport reported;
-    private long reportedFree = -1;
 
     @Activate
     public ContentSync(
@@ -70,19 +66,20 @@ public final class ContentSync {
             @Reference Presence presence,
             @Reference Audit audit,
             @Reference TransferRateLimit rate) {
-        this.store = store;
         this.listing = listing;
         this.group = group;
         this.presence = presence;
         reconciler = new HeldContentReconciler(store, listing);
-        HostContentReports reports = new HostContentReports(presence, listing);
+        reports = new HostContentReports(presence, listing);
         fetches = new FetchQueue(store, new ContentSources(group, peers, reports, audit, rate), threads, this::wake);
+        reporter = new ContentReporter(
+                presence, fetches::status, () -> store.space().free(), System::nanoTime);
     }
 
     /** Public so that tests can start whole hosts. */
     @Activate
     public void start() {
-        watches = List.of(group.watch(this::wake), presence.watch(this::wake));
+        watches = List.of(group.watch(this::wake), presence.watch(this::heard));
         loop.start();
     }
 
@@ -99,6 +96,12 @@ public final class ContentSync {
     }
 
     private void wake() {
+        reporter.changed();
+        heard();
+    }
+
+    /** What other hosts say matters for fetches and pages, but not for this host's report. */
+    private void heard() {
         changed = true;
         loop.wake();
     }
@@ -106,16 +109,16 @@ public final class ContentSync {
     private Duration round() {
         boolean reconciled = reconcile();
         WantedContent wanted = listing.wanted();
+        Duration untilReport = IDLE;
         if (wanted.view().known()) { // if not, running fetches go on, and there is nothing new to report
             fetches.run(wanted);
-            report(wanted);
-            reportFreeSpace(wanted);
+            untilReport = reporter.report(wanted);
         }
         callBack();
         if (changed) {
             return BETWEEN_CALLBACKS;
         }
-        return reconciled && fetches.isIdle() && !fetches.isWaiting() ? IDLE : BUSY;
+        return ReconcileLoop.sooner(untilReport, reconciled && fetches.isIdle() && !fetches.isWaiting() ? IDLE : BUSY);
     }
 
     /** Answers false if it has to be tried again; that keeps nothing from being fetched. */
@@ -126,30 +129,6 @@ public final class ContentSync {
         } catch (IOException | UncheckedIOException e) {
             LOG.warn("The content on this disk could not be compared with the group's; trying again", e);
             return false;
-        }
-    }
-
-    private void report(WantedContent wanted) {
-        ContentReport now = OwnContentReport.of(wanted, fetches::status);
-        if (!now.equals(reported)) {
-            presence.say(ContentReport.KEY, OwnContentReport.bytes(now));
-            reported = now;
-        }
-    }
-
-    /** Rounded down: others only need it to tell what will not fit. */
-    private void reportFreeSpace(WantedContent wanted) {
-        long missing = wanted.entries().values().stream()
-                .map(entry -> fetches.status(entry.value()))
-                .filter(status -> status.state() == HostContentStatus.State.SYNCING)
-                .mapToLong(HostContentStatus::bytesLeft) // content that does not fit will take no space
-                .sum();
-        long free = Math.max(0, store.space().free() - missing);
-        long step = Math.max(1, Long.highestOneBit(free) >> 4);
-        long rounded = free / step * step;
-        if (rounded != reportedFree) {
-            presence.say(HostContentReports.FREE, Long.toString(rounded).getBytes(StandardCharsets.US_ASCII));
-            reportedFree = rounded;
         }
     }
 
@@ -174,6 +153,11 @@ public final class ContentSync {
     /** Calls back after something changed, at most 20 times a second. */
     public Subscription watch(Runnable callback) {
         return listeners.watch(callback);
+    }
+
+    /** What the hosts of the group report about their content. */
+    public HostContentReports reports() {
+        return reports;
     }
 
     /** The state of a listed item on this host. */

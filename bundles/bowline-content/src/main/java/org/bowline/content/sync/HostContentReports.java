@@ -16,6 +16,7 @@ import org.bowline.api.content.HostContentStatus;
 import org.bowline.api.group.Entry;
 import org.bowline.api.identity.HostId;
 import org.bowline.api.peers.Presence;
+import org.bowline.api.peers.PresenceParser;
 import org.bowline.content.catalog.ContentSlice;
 import org.bowline.content.store.ContentJson;
 import org.slf4j.Logger;
@@ -30,6 +31,8 @@ public final class HostContentReports {
 
     private final Presence presence;
     private final ContentSlice listing;
+    private final PresenceParser<ContentReport> parser =
+            new PresenceParser<>(ContentReport.KEY, HostContentReports::parse);
 
     public HostContentReports(Presence presence, ContentSlice listing) {
         this.presence = presence;
@@ -47,10 +50,7 @@ public final class HostContentReports {
     /** The report of each host that has sent a readable one. */
     public Map<HostId, ContentReport> all() {
         Map<HostId, ContentReport> all = new HashMap<>();
-        presence.heard()
-                .forEach((host, said) -> said.text(ContentReport.KEY)
-                        .flatMap(text -> parse(host, text))
-                        .ifPresent(report -> all.put(host, report)));
+        presence.heard().forEach((host, said) -> parser.of(said).ifPresent(report -> all.put(host, report)));
         return all;
     }
 
@@ -64,11 +64,11 @@ public final class HostContentReports {
         return free;
     }
 
-    static Optional<ContentReport> parse(HostId host, String text) {
+    static Optional<ContentReport> parse(String text) {
         try {
             return Optional.ofNullable(ContentJson.MAPPER.readValue(text, ContentReport.class));
         } catch (IOException e) {
-            LOG.debug("The report of {} about its content cannot be read", host, e);
+            LOG.debug("The report of a host about its content cannot be read", e);
             return Optional.empty();
         }
     }

@@ -43,7 +43,7 @@ class HostContentReportsTest {
     }
 
     private Optional<ContentReport> read(byte[] report) {
-        return HostContentReports.parse(self.id(), new String(report, StandardCharsets.UTF_8));
+        return HostContentReports.parse(new String(report, StandardCharsets.UTF_8));
     }
 
     private List<HostContentStatus> asRead(ContentReport report, WantedContent wanted) {
