@@ -23,6 +23,7 @@ import org.bowline.api.pairing.HostRow.Moved;
 import org.bowline.api.peers.ClockDifference;
 import org.bowline.api.peers.HealthReport;
 import org.bowline.api.peers.Presence;
+import org.bowline.api.peers.PresenceParser;
 import org.bowline.api.peers.PresenceReport;
 import org.bowline.base.json.Json;
 
@@ -35,6 +36,10 @@ final class HostTable {
     private final LinkEligibility eligibility;
     private final Slice<JsonNode> catalog;
     private final Slice<MovedHost> moves;
+    private final PresenceParser<ContentReport> contents =
+            new PresenceParser<>(ContentReport.KEY, text -> Json.parse(text, ContentReport.class));
+    private final PresenceParser<HealthReport> healths =
+            new PresenceParser<>(HealthReport.KEY, text -> Json.parse(text, HealthReport.class));
 
     HostTable(PairingServices services, LinkEligibility eligibility) {
         this.services = services;
@@ -83,9 +88,8 @@ final class HostTable {
                 eligibility.cannotForget(member, groups));
     }
 
-    private static Cell content(Optional<PresenceReport> said, long newest) {
-        Optional<ContentReport> read = said.flatMap(host -> host.text(ContentReport.KEY))
-                .flatMap(text -> Json.parse(text, ContentReport.class));
+    private Cell content(Optional<PresenceReport> said, long newest) {
+        Optional<ContentReport> read = said.flatMap(contents::of);
         if (read.isEmpty()) {
             return new Cell("not-synced", 0, "It has not reported yet", WAIT);
         }
@@ -102,7 +106,7 @@ final class HostTable {
                 report.fix());
     }
 
-    private static Cell health(GroupView view, Optional<PresenceReport> said, boolean self, Instant now) {
+    private Cell health(GroupView view, Optional<PresenceReport> said, boolean self, Instant now) {
         if (!self && said.filter(PresenceReport::reachable).isEmpty()) {
             String since = said.map(PresenceReport::age)
                     .map(age -> "since " + before(now, age))
@@ -113,9 +117,7 @@ final class HostTable {
         if (otherGroup.isPresent()) {
             return otherGroup.get();
         }
-        HealthReport report = said.flatMap(host -> host.text(HealthReport.KEY))
-                .flatMap(text -> Json.parse(text, HealthReport.class))
-                .orElse(HealthReport.HEALTHY);
+        HealthReport report = said.flatMap(healths::of).orElse(HealthReport.HEALTHY);
         return new Cell(report.state().name().toLowerCase(Locale.ROOT), 100, report.reason(), report.fix());
     }
 
