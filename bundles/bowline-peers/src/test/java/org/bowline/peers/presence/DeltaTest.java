@@ -18,7 +18,7 @@ import org.bowline.api.identity.HostId;
 import org.bowline.testkit.TestIdentity;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** A speaker, its leader and a listener, with the real frames between them. */
 class DeltaTest {
@@ -120,8 +120,8 @@ class DeltaTest {
 
     /** Prints the figures of docs/measurements.md for groups that are too large to start. */
     @ParameterizedTest
-    @ValueSource(ints = {8, 100, 300})
-    void theProgressOfAHostTakesFewBytesOfAHeartbeat(int followers) throws IOException {
+    @CsvSource({"8, 1", "100, 3", "300, 3"})
+    void theProgressOfAHostTakesFewBytesOfAHeartbeat(int followers, int secondsBetweenReports) throws IOException {
         Random random = new Random(1);
         String digest = hex(random);
         List<Line> lines = new ArrayList<>();
@@ -135,14 +135,15 @@ class DeltaTest {
         leader.table.members(members);
         down.carry();
 
-        for (Line line : lines) {
+        int reports = followers / secondsBetweenReports;
+        for (Line line : lines.subList(0, reports)) {
             line.from.table.sayProgress("content", progress(digest, random));
             line.carry();
         }
         int size = down.carry();
 
-        System.out.println("The progress of " + followers + " hosts takes " + size + " bytes");
-        assertThat(size).isLessThan(600 + 60 * followers);
+        System.out.println(followers + " followers: " + size + " bytes of progress a follower and second");
+        assertThat(size).isLessThan(700 + 60 * reports);
     }
 
     private static byte[] progress(String digest, Random random) {
