@@ -564,9 +564,10 @@ paths:
       summary: |
         Server-sent events: first `snapshot`, an object with every subject as its route answers it;
         then `hosts`, `leader`, `link`, `content`, `sync`, `aside`, `updates`, `cluster` or
-        `config`, each of them whole when it changed, at most four times a second; `ping` every 15 s. `aside` tells
-        what was set aside without its values. A `Last-Event-ID` of this start of the agent and of
-        the same role is answered by what changed since and a `ping` instead of a snapshot.
+        `config`, each of them whole when it changed, twice a second if it keeps changing; `ping`
+        every 15 s. `aside` tells what was set aside without its values. A `Last-Event-ID` of this
+        start of the agent and of the same role is answered by what changed since and a `ping`
+        instead of a snapshot.
       operationId: listen
       x-bowline-role: viewer
       x-bowline-events:

@@ -35,8 +35,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Tells every open page what changed: a snapshot first, then each topic whole when it differs, and a ping every 15 s.
- * Changes are sent at once, as long as they are no more than four a second per topic; a busier topic is sent four times
- * a second. It outlives the modules that it tells of.
+ * Changes are sent at once, as long as they are no more than two a second per topic; a busier topic is sent twice a
+ * second. It outlives the modules that it tells of.
  *
  * <p>A page that comes back with the id of the last event it has seen is sent what changed since instead of all: of
  * each topic the newest value, so nothing but one fingerprint for each is kept for it, and no absence is too long. An
@@ -47,9 +47,9 @@ import org.slf4j.LoggerFactory;
 @Component(service = EventHub.class)
 public final class EventHub {
     private static final Logger LOG = LoggerFactory.getLogger(EventHub.class);
-    private static final Duration PACE = Duration.ofMillis(250);
+    private static final Duration PACE = Duration.ofMillis(500);
 
-    /** Events of one topic that are sent without a pause once it was calm for a second. */
+    /** Events of one topic that are sent without a pause once it was calm for two seconds. */
     private static final int BURST = 4;
 
     private static final long PING = TimeUnit.SECONDS.toNanos(15);
