@@ -9,9 +9,11 @@ import java.util.concurrent.TimeUnit;
 import org.apache.karaf.features.DeploymentEvent;
 import org.apache.karaf.features.DeploymentListener;
 import org.apache.karaf.features.FeaturesService;
+import org.bowline.base.thread.IdleDetector;
 import org.bowline.base.thread.NamedThreads;
 import org.osgi.framework.BundleContext;
 import org.osgi.framework.Constants;
+import org.osgi.framework.ServiceListener;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Deactivate;
@@ -22,8 +24,9 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Carries out the orders in {@code <data>/update}. The service wakes it when there is something new; it looks by itself
- * once a second. Owns two threads: {@code bowline-installer-watch}, which decides, and {@code bowline-installer}, on
- * which the features service is called.
+ * once a second, and less often after a minute in which no service came or went. Owns two threads:
+ * {@code bowline-installer-watch}, which decides, and {@code bowline-installer}, on which the features service is
+ * called.
  *
  * <p>Its bundle starts at level 20: after the features service (15), before every module (30), so that it is there when
  * a module hangs at the start of the agent.
@@ -33,7 +36,9 @@ public final class Installer implements Runnable {
     private static final Logger LOG = LoggerFactory.getLogger(Installer.class);
     private static final Duration STOP = Duration.ofSeconds(5);
     private static final Duration AFTER_TROUBLE = Duration.ofSeconds(5);
+    private static final Duration IDLE = Duration.ofSeconds(10);
 
+    private final BundleContext context;
     private final FeaturesService service;
     private final JvmAgentProcess jvm;
     private final Optional<ClassArchive> classes;
@@ -46,11 +51,14 @@ public final class Installer implements Runnable {
     private final Semaphore wakes = new Semaphore(0);
     private final Thread thread = new NamedThreads("bowline-installer-watch", 0).newThread(this::watch);
     private final DeploymentListener killer = this::killIfWanted;
+    private final ServiceListener services = event -> endIdling();
+    private final IdleDetector activity = new IdleDetector(Duration.ofMinutes(1), System::nanoTime);
     private String trouble = ""; // as it was logged last; only the watching thread uses it
 
     @Activate
     public Installer(
             BundleContext context, @Reference FeaturesService service, @Reference ServiceComponentRuntime components) {
+        this.context = context;
         this.service = service;
         String data = context.getProperty("bowline.data");
         if (data == null) {
@@ -87,12 +95,14 @@ public final class Installer implements Runnable {
             service.registerListener(killer);
         }
         problems.offer();
+        context.addServiceListener(services);
         thread.start();
     }
 
     @Deactivate
     void stop() throws InterruptedException {
         service.unregisterListener(killer);
+        context.removeServiceListener(services);
         thread.interrupt();
         thread.join(STOP.toMillis());
         calls.close();
@@ -104,7 +114,15 @@ public final class Installer implements Runnable {
     /** There is something new in the folder. Returns at once. */
     @Override
     public void run() {
+        activity.touch();
         wakes.release();
+    }
+
+    /** A component that was started or stopped may have failed. */
+    private void endIdling() {
+        if (activity.touch()) {
+            wakes.release();
+        }
     }
 
     private void watch() {
@@ -113,7 +131,10 @@ public final class Installer implements Runnable {
                 Duration pause = step();
                 problems.set(machine.updates(), machine.updates() ? "" : retryFailed());
                 jvm.endWithoutLauncher();
-                wakes.tryAcquire(pause.toMillis(), TimeUnit.MILLISECONDS);
+                if (!machine.rests() || !trouble.isEmpty() || problems.any()) {
+                    activity.touch();
+                }
+                wakes.tryAcquire((activity.isIdle() ? IDLE : pause).toMillis(), TimeUnit.MILLISECONDS);
                 wakes.drainPermits();
             }
         } catch (InterruptedException e) {

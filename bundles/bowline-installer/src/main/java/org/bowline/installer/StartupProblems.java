@@ -63,6 +63,11 @@ final class StartupProblems {
         }
     }
 
+    /** Whether something is in the agent's way. */
+    boolean any() {
+        return !now.getOrDefault("trouble", "").isEmpty();
+    }
+
     private List<String> ofModules() {
         List<String> reasons = new ArrayList<>();
         try {
