@@ -64,6 +64,7 @@ public final class ReplicatedGroup implements Group, Closeable {
     private final VoterReconciler voterReconciler;
     private final MembershipHolder memberships;
     private final Takeovers takeovers;
+    private volatile Subscription presenceWatch = () -> {};
 
     /**
      * Wiring only; {@link #open} starts it.
@@ -118,6 +119,8 @@ public final class ReplicatedGroup implements Group, Closeable {
                 .filter(CurrentGroup::voter)
                 .ifPresent(now -> copyCheck.begin(now.group(), now.listeners(self.id())));
         memberships.open(() -> {
+            presenceWatch.close(); // of an earlier try
+            presenceWatch = presence.watch(reconciler::endIdling);
             reconciler.start();
             changes.start();
         });
@@ -321,6 +324,7 @@ public final class ReplicatedGroup implements Group, Closeable {
     public void close() throws IOException {
         copyCheck.close();
         voterReconciler.close();
+        presenceWatch.close();
         reconciler.close();
         changes.close();
         memberships.close();
