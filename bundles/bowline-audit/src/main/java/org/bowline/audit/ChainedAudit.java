@@ -2,6 +2,7 @@ package org.bowline.audit;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.time.temporal.ChronoUnit;
@@ -13,6 +14,7 @@ import java.util.Set;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
+import org.bowline.api.Subscription;
 import org.bowline.api.audit.Audit;
 import org.bowline.api.audit.AuditEvent;
 import org.bowline.api.audit.AuditLine;
@@ -39,6 +41,7 @@ import org.bowline.audit.wire.AuditResponder;
 import org.bowline.audit.wire.PageFanOut;
 import org.bowline.audit.wire.PageMerge;
 import org.bowline.audit.wire.PagePosition;
+import org.bowline.base.thread.IdleDetector;
 import org.bowline.base.thread.NamedThreads;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
@@ -58,7 +61,7 @@ import org.slf4j.LoggerFactory;
  * ten seconds, or too often in an hour, is counted instead (see {@link RepeatFilter}).
  *
  * <p>Owns the thread {@code bowline-audit}, which once a second writes what was counted, says the newest head and
- * listens for those of others.
+ * listens for those of others. While nothing is recorded and presence does not change, it does so less often.
  */
 @Component(
         service = {Audit.class, HealthCheck.class, ProtocolHandler.class},
@@ -68,7 +71,8 @@ public final class ChainedAudit implements Audit, HealthCheck, ProtocolHandler {
     private static final Logger LOG = LoggerFactory.getLogger(ChainedAudit.class);
     private static final int MOST = 1000; // lines of a page
     private static final long SMALLEST_FILE = 64 << 10; // bytes
-    private static final int SAVE_EVERY = 5; // seconds
+    private static final int SAVE_EVERY = 5; // beats
+    private static final int IDLE_TICKS = 10; // from one beat to the next
     private static final String FIX =
             "Free space on the disk of the data directory, and check that the agent's user may write there.";
 
@@ -84,6 +88,9 @@ public final class ChainedAudit implements Audit, HealthCheck, ProtocolHandler {
     private final AuditRequester requester;
     private final PageFanOut groupPages;
     private final ScheduledThreadPoolExecutor timer;
+    private final IdleDetector activity = new IdleDetector(Duration.ofSeconds(15), System::nanoTime);
+    private Subscription presenceWatch = () -> {};
+    private int ticks; // the timer's
     private long said; // number of the head that was said last; the timer's
     private int beats; // the timer's
 
@@ -127,7 +134,8 @@ public final class ChainedAudit implements Audit, HealthCheck, ProtocolHandler {
     @Activate
     void start() {
         open();
-        timer.scheduleWithFixedDelay(this::beat, 0, 1, TimeUnit.SECONDS);
+        presenceWatch = presence.watch(activity::touch);
+        timer.scheduleWithFixedDelay(this::tick, 0, 1, TimeUnit.SECONDS);
     }
 
     /** All of the start but the timer: a test beats when its story says so. */
@@ -143,6 +151,7 @@ public final class ChainedAudit implements Audit, HealthCheck, ProtocolHandler {
 
     @Deactivate
     void stop() {
+        presenceWatch.close();
         timer.shutdownNow();
         responder.stop();
         groupPages.stop();
@@ -178,6 +187,7 @@ public final class ChainedAudit implements Audit, HealthCheck, ProtocolHandler {
 
     @Override
     public void record(AuditEvent event) {
+        activity.touch();
         repeats.due().forEach(log::append);
         if (repeats.admit(event)) {
             log.append(event);
@@ -247,6 +257,12 @@ public final class ChainedAudit implements Audit, HealthCheck, ProtocolHandler {
 
     private Set<HostId> members() {
         return trust.all().stream().map(TrustedHost::id).collect(Collectors.toSet());
+    }
+
+    private void tick() {
+        if (!activity.isIdle() || ++ticks % IDLE_TICKS == 0) {
+            beat();
+        }
     }
 
     /** What is done once a second. */
