@@ -51,11 +51,13 @@ final class HostFactsUpdater {
 
     private static final int MOST_ENDPOINTS = 32;
 
+    private record Said(HostFacts facts, byte[] bytes) {}
+
     private final PairingServices services;
     private final Slice<MovedHost> moves;
     private final Map<HostId, byte[]> written = new HashMap<>(); // what needs no second look
     private final Map<HostId, Long> described = new HashMap<>(); // when, nanos
-    private volatile @Nullable HostFacts lastSaid;
+    private volatile @Nullable Said lastSaid;
 
     HostFactsUpdater(PairingServices services) {
         this.services = services;
@@ -88,23 +90,27 @@ final class HostFactsUpdater {
 
     /** Says what this host is now, and answers that. */
     byte[] say() {
-        // Asked before the facts: a card may come up in between.
-        boolean online = services.online().getAsBoolean();
         HostFacts facts = services.host().facts();
         HostFacts before = before(facts);
-        boolean cut = !online && isOnLoopback(facts) && !isOnLoopback(before);
-        HostFacts say = cut ? facts.withEndpoints(before.endpoints()) : facts;
-        lastSaid = say;
-        byte[] own = Json.bytes(fitting(say));
-        services.presence().say(KEY, own);
-        return own;
+        if (isOnLoopback(facts) && !isOnLoopback(before)) {
+            boolean online = services.online().getAsBoolean();
+            facts = services.host().facts(); // again: a card may have come up in between
+            if (!online && isOnLoopback(facts)) {
+                facts = facts.withEndpoints(before.endpoints());
+            }
+        }
+        Said last = lastSaid;
+        Said now = last != null && last.facts().equals(facts) ? last : new Said(facts, Json.bytes(fitting(facts)));
+        lastSaid = now;
+        services.presence().say(KEY, now.bytes());
+        return now.bytes();
     }
 
     /** What it said last; at first what the group knows: the agent may be up before its network. */
     private HostFacts before(HostFacts now) {
-        HostFacts said = lastSaid;
+        Said said = lastSaid;
         return said != null
-                ? said
+                ? said.facts()
                 : services.group()
                         .view()
                         .member(services.self())
