@@ -85,6 +85,7 @@ public final class GroupUpdates implements Updates, HealthCheck {
     private final ReconcileLoop leadRounds;
     private final ReconcileLoop verifyRounds;
     private List<Subscription> watches = List.of();
+    private String lastKeys = ""; // only the thread that verifies uses it
 
     /** The installer does not depend on this module, and outlives it. */
     @Reference(
@@ -215,8 +216,9 @@ public final class GroupUpdates implements Updates, HealthCheck {
 
     /** Reads release files that came since; a host that has none reads 512 bytes of each content. */
     private Duration verifyAll() {
-        boolean news = false;
-        verifier.refresh();
+        String keys = verifier.refresh().fingerprint();
+        boolean news = !keys.equals(lastKeys);
+        lastKeys = keys;
         Set<Digest> all = new HashSet<>();
         for (CatalogItem item : catalog.items()) {
             Digest digest = item.digest();

@@ -36,7 +36,7 @@ public final class RoleReconciler {
     private static final Duration WHILE_RUNNING = Duration.ofSeconds(2);
 
     /** Drivers come and go, and nobody tells. */
-    private static final Duration IDLE = Duration.ofSeconds(5);
+    private static final Duration IDLE = Duration.ofSeconds(15);
 
     /** A driver that is being updated is back within this time. */
     private static final Duration REPLACING = Duration.ofSeconds(30);

@@ -54,6 +54,7 @@ public final class ReleaseReconciler {
 
     private static final Duration WHILE_OPEN = Duration.ofMillis(200);
     private static final Duration WHILE_WAITING = Duration.ofSeconds(1);
+    private static final Duration WHILE_DONE = Duration.ofSeconds(15); // only free space changes without a wake-up
 
     private final Group group;
     private final ReleaseSlice slice;
@@ -262,7 +263,7 @@ public final class ReleaseReconciler {
             preparation.clear(round.target(), home, round.group(), saved, round.installer());
         }
         report(round, HostRollout.State.DONE, "");
-        return watched ? WHILE_OPEN : RolloutTiming.AT_REST;
+        return watched ? WHILE_OPEN : WHILE_DONE;
     }
 
     /** Gets the target's releases ready and orders them, unless content is missing. */
