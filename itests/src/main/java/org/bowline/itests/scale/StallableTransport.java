@@ -8,6 +8,9 @@ import java.io.OutputStream;
 import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.LockSupport;
 import org.bowline.api.identity.Endpoint;
 import org.bowline.api.identity.HostId;
 import org.bowline.api.transport.Channel;
@@ -16,10 +19,36 @@ import org.bowline.api.transport.Transport;
 
 /**
  * A host's lines to others, of which some can be stalled: what is written to them waits, as it does once a peer that
- * reads nothing has filled all buffers, until the channel is closed.
+ * reads nothing has filled all buffers, until the channel is closed. It also counts presence, and can slow content
+ * down.
  */
 final class StallableTransport {
+    private static final int TLS_RECORD = 22; // bytes more for each write
+    private static final int HEADERS = 66; // bytes of Ethernet, IP and TCP
+    private static final int SEGMENT = 1448; // bytes
+
     private final Set<HostId> stalled = ConcurrentHashMap.newKeySet();
+    private final AtomicLong presenceBytes = new AtomicLong();
+    private volatile long nanosPerContentByte;
+
+    /** What was written on channels of presence, with the headers that it would have on an Ethernet. */
+    long presenceBytes() {
+        return presenceBytes.get();
+    }
+
+    /** Limits each channel of content. */
+    void limitContent(int bytesPerSecond) {
+        nanosPerContentByte = TimeUnit.SECONDS.toNanos(1) / bytesPerSecond;
+    }
+
+    private void written(String protocol, int length) {
+        if (protocol.startsWith("presence/")) {
+            int record = length + TLS_RECORD;
+            presenceBytes.addAndGet(record + (record + SEGMENT - 1) / SEGMENT * HEADERS);
+        } else if (protocol.startsWith("content/")) {
+            LockSupport.parkNanos(length * nanosPerContentByte);
+        }
+    }
 
     void stall(HostId peer) {
         stalled.add(peer);
@@ -86,6 +115,7 @@ final class StallableTransport {
                 public void write(byte[] bytes, int from, int length) throws IOException {
                     await(Stallable.this);
                     out.write(bytes, from, length);
+                    written(protocol(), length);
                 }
             };
         }

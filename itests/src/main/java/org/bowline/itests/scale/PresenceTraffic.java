@@ -1,0 +1,74 @@
+package org.bowline.itests.scale;
+
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Random;
+import java.util.concurrent.TimeUnit;
+import org.bowline.api.content.Catalog;
+import org.bowline.api.content.CatalogItem;
+import org.bowline.api.content.HostContentStatus;
+import org.bowline.api.content.Uploads;
+
+/**
+ * Measures the bytes of presence that a leader sends, at rest and while content syncs to all its followers. All hosts
+ * are whole agents in this JVM. The leader sends content slowly, so that the sync lasts and leaves the CPU free.
+ *
+ * <p>Run on demand: {@code java -Xss256k -cp … org.bowline.itests.scale.PresenceTraffic 8 20 100}.
+ */
+public final class PresenceTraffic {
+    private static final int SECONDS = Integer.getInteger("seconds", 15);
+    private static final int SETTLE_SECONDS = 5;
+    private static final int SIZE = 48 << 20; // bytes
+    private static final int RATE = 64 << 10; // bytes a second on each channel
+
+    private PresenceTraffic() {}
+
+    /** Measures with each number of followers and prints. */
+    public static void main(String[] args) throws Exception {
+        try (ManyHosts hosts = new ManyHosts(Files.createTempDirectory("bowline-traffic-"), 1)) {
+            hosts.line().limitContent(RATE);
+            Catalog catalog = hosts.leader().service(Catalog.class);
+            for (String arg : args) {
+                int followers = Integer.parseInt(arg);
+                hosts.growTo(followers);
+                double rest = bytesPerSecond(hosts) / followers;
+                CatalogItem item = upload(hosts.leader(), followers);
+                double busy = bytesPerSecond(hosts) / followers;
+                long moving = catalog.holdings().values().stream()
+                        .map(items -> items.get(item.digest()))
+                        .filter(status -> status.state() == HostContentStatus.State.SYNCING && status.percent() > 0)
+                        .count();
+                System.out.printf(
+                        Locale.ROOT,
+                        "%d followers: %.0f bytes a follower and second at rest, %.0f while %d make progress%n",
+                        followers,
+                        rest,
+                        busy,
+                        moving);
+                catalog.retire(item.digest(), Optional.empty(), InProcessAgent.OPERATOR);
+            }
+        }
+    }
+
+    private static double bytesPerSecond(ManyHosts hosts) throws InterruptedException {
+        TimeUnit.SECONDS.sleep(SETTLE_SECONDS);
+        long before = hosts.line().presenceBytes();
+        long began = System.nanoTime();
+        TimeUnit.SECONDS.sleep(SECONDS);
+        return (hosts.line().presenceBytes() - before) * 1e9 / (System.nanoTime() - began);
+    }
+
+    private static CatalogItem upload(InProcessAgent leader, long seed) throws IOException {
+        byte[] bytes = new byte[SIZE];
+        new Random(seed).nextBytes(bytes);
+        Uploads uploads = leader.service(Uploads.class);
+        String id = uploads.create("random-" + seed, OptionalLong.of(SIZE), InProcessAgent.OPERATOR)
+                .id();
+        uploads.append(id, 0, new ByteArrayInputStream(bytes));
+        return uploads.finish(id, Optional.empty());
+    }
+}
