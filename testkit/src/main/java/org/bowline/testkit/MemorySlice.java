@@ -38,7 +38,7 @@ final class MemorySlice<T> implements Slice<T> {
 
     @Override
     public Optional<Entry<T>> get(String key) {
-        return Optional.ofNullable(all().get(key));
+        return Optional.ofNullable(state.get().slice(name).get(key)).map(this::entry);
     }
 
     @Override
