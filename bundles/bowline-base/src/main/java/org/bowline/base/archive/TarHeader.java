@@ -1,6 +1,8 @@
 package org.bowline.base.archive;
 
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 
 /** The 512 bytes before each member of a tar archive, as POSIX.1-1988 (ustar) and GNU tar have them. */
 public final class TarHeader {
@@ -50,18 +52,36 @@ public final class TarHeader {
         if (path.length() > NAME && (slash < 1 || slash > PREFIX)) {
             throw new IllegalArgumentException("no tar header: no slash of " + path + " cuts it to fit a header");
         }
+        return header(slash < 0 ? "" : path.substring(0, slash), path.substring(slash + 1), FILE, size);
+    }
+
+    /**
+     * As {@link #of}, for a path of any length and any characters: three blocks or more, as GNU tar writes long names.
+     *
+     * @throws IllegalArgumentException if the size does not fit into a header
+     */
+    public static byte[] ofAnyPath(String path, long size) {
+        byte[] name = (path + '\0').getBytes(StandardCharsets.UTF_8);
+        return ByteBuffer.allocate(2 * BLOCK + name.length + padding(name.length))
+                .put(header("", "././@LongLink", LONG_NAME, name.length))
+                .put(Arrays.copyOf(name, name.length + padding(name.length)))
+                .put(of("file", size))
+                .array();
+    }
+
+    private static byte[] header(String prefix, String name, char kind, long size) {
         byte[] header = new byte[BLOCK];
-        put(header, 0, path.substring(slash + 1));
+        put(header, 0, name);
         put(header, MODE_AT, "0000644");
         put(header, 108, "0000000"); // owner
         put(header, 116, "0000000"); // its group
         put(header, SIZE_AT, "%011o".formatted(size));
         put(header, 136, "00000000000"); // time
-        put(header, KIND_AT, String.valueOf(FILE));
+        put(header, KIND_AT, String.valueOf(kind));
         put(header, MAGIC_AT, USTAR);
         put(header, 329, "0000000"); // device, major
         put(header, 337, "0000000"); // and minor
-        put(header, PREFIX_AT, slash < 0 ? "" : path.substring(0, slash));
+        put(header, PREFIX_AT, prefix);
         put(header, CHECKSUM_AT, "%06o\0 ".formatted(checksum(header)));
         return header;
     }
@@ -105,7 +125,8 @@ public final class TarHeader {
     public String name() {
         String name = word(0, NAME);
         String folder = text(MAGIC_AT, 8).equals(USTAR) ? word(PREFIX_AT, PREFIX) : "";
-        return folder.isEmpty() ? name : folder + "/" + name;
+        String path = folder.isEmpty() ? name : folder + "/" + name;
+        return new String(path.getBytes(StandardCharsets.ISO_8859_1), StandardCharsets.UTF_8);
     }
 
     /** Bytes of the member; -1 if they cannot be read, as of a file of 8 GiB or more, which is written otherwise. */

@@ -9,6 +9,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
 /**
@@ -27,8 +28,10 @@ public final class TarReader {
 
     private final InputStream in;
     private final Function<String, ? extends IOException> refusal;
+    private final Predicate<String> allowed;
     private final Map<String, Boolean> taken = new HashMap<>(); // paths; whether by a folder
     private long size; // of the member that was found last
+    private boolean endMark;
 
     /**
      * A file or a folder.
@@ -44,7 +47,13 @@ public final class TarReader {
      *     too early"
      */
     public TarReader(InputStream in, Function<String, ? extends IOException> refusal) {
+        this(in, refusal, PATH.asMatchPredicate());
+    }
+
+    /** @param allowed the paths to accept instead of {@link #PATH}, for a caller that unpacks nothing onto a disk */
+    public TarReader(InputStream in, Function<String, ? extends IOException> refusal, Predicate<String> allowed) {
         this.in = in;
+        this.allowed = allowed;
         this.refusal = refusal;
     }
 
@@ -55,6 +64,7 @@ public final class TarReader {
             byte[] block = in.readNBytes(TarHeader.BLOCK);
             TarHeader header = new TarHeader(block);
             if (header.isEnd()) {
+                endMark = block.length == TarHeader.BLOCK;
                 requireNothingMore();
                 return Optional.empty();
             }
@@ -67,7 +77,7 @@ public final class TarReader {
                 return Optional.of(member(header, folder, longName.isEmpty() ? header.name() : longName));
             }
             require(size <= LONGEST_NAME, "has a name of " + size + " bytes");
-            longName = new String(in.readNBytes((int) size), StandardCharsets.US_ASCII).replace("\0", "");
+            longName = new String(in.readNBytes((int) size), StandardCharsets.UTF_8).replace("\0", "");
             in.readNBytes(TarHeader.padding(size));
         }
     }
@@ -78,7 +88,7 @@ public final class TarReader {
         require(
                 folder || header.kind() == TarHeader.FILE,
                 "has something that is neither file nor folder: " + printable(path));
-        require(PATH.matcher(path).matches(), "has a name that is not allowed: " + printable(path));
+        require(allowed.test(path), "has a name that is not allowed: " + printable(path));
         take(path, folder);
         return new Member(path, folder, size, (header.mode() & 0100) != 0);
     }
@@ -98,16 +108,43 @@ public final class TarReader {
         return path.substring(0, Math.min(path.length(), 100)).replaceAll("[^\\x20-\\x7e]", "?");
     }
 
+    /** Whether the archive has ended with a block of zeros. If not, it may have been cut off between two members. */
+    public boolean hasEndMark() {
+        return endMark;
+    }
+
     /** Copies the content of the member that was found last. */
     public void copy(OutputStream out) throws IOException {
-        byte[] buffer = new byte[64 << 10];
-        for (long left = size; left > 0; ) {
-            int read = in.read(buffer, 0, (int) Math.min(left, buffer.length));
-            require(read >= 0, "ends too early");
-            out.write(buffer, 0, read);
-            left -= read;
+        content().transferTo(out);
+    }
+
+    /** The content of the member that was found last; the caller reads it to its end. */
+    public InputStream content() {
+        return new Content();
+    }
+
+    private final class Content extends InputStream {
+        private long left = size;
+
+        @Override
+        public int read() throws IOException {
+            byte[] one = new byte[1];
+            return read(one, 0, 1) < 0 ? -1 : one[0] & 0xff;
         }
-        in.readNBytes(TarHeader.padding(size));
+
+        @Override
+        public int read(byte[] into, int offset, int length) throws IOException {
+            if (left == 0) {
+                return -1;
+            }
+            int read = in.read(into, offset, (int) Math.min(left, length));
+            require(read >= 0, "ends too early");
+            left -= read;
+            if (left == 0) {
+                in.readNBytes(TarHeader.padding(size));
+            }
+            return read;
+        }
     }
 
     /** Skips the content of the member that was found last. */

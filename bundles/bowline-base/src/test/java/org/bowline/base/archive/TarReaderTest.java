@@ -33,6 +33,18 @@ class TarReaderTest {
     }
 
     @Test
+    void readsAnyPathIfTheCallerAllowsIt() throws Exception {
+        String path = "K\u00fcste/" + "b".repeat(150);
+        byte[] archive = TarHeader.ofAnyPath(path, 0);
+
+        TarReader lenient = new TarReader(new ByteArrayInputStream(archive), IOException::new, any -> true);
+        TarReader strict = new TarReader(new ByteArrayInputStream(archive), IOException::new);
+
+        assertThat(lenient.next()).contains(new Member(path, false, 0, false));
+        assertThatThrownBy(strict::next).hasMessageContaining("has a name that is not allowed: K?ste/");
+    }
+
+    @Test
     void noHeaderIsMadeForWhatDoesNotFit() {
         assertThatThrownBy(() -> TarHeader.of("a/" + "b".repeat(101), 1)).hasMessageContaining("no tar header");
         assertThatThrownBy(() -> TarHeader.of("a", 1L << 33)).hasMessageContaining("no tar header");
