@@ -33,7 +33,7 @@ public final class ContentInfoCommand extends DetailCommand {
         Map<String, Object> all = new LinkedHashMap<>();
         all.put("item", ContentItem.of(item));
         all.put("hosts", hosts);
-        print(out, all, () -> show(out, item, hosts, SyncedCount.of(catalog, item.digest(), hostNames())));
+        print(out, all, () -> show(out, item, hosts, SyncedCount.of(catalog.holdings(), item.digest(), hostNames())));
         return OK;
     }
 

@@ -21,13 +21,14 @@ public final class ContentListCommand extends ListingCommand {
         Catalog catalog = service(Catalog.class);
         LinkedHosts hosts = hostNames();
         List<ContentItem> items = ContentItem.all(catalog);
+        var holdings = catalog.holdings();
         Table<ContentItem> table = new Table<ContentItem>()
                 .column("name", ContentItem::name)
                 .column("revision", ContentItem::revision)
                 .column("kind", ContentItem::kind)
                 .column("size", item -> ByteSizeText.text(item.size()))
                 .column("synced", item -> {
-                    SyncedCount synced = SyncedCount.of(catalog, item.digest(), hosts);
+                    SyncedCount synced = SyncedCount.of(holdings, item.digest(), hosts);
                     return ColouredText.state(synced, synced.everywhere(), true);
                 })
                 .column("short", item -> item.digest().hex().substring(0, 12))

@@ -62,18 +62,20 @@ public final class ContentSyncCommand extends ListingCommand {
                 .wide("digest", SyncRow::digest)
                 .wide("id", SyncRow::host);
         print(out, table, SyncRow.of(catalog, only), "There is no content.");
+        var holdings = catalog.holdings();
         hosts.rows().stream()
-                .filter(host -> !catalog.holdings().containsKey(host.id()))
+                .filter(host -> !holdings.containsKey(host.id()))
                 .forEach(host -> out.warn(host.name() + " has not told yet what it holds."));
         return done ? OK : TIMEOUT;
     }
 
     private boolean isSynced(Catalog catalog, Optional<Digest> only) {
         LinkedHosts hosts = hostNames();
+        var holdings = catalog.holdings();
         return catalog.items().stream()
                 .map(CatalogItem::digest)
                 .filter(digest -> only.isEmpty() || only.get().equals(digest))
-                .allMatch(digest -> SyncedCount.of(catalog, digest, hosts).everywhere());
+                .allMatch(digest -> SyncedCount.of(holdings, digest, hosts).everywhere());
     }
 
     private static String name(Catalog catalog, SyncRow row) {

@@ -2,7 +2,6 @@ package org.bowline.shell.content;
 
 import java.util.Collection;
 import java.util.Map;
-import org.bowline.api.content.Catalog;
 import org.bowline.api.content.Digest;
 import org.bowline.api.content.HostContentStatus;
 import org.bowline.api.identity.HostId;
@@ -17,8 +16,7 @@ import org.bowline.shell.command.LinkedHosts;
  */
 record SyncedCount(int done, int all) {
     /** @param hosts the linked ones; while none is known, those that were heard of count */
-    static SyncedCount of(Catalog catalog, Digest digest, LinkedHosts hosts) {
-        Map<HostId, Map<Digest, HostContentStatus>> holdings = catalog.holdings();
+    static SyncedCount of(Map<HostId, Map<Digest, HostContentStatus>> holdings, Digest digest, LinkedHosts hosts) {
         Collection<HostId> members = hosts.rows().isEmpty()
                 ? holdings.keySet()
                 : hosts.rows().stream().map(HostRow::id).toList();
