@@ -4,6 +4,10 @@ import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
@@ -12,17 +16,28 @@ import org.bowline.base.file.AtomicFiles;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Small JSON files by digest, also kept in memory. Reads never wait; what was written is on the disk on return. */
+/**
+ * Small JSON files by digest, also kept in memory. Many changes wait for the disk together, and never under a lock.
+ * Safe for use by any thread. Reads never wait.
+ */
 public final class ContentReferences<T> {
     private static final Logger LOG = LoggerFactory.getLogger(ContentReferences.class);
 
-    private final Path directory;
-    private final Map<Digest, T> all = new ConcurrentHashMap<>();
+    /** Waits until these files or folders are on the disk, or does nothing. */
+    interface Force {
+        void all(Collection<Path> paths) throws IOException;
+    }
 
-    ContentReferences(Path directory, Class<T> type) throws IOException {
+    private final StoreLayout layout;
+    private final Path directory;
+    private final Force force;
+    private final Map<Digest, T> all = new ConcurrentHashMap<>(); // changed under this
+
+    ContentReferences(StoreLayout layout, Path directory, Class<T> type, Force force) throws IOException {
+        this.layout = layout;
         this.directory = directory;
-        // Without the .tmp that a crash may leave beside a file.
-        try (DirectoryStream<Path> files = Files.newDirectoryStream(directory, "*[0-9a-f]")) {
+        this.force = force;
+        try (DirectoryStream<Path> files = Files.newDirectoryStream(directory)) {
             for (Path file : files) {
                 load(file, type);
             }
@@ -34,7 +49,7 @@ public final class ContentReferences<T> {
             Digest digest = new Digest(Digest.PREFIX + file.getFileName());
             all.put(digest, ContentJson.MAPPER.readValue(file.toFile(), type));
         } catch (IOException | IllegalArgumentException e) {
-            LOG.error("{} cannot be read: its content is not known any more", file, e);
+            LOG.warn("{} cannot be read; its content is fetched again if the group wants it", file, e);
         }
     }
 
@@ -47,16 +62,62 @@ public final class ContentReferences<T> {
         return Optional.ofNullable(all.get(digest));
     }
 
-    public synchronized void put(Digest digest, T value) throws IOException {
-        AtomicFiles.replace(file(digest), ContentJson.MAPPER.writeValueAsBytes(value));
+    public void put(Digest digest, T value) throws IOException {
+        putAll(Map.of(digest, value));
+    }
+
+    public void putAll(Map<Digest, T> values) throws IOException {
+        if (values.isEmpty()) {
+            return;
+        }
+        Map<Digest, Path> written = new HashMap<>();
+        try {
+            for (Map.Entry<Digest, T> one : values.entrySet()) {
+                Path file = layout.newTemporary();
+                written.put(one.getKey(), file);
+                Files.write(file, ContentJson.MAPPER.writeValueAsBytes(one.getValue()));
+            }
+            force.all(written.values());
+            for (Map.Entry<Digest, T> one : values.entrySet()) {
+                move(written.get(one.getKey()), one.getKey(), one.getValue());
+                written.remove(one.getKey());
+            }
+            force.all(List.of(directory));
+        } finally {
+            for (Path left : written.values()) {
+                Files.deleteIfExists(left);
+            }
+        }
+    }
+
+    private synchronized void move(Path written, Digest digest, T value) throws IOException {
+        Files.move(written, file(digest), StandardCopyOption.ATOMIC_MOVE);
         all.put(digest, value);
     }
 
-    public synchronized void remove(Digest digest) throws IOException {
-        all.remove(digest);
-        if (Files.deleteIfExists(file(digest))) {
-            AtomicFiles.force(directory);
+    public void remove(Digest digest) throws IOException {
+        removeAll(List.of(digest));
+    }
+
+    public void removeAll(Collection<Digest> digests) throws IOException {
+        boolean any = false;
+        for (Digest digest : digests) {
+            any |= delete(digest);
         }
+        if (any) {
+            force.all(List.of(directory));
+        }
+    }
+
+    private synchronized boolean delete(Digest digest) throws IOException {
+        all.remove(digest);
+        return Files.deleteIfExists(file(digest));
+    }
+
+    /** Waits until that reference is on the disk, also where changes do not wait by themselves. */
+    public void force(Digest digest) throws IOException {
+        AtomicFiles.force(file(digest));
+        AtomicFiles.force(directory);
     }
 
     private Path file(Digest digest) {

@@ -101,8 +101,8 @@ public final class DiskContentStore implements ContentStore {
         chunks = new ChunkFiles(layout, capacity, gate, unforced);
         manifests = new ManifestFiles(layout, capacity, gate);
         checks = new ChunkVerifier(layout, capacity, gate, unforced);
-        refs = new ContentReferences<>(layout.refs(), ContentReference.class);
-        fetches = new ContentReferences<>(layout.fetches(), CatalogItem.class);
+        refs = new ContentReferences<>(layout, layout.refs(), ContentReference.class, new ParallelForce(forcing)::all);
+        fetches = new ContentReferences<>(layout, layout.fetches(), CatalogItem.class, paths -> {});
         sweeper = new GarbageCollector(layout, capacity, gate, unforced, checks, new StoreRoots());
         if (noted.isPresent()) {
             capacity.found(noted.get());
@@ -210,7 +210,10 @@ public final class DiskContentStore implements ContentStore {
         return refs;
     }
 
-    /** Content that is being fetched: the garbage collector spares what is here of it. */
+    /**
+     * Content that is being fetched: the garbage collector spares what is here of it. Changes do not wait for the disk:
+     * a power cut right after the start of a fetch loses only what came in those seconds.
+     */
     public ContentReferences<CatalogItem> fetches() {
         return fetches;
     }

@@ -3,8 +3,10 @@ package org.bowline.content.sync;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.bowline.api.Actor;
@@ -60,15 +62,16 @@ final class HeldContentReconciler {
     private void compare(WantedContent wanted) throws IOException {
         SetAsideContent aside = setAside(wanted);
         List<CatalogItem> unlisted = new ArrayList<>();
+        Map<Digest, ContentReference> changed = new HashMap<>();
         for (ContentReference ref : store.refs().all().values()) {
             Digest digest = ref.item().digest();
             Entry<CatalogItem> listed = wanted.entries().get(digest);
             if (listed != null) {
-                remember(ref, listed, wanted.view().id());
+                seen(ref, listed, wanted.view().id()).ifPresent(now -> changed.put(digest, now));
             } else if (!ref.aside().isEmpty() && aside.ids().contains(ref.aside())) {
                 continue; // it stays, and is not listed
             } else if (aside.items().containsKey(digest)) {
-                store.refs().put(digest, ref.setAside(aside.items().get(digest).id()));
+                changed.put(digest, ref.setAside(aside.items().get(digest).id()));
             } else if (!ref.aside().isEmpty() || isRetired(ref, wanted)) {
                 LOG.info("{} is not wanted any more: {}", ref.item().name(), digest);
                 store.refs().remove(digest);
@@ -77,6 +80,7 @@ final class HeldContentReconciler {
                 unlisted.add(ref.item());
             }
         }
+        store.refs().putAll(changed);
         forgetFetches(wanted, aside);
         if (wanted.view().voter() && wanted.view().challenge().isEmpty()) {
             list(unlisted);
@@ -107,12 +111,11 @@ final class HeldContentReconciler {
                 && wanted.ancestor(ref.group()).isEmpty();
     }
 
-    private void remember(ContentReference ref, Entry<CatalogItem> listed, String group) throws IOException {
+    /** The reference with what the group lists now; empty if it has that already. */
+    private static Optional<ContentReference> seen(ContentReference ref, Entry<CatalogItem> listed, String group) {
         CatalogItem item = listed.value().withManifest(ref.item().manifest());
         ContentReference now = ContentReference.listed(item, group, listed.revision());
-        if (!now.equals(ref)) {
-            store.refs().put(item.digest(), now);
-        }
+        return now.equals(ref) ? Optional.empty() : Optional.of(now);
     }
 
     private void forgetFetches(WantedContent wanted, SetAsideContent aside) throws IOException {
@@ -150,6 +153,7 @@ final class HeldContentReconciler {
                         "A part of {} is damaged or gone: fetching it again",
                         entry.value().name());
                 store.fetches().put(digest, held.get());
+                store.fetches().force(digest); // else a power cut could leave all of its chunks to the garbage collector
                 store.refs().remove(digest);
             }
         }
