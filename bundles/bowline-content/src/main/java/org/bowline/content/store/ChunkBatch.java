@@ -6,14 +6,8 @@ import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.concurrent.Callable;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Future;
-import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Consumer;
 import org.bowline.api.content.Digest;
-import org.bowline.base.file.AtomicFiles;
 import org.bowline.content.chunk.Chunk;
 
 /**
@@ -22,17 +16,17 @@ import org.bowline.content.chunk.Chunk;
  */
 public final class ChunkBatch implements AutoCloseable {
     private final StoreLayout layout;
-    private final ExecutorService threads;
+    private final ParallelForce force;
     private final Set<Digest> unforced;
     private final Runnable closed;
 
     private final List<Chunk> chunks = new ArrayList<>(); // guarded by this
 
     /** @param unforced chunks that a power cut may still take; safe for use by any thread */
-    ChunkBatch(StoreLayout layout, Set<Digest> unforced, ExecutorService threads, Consumer<ChunkBatch> closed) {
+    ChunkBatch(StoreLayout layout, Set<Digest> unforced, ParallelForce force, Consumer<ChunkBatch> closed) {
         this.layout = layout;
         this.unforced = unforced;
-        this.threads = threads;
+        this.force = force;
         this.closed = () -> closed.accept(this);
     }
 
@@ -60,31 +54,9 @@ public final class ChunkBatch implements AutoCloseable {
             directories.add(file.getParent());
             directories.add(layout.chunks());
         }
-        forceAll(files);
-        forceAll(directories);
+        force.all(files);
+        force.all(directories);
         first.forEach(chunk -> unforced.remove(chunk.digest()));
-    }
-
-    private void forceAll(Set<Path> paths) throws IOException {
-        List<Callable<Void>> all = new ArrayList<>();
-        for (Path path : paths) {
-            all.add(() -> {
-                AtomicFiles.force(path);
-                return null;
-            });
-        }
-        try {
-            for (Future<Void> one : threads.invokeAll(all)) {
-                one.get();
-            }
-        } catch (RejectedExecutionException e) {
-            throw StoreCapacity.closed(e);
-        } catch (ExecutionException e) {
-            throw new IOException("a chunk could not be forced to the disk", e.getCause());
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new IOException("interrupted", e);
-        }
     }
 
     /** Forgets the first {@code count} chunks: they are on the disk, and noted elsewhere. */

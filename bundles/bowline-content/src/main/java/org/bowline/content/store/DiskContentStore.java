@@ -99,7 +99,7 @@ public final class DiskContentStore implements ContentStore {
         capacity = new StoreCapacity(root, quota);
         Optional<Long> noted = layout.takeUsage();
         chunks = new ChunkFiles(layout, capacity, gate, unforced);
-        manifests = new ManifestFiles(layout, capacity, gate);
+        manifests = new ManifestFiles(layout, capacity, gate, new ParallelForce(forcing));
         checks = new ChunkVerifier(layout, capacity, gate, unforced);
         refs = new ContentReferences<>(layout, layout.refs(), ContentReference.class, new ParallelForce(forcing)::all);
         fetches = new ContentReferences<>(layout, layout.fetches(), CatalogItem.class, paths -> {});
@@ -220,7 +220,7 @@ public final class DiskContentStore implements ContentStore {
 
     /** Begins a batch of chunks; the caller closes it. */
     public ChunkBatch batch() {
-        ChunkBatch batch = new ChunkBatch(layout, unforced, forcing, batches::remove);
+        ChunkBatch batch = new ChunkBatch(layout, unforced, new ParallelForce(forcing), batches::remove);
         batches.add(batch);
         return batch;
     }

@@ -7,9 +7,11 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.security.DigestOutputStream;
 import java.security.MessageDigest;
+import java.util.Map;
 import java.util.Optional;
 import org.bowline.api.content.Digest;
 import org.bowline.base.file.AtomicFiles;
@@ -20,14 +22,18 @@ import org.bowline.content.chunk.Sha256;
 
 /** The manifests on disk. Safe for use by any thread; calls wait for the disk. */
 public final class ManifestFiles {
+    private static final int BUFFER = 1 << 10; // bytes; an upload of a folder has thousands of drafts
+
     private final StoreLayout layout;
     private final StoreCapacity capacity;
     private final SweepLock gate;
+    private final ParallelForce force;
 
-    ManifestFiles(StoreLayout layout, StoreCapacity capacity, SweepLock gate) {
+    ManifestFiles(StoreLayout layout, StoreCapacity capacity, SweepLock gate, ParallelForce force) {
         this.layout = layout;
         this.capacity = capacity;
         this.gate = gate;
+        this.force = force;
     }
 
     private boolean has(Digest digest) {
@@ -54,6 +60,24 @@ public final class ManifestFiles {
         return new Draft();
     }
 
+    /**
+     * Moves drafts to their places; all are on the disk when this returns.
+     *
+     * @param drafts by what {@link Draft#end} answered
+     * @param note notes that something needs them, before a sweep could delete them
+     */
+    public void keepAll(Map<Digest, Draft> drafts, Note note) throws IOException {
+        force.all(drafts.values().stream().map(draft -> draft.file).toList());
+        gate.store(drafts.keySet(), () -> {
+            for (Map.Entry<Digest, Draft> draft : drafts.entrySet()) {
+                draft.getValue().move(draft.getKey());
+            }
+            AtomicFiles.force(layout.objects());
+            note.note();
+            return drafts;
+        });
+    }
+
     /** Notes that something needs a manifest. */
     public interface Note {
         void note() throws IOException;
@@ -68,7 +92,7 @@ public final class ManifestFiles {
 
         private Draft() throws IOException {
             out = new DataOutputStream(new DigestOutputStream(
-                    new BufferedOutputStream(Files.newOutputStream(file, StandardOpenOption.CREATE_NEW)), sha));
+                    new BufferedOutputStream(Files.newOutputStream(file, StandardOpenOption.CREATE_NEW), BUFFER), sha));
         }
 
         public void head(Manifest manifest) throws IOException {
@@ -99,28 +123,17 @@ public final class ManifestFiles {
             return Sha256.named(sha.digest());
         }
 
-        /**
-         * Moves it to its place; it is on the disk when this returns.
-         *
-         * @param digest as {@link #end} answered
-         * @param note notes that something needs it, before a sweep could delete it
-         */
+        /** As {@link #keepAll}, for this one alone. */
         public void keep(Digest digest, Note note) throws IOException {
-            AtomicFiles.force(file);
-            gate.store(digest, () -> {
-                Digest moved = moved(digest);
-                note.note();
-                return moved;
-            });
+            keepAll(Map.of(digest, this), note);
         }
 
-        private Digest moved(Digest digest) throws IOException {
+        private void move(Digest digest) throws IOException {
             Path place = layout.object(digest);
             if (!Files.exists(place)) {
                 capacity.take(length);
             }
-            AtomicFiles.move(file, place);
-            return digest;
+            Files.move(file, place, StandardCopyOption.ATOMIC_MOVE);
         }
 
         @Override

@@ -23,11 +23,15 @@ final class SweepLock {
     private volatile boolean sweeping;
 
     <T> T store(Digest digest, Work<T> work) throws IOException {
+        return store(Set.of(digest), work);
+    }
+
+    <T> T store(Set<Digest> digests, Work<T> work) throws IOException {
         lock.readLock().lock();
         try {
             if (sweeping) {
                 synchronized (fresh) {
-                    fresh.add(DigestSet.shorten(digest.hex()));
+                    digests.forEach(digest -> fresh.add(DigestSet.shorten(digest.hex())));
                 }
             }
             return work.run();

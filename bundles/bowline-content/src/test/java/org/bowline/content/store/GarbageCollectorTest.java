@@ -52,7 +52,7 @@ class GarbageCollectorTest {
     }
 
     private ChunkBatch batch() {
-        return new ChunkBatch(layout, unforced, threads, closed -> {});
+        return new ChunkBatch(layout, unforced, new ParallelForce(threads), closed -> {});
     }
 
     private Chunk stored(int seed, ChunkBatch batch) throws IOException {
@@ -127,7 +127,8 @@ class GarbageCollectorTest {
         Chunk named = stored(1, batch());
         Chunk lost = stored(2, batch());
         Digest manifest;
-        try (ManifestFiles.Draft draft = new ManifestFiles(layout, capacity, gate).draft()) {
+        try (ManifestFiles.Draft draft =
+                new ManifestFiles(layout, capacity, gate, new ParallelForce(threads)).draft()) {
             draft.head(new Manifest(named.digest(), 1 << 20, ChunkingParameters.PLAIN, 2));
             draft.chunk(named);
             draft.chunk(lost);
