@@ -30,7 +30,7 @@ final class ChunkFetcher implements Callable<Void> {
     private final ChunkQueue queue;
     private final DiskContentStore store;
     private final ContentSources sources;
-    private final byte[] buffer = new byte[ChunkingParameters.MAX_CHUNK];
+    private final byte[] buffer;
     private final Deque<Chunk> asked = new ArrayDeque<>();
     private long ahead;
     private long unforced;
@@ -41,6 +41,7 @@ final class ChunkFetcher implements Callable<Void> {
         this.queue = queue;
         this.store = store;
         this.sources = sources;
+        this.buffer = new byte[(int) Math.min(fetch.item().size(), ChunkingParameters.MAX_CHUNK)];
     }
 
     @Override

@@ -38,6 +38,7 @@ public final class ContentSync {
     private static final Logger LOG = LoggerFactory.getLogger(ContentSync.class);
     private static final Duration BUSY = Duration.ofMillis(500); // while something is fetched or is to be tried again
     private static final Duration IDLE = Duration.ofSeconds(10);
+    private static final Duration BETWEEN_COMPARES = Duration.ofSeconds(1); // unless something changed here
     private static final Duration BETWEEN_CALLBACKS = Duration.ofMillis(50);
     private static final Duration STOP_TIMEOUT = Duration.ofSeconds(5);
 
@@ -54,7 +55,9 @@ public final class ContentSync {
     private List<Subscription> watches = List.of();
 
     private volatile boolean changed = true; // since the listeners were called last
+    private volatile boolean stale = true; // whether the group or the store changed since they were compared
     // Used only by the loop's thread.
+    private long comparedAt; // nano time
     private long calledBack = System.nanoTime() - BETWEEN_CALLBACKS.toNanos();
 
     @Activate
@@ -96,6 +99,7 @@ public final class ContentSync {
     }
 
     private void wake() {
+        stale = true;
         reporter.changed();
         heard();
     }
@@ -123,11 +127,17 @@ public final class ContentSync {
 
     /** Answers false if it has to be tried again; that keeps nothing from being fetched. */
     private boolean reconcile() {
+        if (!stale && !reconciler.hasAlarm() && System.nanoTime() - comparedAt < BETWEEN_COMPARES.toNanos()) {
+            return true;
+        }
+        stale = false;
+        comparedAt = System.nanoTime();
         try {
             reconciler.run();
             return true;
         } catch (IOException | UncheckedIOException e) {
             LOG.warn("The content on this disk could not be compared with the group's; trying again", e);
+            stale = true;
             return false;
         }
     }

@@ -1,8 +1,10 @@
 package org.bowline.content.sync;
 
 import java.io.IOException;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -15,6 +17,7 @@ import org.bowline.api.content.Kind;
 import org.bowline.api.group.Entry;
 import org.bowline.content.catalog.WantedContent;
 import org.bowline.content.store.DiskContentStore;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -25,6 +28,8 @@ import org.slf4j.LoggerFactory;
 final class FetchQueue {
     private static final Logger LOG = LoggerFactory.getLogger(FetchQueue.class);
     private static final int MAX_RUNNING = 2; // and one more that is not bulk
+    private static final int MAX_TINY = 4; // besides these; each takes one channel
+    private static final long TINY = 1L << 20; // bytes; less waits for round trips and the disk, not for the link
     private static final long BULK = 16L << 20; // bytes; less takes seconds
 
     private final DiskContentStore store;
@@ -34,7 +39,11 @@ final class FetchQueue {
     private final Map<Digest, ContentFetch> running = new ConcurrentHashMap<>();
     private final Map<Digest, FetchFailure> failures = new ConcurrentHashMap<>();
 
-    /** @param changed called after each fetch, whether it succeeded or not */
+    // The tiny contents that were due at the last run and are not started yet, in order; guarded by this.
+    private final Deque<CatalogItem> tiny = new ArrayDeque<>();
+    private @Nullable WantedContent queued; // what that run was given; guarded by this
+
+    /** @param changed called after each fetch that no tiny one follows, whether it succeeded or not */
     FetchQueue(DiskContentStore store, ContentSources sources, ExecutorService threads, Runnable changed) {
         this.store = store;
         this.sources = sources;
@@ -42,8 +51,11 @@ final class FetchQueue {
         this.changed = changed;
     }
 
-    /** Starts to fetch what is missing, and stops what nobody wants any more. */
-    void run(WantedContent wanted) {
+    /**
+     * Starts to fetch what is missing, and stops what nobody wants any more. Tiny contents follow each other without
+     * another run: there may be thousands, and a run looks at all.
+     */
+    synchronized void run(WantedContent wanted) {
         running.forEach((digest, fetch) -> {
             fetch.progress().measure();
             if (!wanted.entries().containsKey(digest)) {
@@ -55,16 +67,50 @@ final class FetchQueue {
         missing.removeIf(entry -> store.refs().get(entry.value().digest()).isPresent());
         missing.sort(order(Map.copyOf(failures)));
         Set<Digest> found = found(missing);
+        tiny.clear();
         for (Entry<CatalogItem> entry : missing) {
-            Digest digest = entry.value().digest();
-            FetchFailure failure = failures.get(digest);
-            boolean due = failure == null || failure.isDue(() -> free(digest), found.contains(digest));
-            int max = priority(entry.value()) == Priority.BULK ? MAX_RUNNING : MAX_RUNNING + 1;
-            if (running.size() < max && due && !running.containsKey(digest)) {
-                start(wanted, entry.value());
+            CatalogItem item = entry.value();
+            if (running.containsKey(item.digest()) || !isDue(item.digest(), found)) {
+                continue;
+            }
+            if (isTiny(item)) {
+                tiny.add(item);
+            } else if (count(false) < (priority(item) == Priority.BULK ? MAX_RUNNING : MAX_RUNNING + 1)) {
+                start(wanted, item);
             }
         }
+        while (!tiny.isEmpty() && count(true) < MAX_TINY) {
+            start(wanted, tiny.remove());
+        }
+        queued = wanted;
         sources.closeIdle(running.isEmpty()); // also while something waits for a host that may never return
+    }
+
+    private boolean isDue(Digest digest, Set<Digest> found) {
+        FetchFailure failure = failures.get(digest);
+        return failure == null || failure.isDue(() -> free(digest), found.contains(digest));
+    }
+
+    private static boolean isTiny(CatalogItem item) {
+        return item.size() < TINY;
+    }
+
+    /** How many tiny fetches run, or how many others. */
+    private long count(boolean tinyOnes) {
+        return running.values().stream()
+                .filter(fetch -> isTiny(fetch.item()) == tinyOnes)
+                .count();
+    }
+
+    /** Ends a fetch; answers whether the next tiny one has taken its place. */
+    private synchronized boolean replace(CatalogItem ended) {
+        running.remove(ended.digest());
+        WantedContent wanted = queued;
+        if (wanted == null || !isTiny(ended) || tiny.isEmpty()) {
+            return false;
+        }
+        start(wanted, tiny.remove());
+        return true;
     }
 
     /** What nobody had at the last attempt, and a reachable host has now. */
@@ -122,13 +168,15 @@ final class FetchQueue {
             LOG.debug("Fetching {} failed", item.digest(), e);
             failed(fetch, item, e);
         } finally {
-            running.remove(item.digest());
+            boolean replaced = replace(item);
             if (fetch.isRegistered()
                     && store.fetches().get(item.digest()).isEmpty()
                     && store.refs().get(item.digest()).isEmpty()) {
                 store.sweepSoon(); // retired meanwhile, and the last sweep spared what was fetched
             }
-            changed.run();
+            if (!replaced) {
+                changed.run();
+            }
         }
     }
 
@@ -185,7 +233,8 @@ final class FetchQueue {
                 : fetch.progress().status();
     }
 
-    void stop() {
+    synchronized void stop() {
+        tiny.clear();
         running.values().forEach(ContentFetch::stop);
         sources.closeAll();
     }

@@ -59,6 +59,11 @@ final class HeldContentReconciler {
         }
     }
 
+    /** Whether the store has found damage since the last run. */
+    boolean hasAlarm() {
+        return store.checks().alarms() != seenAlarms;
+    }
+
     private void compare(WantedContent wanted) throws IOException {
         SetAsideContent aside = setAside(wanted);
         List<CatalogItem> unlisted = new ArrayList<>();

@@ -15,6 +15,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
 import org.bowline.api.content.CatalogItem;
 import org.bowline.api.content.Digest;
 import org.bowline.api.content.HostContentStatus;
@@ -193,6 +194,19 @@ class FetchQueueTest {
         run(listed);
 
         await().until(() -> peers.dialled.get() == 3);
+    }
+
+    @Test
+    void tinyContentsFollowEachOtherWithoutAnotherRunAndDoNotWaitForBulk() {
+        List<Entry<CatalogItem>> listed = new ArrayList<>(List.of(bulk(1, Kind.IMAGE), bulk(2, Kind.IMAGE)));
+        IntStream.range(3, 23).forEach(number -> listed.add(Listed.entry(number)));
+
+        run(listed);
+        await().until(() -> peers.dialled.get() == 2 + 4);
+        peers.end.countDown();
+
+        await().until(() -> listed.stream()
+                .noneMatch(one -> fetches.status(one.value()).reason().isEmpty()));
     }
 
     @Test
