@@ -108,7 +108,11 @@ public enum Refusal {
             "Delete the cluster that runs it, or order a newer release in its place, and try" + " again."),
     CONTENT_HAS_NAMES(
             409, 2, "This content has several names", "Say which one goes: ?name=NAME, or content:remove --name NAME."),
-    CONTENT_NAME_INVALID(400, 2, "The content name is not valid", "Use 1 to 200 printable characters without a slash."),
+    CONTENT_NAME_INVALID(
+            400,
+            2,
+            "The content name is not valid",
+            "Use 1 to 200 printable characters. Slashes go between names only, and none of these is . or .."),
     CONTENT_DIGEST_INVALID(400, 2, "The digest is not valid", "Use sha256: and 64 lower-case hex digits."),
     UPLOAD_IS_FORM(
             415,
@@ -123,6 +127,12 @@ public enum Refusal {
             "Go on at that byte (curl -C BYTE -T FILE), or send all of it again (curl -T FILE)."),
     UPLOAD_TRUNCATED(400, 5, "The upload ended before its end", "Go on from the offset, or upload again."),
     UPLOAD_TOO_LONG(400, 5, "The upload has more bytes than announced", "Announce the right length and upload again."),
+    ARCHIVE_INVALID(
+            400,
+            2,
+            "The archive cannot be unpacked",
+            "Send all of what tar --format=gnu -h --hard-dereference -cf - FOLDER writes, not compressed."),
+    FILES_TOO_MANY(413, 2, "Too many files for one upload", "Upload them in parts, or pack them into one file."),
     UPLOADS_TOO_MANY(429, 5, "Too many uploads at once", "Wait until another has ended, or drop one."),
     CHECKSUM_MISMATCH(400, 5, "The bytes do not match their checksum", "Upload again."),
     NOT_A_RELEASE(

@@ -53,10 +53,7 @@ public final class GroupCatalog implements Catalog {
 
     @Override
     public List<CatalogItem> items() {
-        return listing.all().values().stream()
-                .map(Entry::value)
-                .sorted(Comparator.comparing(CatalogItem::name).thenComparing(CatalogItem::revision))
-                .toList();
+        return listing.items();
     }
 
     @Override

@@ -6,6 +6,7 @@ import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.time.Instant;
@@ -191,6 +192,17 @@ public final class FakeContent implements Catalog, ContentStore, Uploads {
         append(id, from, bytes);
         CatalogItem item = finish(id, file.digest());
         return new Taken(item, item.size());
+    }
+
+    /** Each line of the archive stands for a file of that name. */
+    @Override
+    public Unpacked unpack(InputStream archive, Actor actor) throws IOException {
+        String text = new String(archive.readAllBytes(), StandardCharsets.UTF_8);
+        return new Unpacked(
+                text.lines()
+                        .map(name -> list(name, name.getBytes(StandardCharsets.UTF_8)))
+                        .toList(),
+                text.length());
     }
 
     @Override

@@ -2,6 +2,7 @@ package org.bowline.shell;
 
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,6 +20,7 @@ import org.bowline.api.content.HostContentStatus;
 import org.bowline.api.content.Kind;
 import org.bowline.api.content.Uploads;
 import org.bowline.api.identity.HostId;
+import org.bowline.base.archive.TarReader;
 
 /** A catalog that a test sets up, and uploads into it. */
 public final class FakeContent implements Catalog, Uploads {
@@ -124,6 +126,18 @@ public final class FakeContent implements Catalog, Uploads {
     public Taken take(Announced file, long from, InputStream bytes, Actor actor) throws IOException {
         append(create(file.name(), file.length(), actor).id(), from, bytes);
         return new Taken(finish("u-1", file.digest()), count);
+    }
+
+    @Override
+    public Unpacked unpack(InputStream archive, Actor actor) throws IOException {
+        TarReader tar = new TarReader(archive, IOException::new, path -> true);
+        List<CatalogItem> taken = new ArrayList<>();
+        for (var member = tar.next(); member.isPresent(); member = tar.next()) {
+            String text = new String(tar.content().readAllBytes(), StandardCharsets.UTF_8);
+            acts.add("added " + text + " as " + member.get().path());
+            taken.add(item(member.get().path(), 1, digest("c")));
+        }
+        return new Unpacked(taken, 0);
     }
 
     @Override

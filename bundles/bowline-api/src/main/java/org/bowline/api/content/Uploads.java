@@ -18,10 +18,14 @@ import org.osgi.annotation.versioning.ProviderType;
  */
 @ProviderType
 public interface Uploads {
+    /** Files that {@link #unpack} takes at once. */
+    int MAX_FILES = 2000;
+
     /**
      * Begins an upload.
      *
-     * @param name what people call it: 1 to 200 printable characters without a slash
+     * @param name what people call it: 1 to 200 printable characters; it may be a relative path without {@code .} and
+     *     {@code ..}
      * @param length its bytes, if known
      * @throws org.bowline.api.RefusedException {@code USE_THE_LEADER}, {@code SUPERSEDED},
      *     {@code CONTENT_NAME_INVALID}, {@code STORE_FULL}, {@code UPLOADS_TOO_MANY} beyond 64 open ones, or 32 of one
@@ -61,6 +65,16 @@ public interface Uploads {
      */
     Taken take(Announced file, long from, InputStream bytes, Actor actor) throws IOException;
 
+    /**
+     * Takes each file of a tar archive as an item that is named by its path, all in one act. Nothing is listed before
+     * the whole archive is read and on the disk; if it breaks off, nothing of it is kept.
+     *
+     * @param archive read to its end; the caller closes it
+     * @throws org.bowline.api.RefusedException {@code ARCHIVE_INVALID}, {@code FILES_TOO_MANY}, or as {@link #take}. If
+     *     the group refuses one of several commits, the files of the commits before stay listed
+     */
+    Unpacked unpack(InputStream archive, Actor actor) throws IOException;
+
     /** What is kept of a file that this user sent in one request and that broke off. */
     Optional<Upload> kept(String name, Actor actor);
 
@@ -89,6 +103,18 @@ public interface Uploads {
      * @param added bytes of it that this host did not hold before; others may lack as many
      */
     record Taken(CatalogItem item, long added) {}
+
+    /**
+     * The files of an archive that were taken in.
+     *
+     * @param items one for each file, in the order of the archive
+     * @param added bytes of them that this host did not hold before; others may lack as many
+     */
+    record Unpacked(List<CatalogItem> items, long added) {
+        public Unpacked {
+            items = List.copyOf(items);
+        }
+    }
 
     /**
      * An upload under way.

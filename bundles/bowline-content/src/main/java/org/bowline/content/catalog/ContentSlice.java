@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -14,6 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.bowline.api.Actor;
 import org.bowline.api.DisplayName;
 import org.bowline.api.Refusal;
@@ -43,8 +45,13 @@ public final class ContentSlice {
     /** The slice's name. */
     public static final String SLICE = "content";
 
+    /** Names that the same bytes may have: they are one value in the log. */
+    public static final int MAX_NAMES = 100;
+
     private static final int ATTEMPTS = 5; // other leaders commit too
-    private static final int MAX_NAMES = 100; // of the same bytes: they are one entry of the log
+    private static final int MAX_COMMIT = 400 << 10; // bytes; an entry of the log has 512 KiB at most
+    private static final int CHANGE_OVERHEAD = 300; // bytes of a change and its precondition, besides the value
+    private static final Set<String> NO_NAMES = Set.of("", ".", "..");
     private static final int MAX_NAME_LENGTH = 200; // characters
 
     private final Group group;
@@ -52,6 +59,12 @@ public final class ContentSlice {
     // Read as plain JSON, so that this module works with any release of the modules that write them.
     private final Slice<JsonNode> clusters;
     private final Slice<JsonNode> releases;
+    private volatile Index index = new Index(Map.of(), Map.of(), List.of());
+    private Map<Digest, Entry<CatalogItem>> checked = Map.of(); // by settleRevisions; guarded by this
+
+    /** One state of the slice, by digest and by name. Many ask after each change of anything, so it is made once. */
+    private record Index(
+            Map<String, Entry<CatalogItem>> of, Map<Digest, Entry<CatalogItem>> entries, List<CatalogItem> items) {}
 
     @Activate
     public ContentSlice(@Reference Group group) {
@@ -62,10 +75,12 @@ public final class ContentSlice {
     }
 
     /**
-     * Whether content may have that name: at most 200 visible characters without a slash. It is never used as a path.
+     * Whether content may have that name: at most 200 visible characters. Files of a folder have slashes in their
+     * names. Bowline never uses a name as a path, but a script may: so no name leads out of a folder.
      */
     public static boolean isName(String name) {
-        return DisplayName.isValid(name, MAX_NAME_LENGTH) && name.indexOf('/') < 0;
+        return DisplayName.isValid(name, MAX_NAME_LENGTH)
+                && Stream.of(name.split("/", -1)).noneMatch(NO_NAMES::contains);
     }
 
     /** An item in a few words, such as {@code os.tar, revision 2, 1.2 GiB}. */
@@ -75,9 +90,28 @@ public final class ContentSlice {
 
     /** All entries by digest. */
     public Map<Digest, Entry<CatalogItem>> all() {
-        Map<Digest, Entry<CatalogItem>> all = new LinkedHashMap<>();
-        slice.all().values().forEach(entry -> all.put(entry.value().digest(), entry));
-        return all;
+        return index().entries();
+    }
+
+    /** All items, by name and revision. */
+    public List<CatalogItem> items() {
+        return index().items();
+    }
+
+    private Index index() {
+        Map<String, Entry<CatalogItem>> now = slice.all();
+        Index known = index;
+        if (known.of() != now) {
+            Map<Digest, Entry<CatalogItem>> entries = new LinkedHashMap<>();
+            now.values().forEach(entry -> entries.put(entry.value().digest(), entry));
+            List<CatalogItem> items = entries.values().stream()
+                    .map(Entry::value)
+                    .sorted(Comparator.comparing(CatalogItem::name).thenComparing(CatalogItem::revision))
+                    .toList();
+            known = new Index(now, Collections.unmodifiableMap(entries), items);
+            index = known;
+        }
+        return known;
     }
 
     public Optional<Entry<CatalogItem>> get(Digest digest) {
@@ -139,6 +173,15 @@ public final class ContentSlice {
      */
     public CatalogItem add(CatalogItem draft, Actor actor) throws IOException {
         addAll(List.of(draft), actor);
+        return listed(draft);
+    }
+
+    /**
+     * The item with the bytes and the name of a draft that was added.
+     *
+     * @throws RefusedException {@code CONTENT_UNKNOWN}
+     */
+    public CatalogItem listed(CatalogItem draft) throws RefusedException {
         return get(draft.digest()).stream()
                 .flatMap(entry -> entry.value().named().stream())
                 .filter(item -> item.name().equals(draft.name()))
@@ -149,23 +192,40 @@ public final class ContentSlice {
                                 .formatted(draft.name(), MAX_NAMES)));
     }
 
-    /** Adds all that is not listed yet in one commit, in this order. Names beyond the hundredth are left out. */
-    public void addAll(Collection<CatalogItem> drafts, Actor actor) throws IOException {
-        commit(actor, (changes, preconditions) -> {
-            Map<Digest, Entry<CatalogItem>> listed = all();
-            Map<String, Integer> revisions = newestRevisions(listed.values());
-            for (CatalogItem draft : drafts) {
-                Optional<Entry<CatalogItem>> entry = Optional.ofNullable(listed.get(draft.digest()));
-                List<CatalogItem> before =
-                        entry.map(there -> there.value().named()).orElse(List.of());
-                List<CatalogItem> after = withNames(before, draft.named(), revisions);
-                if (after.size() > before.size()) {
-                    changes.add(slice.put(draft.digest().value(), CatalogItem.joined(after)));
-                    preconditions.add(unchanged(slice, draft.digest().value(), entry));
+    /**
+     * Adds all that is not listed yet, in this order, some 500 items in one commit. Names beyond the hundredth are left
+     * out.
+     *
+     * @param drafts each with another digest
+     */
+    public synchronized void addAll(List<CatalogItem> drafts, Actor actor) throws IOException {
+        for (int done = 0; done < drafts.size(); ) {
+            List<CatalogItem> rest = drafts.subList(done, drafts.size());
+            done += commit(actor, (changes, preconditions) -> addFirst(rest, changes, preconditions));
+        }
+    }
+
+    /** Adds as many drafts as fit into one commit; answers how many. */
+    private int addFirst(List<CatalogItem> drafts, List<Change> changes, List<Precondition> preconditions) {
+        Map<Digest, Entry<CatalogItem>> listed = all();
+        Map<String, Integer> revisions = newestRevisions(listed.values());
+        int bytes = 0;
+        for (int count = 0; count < drafts.size(); count++) {
+            Digest digest = drafts.get(count).digest();
+            Optional<Entry<CatalogItem>> entry = Optional.ofNullable(listed.get(digest));
+            List<CatalogItem> before = entry.map(there -> there.value().named()).orElse(List.of());
+            List<CatalogItem> after = withNames(before, drafts.get(count).named(), revisions);
+            if (after.size() > before.size()) {
+                Change change = slice.put(digest.value(), CatalogItem.joined(after));
+                bytes += ((Change.Put) change).value().length * 4 / 3 + CHANGE_OVERHEAD; // base64 in the log
+                if (bytes > MAX_COMMIT && !changes.isEmpty()) {
+                    return count;
                 }
+                changes.add(change);
+                preconditions.add(unchanged(slice, digest.value(), entry));
             }
-            return changes;
-        });
+        }
+        return drafts.size();
     }
 
     private static List<CatalogItem> withNames(
@@ -275,9 +335,13 @@ public final class ContentSlice {
      * the same moment.
      */
     public synchronized void settleRevisions() throws IOException {
-        Map<String, Integer> newest = newestRevisions(all().values());
+        Map<Digest, Entry<CatalogItem>> entries = all();
+        if (entries == checked) {
+            return;
+        }
+        Map<String, Integer> newest = newestRevisions(entries.values());
         Set<String> taken = new HashSet<>();
-        List<Entry<CatalogItem>> ordered = new ArrayList<>(all().values());
+        List<Entry<CatalogItem>> ordered = new ArrayList<>(entries.values());
         ordered.sort(Comparator.comparingLong(Entry::revision));
         for (Entry<CatalogItem> entry : ordered) {
             List<CatalogItem> named = new ArrayList<>(entry.value().named());
@@ -291,5 +355,6 @@ public final class ContentSlice {
                         List.of(slice.put(key, settled)), List.of(slice.unchanged(key, entry)), entry.actor()));
             }
         }
+        checked = entries;
     }
 }

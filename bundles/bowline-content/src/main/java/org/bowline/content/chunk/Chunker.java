@@ -85,6 +85,13 @@ public final class Chunker {
         }
     }
 
+    /** Begins another content, without the cost of another buffer. */
+    public void reset() {
+        cutting = null;
+        start = 0;
+        end = 0;
+    }
+
     /** The bytes after the last cut. */
     public byte[] tail() {
         return Arrays.copyOfRange(buffer, start, end);

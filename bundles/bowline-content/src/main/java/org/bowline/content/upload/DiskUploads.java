@@ -29,6 +29,7 @@ import org.bowline.api.content.Uploads;
 import org.bowline.api.group.Group;
 import org.bowline.base.thread.NamedThreads;
 import org.bowline.content.catalog.ContentSlice;
+import org.bowline.content.store.ByteSizes;
 import org.bowline.content.store.DiskContentStore;
 import org.jspecify.annotations.Nullable;
 import org.osgi.service.component.annotations.Activate;
@@ -280,6 +281,42 @@ public final class DiskUploads implements Uploads {
         } finally {
             plain.ended(upload, done);
         }
+    }
+
+    @Override
+    public Unpacked unpack(InputStream archive, Actor actor) throws IOException {
+        return audit.during(actor, ADD, "", () -> unpackAll(archive, actor), DiskUploads::text);
+    }
+
+    private Unpacked unpackAll(InputStream archive, Actor actor) throws IOException {
+        RefusedException.throwIf(group.view().cannotChange(Instant.now())); // before all the bytes are sent
+        SenderStream sender = new SenderStream(archive, nanoTime);
+        UploadFiles directory = new UploadFiles(store, store.layout().uploads().resolve(newId()));
+        directory.create();
+        boolean done = false;
+        try (OpenUpload.Claim slot = slots.next(actor.name(), sender)) {
+            FolderUpload folder = new FolderUpload(store, directory);
+            long added = folder.read(sender);
+            Unpacked unpacked = new Unpacked(publication.publish(folder.files(), directory, actor), added);
+            LOG.info("Added {}", text(unpacked));
+            done = true;
+            return unpacked;
+        } finally {
+            directory.delete();
+            if (!done) {
+                store.sweepSoon();
+            }
+        }
+    }
+
+    /** Such as {@code 12 files, 1.2 MiB, the first is maps/north.png}. */
+    private static String text(Unpacked unpacked) {
+        List<CatalogItem> items = unpacked.items();
+        String size = ByteSizes.text(items.stream().mapToLong(CatalogItem::size).sum());
+        return items.size() == 1
+                ? ContentSlice.text(items.get(0))
+                : items.size() + " files, " + size + ", the first is "
+                        + items.get(0).name();
     }
 
     @Override

@@ -2,14 +2,24 @@ package org.bowline.content.upload;
 
 import java.io.IOException;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.bowline.api.Actor;
 import org.bowline.api.Refusal;
 import org.bowline.api.RefusedException;
 import org.bowline.api.content.CatalogItem;
 import org.bowline.api.content.Digest;
+import org.bowline.api.content.Kind;
 import org.bowline.api.group.Group;
 import org.bowline.content.catalog.ContentSlice;
+import org.bowline.content.chunk.ChunkList;
+import org.bowline.content.chunk.Manifest;
 import org.bowline.content.store.ContentReference;
 import org.bowline.content.store.DiskContentStore;
 import org.bowline.content.store.ManifestFiles;
@@ -33,32 +43,118 @@ final class Publication {
      */
     CatalogItem publish(OpenUpload upload, OpenUpload.Whole whole) throws IOException {
         Optional<CatalogItem> held = store.refs().get(whole.digest()).map(ContentReference::item);
-        boolean listed = listing.get(whole.digest()).isPresent();
+        boolean listed = isListed(whole.digest());
         CatalogItem draft =
                 held.isPresent() && listed ? item(upload, whole, held.get().manifest()) : keep(upload, whole);
         try {
             return listing.add(draft, upload.description().actor());
         } catch (RefusedException e) {
-            if (e.refusal() != Refusal.NO_QUORUM) { // else it may still come true
-                withdraw(draft);
-            }
+            withdraw(List.of(draft), e);
             throw e;
         }
     }
 
+    /**
+     * Lists the files of a folder, as {@link #publish(OpenUpload, OpenUpload.Whole)} does one.
+     *
+     * @param directory has the chunks of all files, in their order
+     */
+    List<CatalogItem> publish(List<FolderUpload.File> files, UploadFiles directory, Actor actor) throws IOException {
+        List<CatalogItem> named = new ArrayList<>();
+        Map<Digest, ManifestFiles.Draft> manifests = new HashMap<>();
+        List<CatalogItem> drafts;
+        try (ChunkList chunks = directory.chunks()) {
+            for (FolderUpload.File file : files) {
+                Manifest head = file.manifest();
+                Digest manifest = write(head, chunks, manifests);
+                named.add(item(head.content(), file.name(), head.size(), file.kind(), manifest, actor));
+            }
+            drafts = joined(named);
+            store.manifests().keepAll(manifests, () -> store.refs().putAll(newReferences(drafts)));
+        } finally {
+            for (ManifestFiles.Draft manifest : manifests.values()) {
+                manifest.close();
+            }
+        }
+        return list(drafts, named, actor);
+    }
+
+    /** Lists the drafts; answers the item of each name. */
+    private List<CatalogItem> list(List<CatalogItem> drafts, List<CatalogItem> named, Actor actor) throws IOException {
+        try {
+            listing.addAll(drafts, actor);
+        } catch (RefusedException e) {
+            withdraw(drafts, e);
+            throw e;
+        }
+        List<CatalogItem> listed = new ArrayList<>();
+        for (CatalogItem one : named) {
+            listed.add(listing.listed(one));
+        }
+        return listed;
+    }
+
+    /** Writes the manifest of the next chunks of the list, and adds it to the others unless they have it. */
+    private Digest write(Manifest head, ChunkList chunks, Map<Digest, ManifestFiles.Draft> manifests)
+            throws IOException {
+        ManifestFiles.Draft draft = store.manifests().draft();
+        boolean added = false;
+        try {
+            draft.head(head);
+            for (long left = head.chunks(); left > 0; left--) {
+                draft.chunk(chunks.next().orElseThrow(() -> new IOException("the upload has lost chunks")));
+            }
+            Digest manifest = draft.end();
+            added = manifests.putIfAbsent(manifest, draft) == null;
+            return manifest;
+        } finally {
+            if (!added) {
+                draft.close();
+            }
+        }
+    }
+
+    /** One item for all files with the same bytes; refuses more names than the catalog would list. */
+    private List<CatalogItem> joined(List<CatalogItem> named) throws RefusedException {
+        Map<Digest, List<CatalogItem>> same = named.stream()
+                .collect(Collectors.groupingBy(CatalogItem::digest, LinkedHashMap::new, Collectors.toList()));
+        for (List<CatalogItem> files : same.values()) {
+            Stream<CatalogItem> listed =
+                    listing.get(files.get(0).digest()).stream().flatMap(entry -> entry.value().named().stream());
+            long names = Stream.concat(files.stream(), listed)
+                    .map(CatalogItem::name)
+                    .distinct()
+                    .count();
+            if (names > ContentSlice.MAX_NAMES) {
+                throw new RefusedException(
+                        Refusal.FILES_TOO_MANY,
+                        "The bytes of %s would have %d names, and may have %d"
+                                .formatted(files.get(0).name(), names, ContentSlice.MAX_NAMES));
+            }
+        }
+        return same.values().stream().map(CatalogItem::joined).toList();
+    }
+
+    /** What is held and listed already keeps its reference. */
+    private Map<Digest, ContentReference> newReferences(List<CatalogItem> drafts) {
+        return drafts.stream()
+                .filter(draft -> store.refs().get(draft.digest()).isEmpty() || !isListed(draft.digest()))
+                .collect(Collectors.toMap(CatalogItem::digest, ContentReference::unlisted));
+    }
+
+    private boolean isListed(Digest digest) {
+        return listing.get(digest).isPresent();
+    }
+
     private CatalogItem item(OpenUpload upload, OpenUpload.Whole whole, Digest manifest) throws IOException {
         UploadDescription description = upload.description();
+        Kind kind = FileTypeDetector.kind(upload.begin(FileTypeDetector.LENGTH));
+        return item(whole.digest(), description.name(), upload.offset(), kind, manifest, description.actor());
+    }
+
+    private CatalogItem item(Digest digest, String name, long size, Kind kind, Digest manifest, Actor actor) {
         return new CatalogItem(
-                whole.digest(),
-                description.name(),
-                1,
-                upload.view().offset(),
-                FileTypeDetector.kind(upload.begin(FileTypeDetector.LENGTH)),
-                manifest,
-                description.actor(),
-                group.view().self(),
-                Instant.now(),
-                List.of());
+                digest, name, 1, size, kind, manifest, actor, group.view().self(), Instant.now(), List.of());
     }
 
     /** Writes manifest and reference. From then on a crash loses nothing. */
@@ -73,9 +169,14 @@ final class Publication {
     }
 
     /** The group has refused it, so it is an upload again, unless it was listed all the same. */
-    private void withdraw(CatalogItem draft) throws IOException {
-        if (listing.get(draft.digest()).isEmpty()) {
-            store.refs().remove(draft.digest());
+    private void withdraw(List<CatalogItem> drafts, RefusedException refused) throws IOException {
+        if (refused.refusal() == Refusal.NO_QUORUM) {
+            return; // it may still come true
         }
+        store.refs()
+                .removeAll(drafts.stream()
+                        .map(CatalogItem::digest)
+                        .filter(digest -> !isListed(digest))
+                        .toList());
     }
 }

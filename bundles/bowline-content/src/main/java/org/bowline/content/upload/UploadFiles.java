@@ -38,8 +38,13 @@ final class UploadFiles {
     }
 
     void create(UploadDescription description) throws IOException {
-        Files.createDirectory(directory);
+        create();
         AtomicFiles.replace(directory.resolve("upload.json"), ContentJson.MAPPER.writeValueAsBytes(description));
+    }
+
+    /** Makes the directory without a description: the next start deletes it. */
+    void create() throws IOException {
+        Files.createDirectory(directory);
     }
 
     /** Empty if it was not whole when the agent died. */

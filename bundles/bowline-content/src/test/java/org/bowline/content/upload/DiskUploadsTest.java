@@ -320,7 +320,8 @@ class DiskUploadsTest {
 
     @Test
     void namesAreWhatPeopleCanRead() throws IOException {
-        for (String name : new String[] {"", "  ", "a/b", "a\nb", "a\u0000", "\u202eb", "x".repeat(201)}) {
+        for (String name :
+                new String[] {"", "  ", "/a", "a/", "a/../b", "a\nb", "a\u0000", "\u202eb", "x".repeat(201)}) {
             refused(Refusal.CONTENT_NAME_INVALID, () -> uploads.create(name, OptionalLong.empty(), ADMIN));
         }
         assertThat(uploads.create("Grüße v1.2 (final).tar.zst", OptionalLong.empty(), ADMIN)

@@ -1,0 +1,139 @@
+package org.bowline.content.upload;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.security.MessageDigest;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import org.bowline.api.DisplayName;
+import org.bowline.api.Refusal;
+import org.bowline.api.RefusedException;
+import org.bowline.api.content.Kind;
+import org.bowline.api.content.Uploads;
+import org.bowline.base.archive.TarReader;
+import org.bowline.base.thread.NamedThreads;
+import org.bowline.content.catalog.ContentSlice;
+import org.bowline.content.chunk.Chunker;
+import org.bowline.content.chunk.Manifest;
+import org.bowline.content.chunk.Sha256;
+import org.bowline.content.store.DiskContentStore;
+
+/**
+ * Cuts each file of a tar archive into chunks and stores them. The chunks of all files go into one list, as those of a
+ * single upload do, so they are forced to the disk together. One thread.
+ */
+final class FolderUpload {
+    private static final int SHOWN = 100; // characters of a name that is refused
+
+    /** A file whose chunks are stored; they follow those of the file before in the upload's list. */
+    record File(String name, Kind kind, Manifest manifest) {}
+
+    private final DiskContentStore store;
+    private final UploadFiles directory;
+    private final Chunker chunker = new Chunker();
+    private final List<File> files = new ArrayList<>();
+    private final Set<String> names = new HashSet<>();
+
+    FolderUpload(DiskContentStore store, UploadFiles directory) {
+        this.store = store;
+        this.directory = directory;
+    }
+
+    /**
+     * Reads all of the archive; answers how many of its bytes the store did not have.
+     *
+     * @throws RefusedException {@code ARCHIVE_INVALID}, {@code CONTENT_NAME_INVALID}, {@code FILES_TOO_MANY},
+     *     {@code STORE_FULL}
+     */
+    long read(InputStream archive) throws IOException {
+        TarReader tar = new TarReader(archive, FolderUpload::invalid, path -> true); // see name()
+        ExecutorService thread = Executors.newSingleThreadExecutor(new NamedThreads("bowline-content-upload"));
+        try (ChunkWriter writer = new ChunkWriter(store, directory, thread, 0)) {
+            try {
+                readFiles(tar, writer);
+            } finally {
+                writer.settle(); // also after a failure: no chunk may be written after the sweep
+            }
+            return writer.added();
+        } finally {
+            thread.shutdown();
+        }
+    }
+
+    private void readFiles(TarReader tar, ChunkWriter writer) throws IOException {
+        for (var member = tar.next(); member.isPresent(); member = tar.next()) {
+            if (!member.get().folder()) {
+                String name = name(member.get().path());
+                Cutting cut = new Cutting(writer);
+                chunker.reset();
+                chunker.feed(tar.content(), cut);
+                chunker.finish(cut);
+                Manifest manifest = new Manifest(
+                        Sha256.named(cut.sha.digest()), member.get().size(), chunker.cutting(), cut.chunks);
+                files.add(new File(name, cut.kind, manifest));
+            }
+        }
+        if (!tar.hasEndMark()) {
+            throw invalid("ends too early");
+        }
+        if (files.isEmpty()) {
+            throw invalid("has no file");
+        }
+    }
+
+    /** The name of the next file; {@code tar -cf - .} begins each path with {@code ./}. */
+    private String name(String path) throws RefusedException {
+        String name = path.startsWith("./") ? path.substring(2) : path;
+        if (!ContentSlice.isName(name)) {
+            throw new RefusedException(
+                    Refusal.CONTENT_NAME_INVALID, "One of the files is called " + DisplayName.shown(name, SHOWN));
+        }
+        if (!names.add(name)) {
+            throw invalid("has two members in one place: " + name);
+        }
+        if (names.size() > Uploads.MAX_FILES) {
+            throw new RefusedException(Refusal.FILES_TOO_MANY, "There are more than " + Uploads.MAX_FILES + " files");
+        }
+        return name;
+    }
+
+    private static RefusedException invalid(String wrong) {
+        return new RefusedException(Refusal.ARCHIVE_INVALID, "The archive " + wrong);
+    }
+
+    /** After {@link #read}: the files, in the order of the archive. */
+    List<File> files() {
+        return files;
+    }
+
+    /** Hashes one file, and hands its chunks to the writer. */
+    private static final class Cutting implements Chunker.Sink {
+        private final ChunkWriter writer;
+        private final MessageDigest sha = Sha256.start();
+        private Kind kind = Kind.FILE;
+        private long chunks;
+
+        Cutting(ChunkWriter writer) {
+            this.writer = writer;
+        }
+
+        @Override
+        public void read(byte[] bytes, int off, int len) {
+            sha.update(bytes, off, len);
+        }
+
+        @Override
+        public void chunk(byte[] bytes, int off, int len) throws IOException {
+            if (chunks++ == 0) {
+                int end = off + Math.min(len, FileTypeDetector.LENGTH);
+                kind = FileTypeDetector.kind(Arrays.copyOfRange(bytes, off, end));
+            }
+            writer.put(bytes, off, len);
+        }
+    }
+}

@@ -1,0 +1,165 @@
+package org.bowline.content;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.tuple;
+import static org.awaitility.Awaitility.await;
+
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.util.Arrays;
+import java.util.List;
+import java.util.function.IntFunction;
+import org.bowline.api.Refusal;
+import org.bowline.api.RefusedException;
+import org.bowline.api.audit.AuditEvent;
+import org.bowline.api.content.CatalogItem;
+import org.bowline.api.content.HostContentStatus;
+import org.bowline.api.content.Kind;
+import org.bowline.api.content.Uploads;
+import org.bowline.api.group.Entry;
+import org.bowline.base.archive.TarHeader;
+import org.junit.jupiter.api.Test;
+
+/** Many files in one upload. */
+class FolderTest extends ContentSiteFixture {
+    private static final byte[] SMALL = Site.random(700, 1);
+
+    /** A tar archive that is being written. */
+    private static final class Tar {
+        private final ByteArrayOutputStream out = new ByteArrayOutputStream();
+
+        Tar file(String path, byte[] bytes) {
+            out.writeBytes(TarHeader.ofAnyPath(path, bytes.length));
+            out.writeBytes(Arrays.copyOf(bytes, bytes.length + TarHeader.padding(bytes.length)));
+            return this;
+        }
+
+        Tar files(int count, IntFunction<byte[]> bytes) {
+            for (int i = 0; i < count; i++) {
+                file("maps/" + i, bytes.apply(i));
+            }
+            return this;
+        }
+
+        byte[] end() {
+            return Arrays.copyOf(out.toByteArray(), out.size() + 2 * TarHeader.BLOCK);
+        }
+    }
+
+    private static Uploads.Unpacked unpack(Site.Node host, byte[] archive) throws IOException {
+        return host.uploads.unpack(new ByteArrayInputStream(archive), Site.ADMIN);
+    }
+
+    private static void assertRefused(Site.Node host, byte[] archive, Refusal refusal, String detail) {
+        assertThatThrownBy(() -> unpack(host, archive)).isInstanceOfSatisfying(RefusedException.class, e -> {
+            assertThat(e.refusal()).isEqualTo(refusal);
+            assertThat(e.detail()).contains(detail);
+        });
+        assertThat(host.catalog.items()).isEmpty();
+        assertThat(host.store.held()).isEmpty();
+        assertThat(host.store.layout().uploads()).isEmptyDirectory();
+        await().until(() -> host.store.space().used() == 0);
+    }
+
+    @Test
+    void manyFilesTakeFewCommitsAndOneAuditLineAndReachAFollower() throws Exception {
+        b.follow(a);
+
+        List<CatalogItem> items =
+                unpack(a, new Tar().files(600, i -> Site.random(100, i)).end()).items();
+
+        assertThat(a.listing.all().values().stream().map(Entry::revision).distinct())
+                .hasSize(2);
+        assertThat(a.audit.acts())
+                .containsExactly(
+                        AuditEvent.done(Site.ADMIN, "content.add", "", "600 files, 58.6 KiB, the first is maps/0"));
+        await().until(() -> b.store.held().size() == 600);
+        await().until(() -> a.sees(b, items.get(599))
+                .filter(HostContentStatus.SYNCED::equals)
+                .isPresent());
+        b.restart();
+        for (int i = 0; i < 600; i++) {
+            assertThat(b.bytes(items.get(i).digest())).isEqualTo(Site.random(100, i));
+        }
+    }
+
+    @Test
+    void eachFileBecomesWhatItWouldBeAlone() throws Exception {
+        byte[] gzip = Site.random(3 << 20, 2);
+        gzip[0] = 0x1f;
+        gzip[1] = (byte) 0x8b;
+        List<byte[]> files = List.of(gzip, Site.random(5 << 20, 3), new byte[0], TarHeader.of("provider.yaml", 0));
+
+        List<CatalogItem> items =
+                unpack(a, new Tar().files(files.size(), files::get).end()).items();
+
+        assertThat(items.get(3).kind()).isEqualTo(Kind.PROVIDER);
+        for (int i = 0; i < files.size(); i++) {
+            CatalogItem alone = b.upload("maps/" + i, files.get(i));
+            assertThat(items.get(i))
+                    .usingRecursiveComparison()
+                    .ignoringFields("addedOn", "addedAt")
+                    .isEqualTo(alone);
+            assertThat(a.bytes(alone.digest())).isEqualTo(files.get(i));
+        }
+    }
+
+    @Test
+    void onlyWhatChangedGetsANewRevisionAndEqualFilesShareAnItem() throws Exception {
+        unpack(a, new Tar().file("./a", SMALL).file("./K\u00fcste/b", SMALL).end());
+
+        Uploads.Unpacked again = unpack(
+                a, new Tar().file("a", new byte[5]).file("K\u00fcste/b", SMALL).end());
+
+        assertThat(again.items())
+                .extracting(CatalogItem::name, CatalogItem::revision)
+                .containsExactly(tuple("a", 2), tuple("K\u00fcste/b", 1));
+        assertThat(again.added()).isEqualTo(5);
+        assertThat(a.catalog.items()).hasSize(2);
+    }
+
+    @Test
+    void anArchiveThatIsCutOffAnywhereLeavesNothing() {
+        byte[] archive =
+                new Tar().file("a", SMALL).file("b", Site.random(700, 2)).end();
+
+        for (int length = 0; length <= archive.length - 2 * TarHeader.BLOCK; length += TarHeader.BLOCK / 2) {
+            assertRefused(a, Arrays.copyOf(archive, length), Refusal.ARCHIVE_INVALID, "ends too early");
+        }
+    }
+
+    @Test
+    void oneBadNameRefusesAllFiles() {
+        for (String name : List.of("../b", "/etc/b", "c//b", "c/./b", "b\nc", "x".repeat(201))) {
+            byte[] archive = new Tar().file("a", SMALL).file(name, SMALL).end();
+            assertRefused(a, archive, Refusal.CONTENT_NAME_INVALID, "One of the files is called");
+        }
+        for (String again : List.of("a", "./a")) {
+            byte[] archive = new Tar().file("a", SMALL).file(again, SMALL).end();
+            assertRefused(a, archive, Refusal.ARCHIVE_INVALID, "two members in one place: a");
+        }
+    }
+
+    @Test
+    void whatIsNoArchiveOfFilesIsRefused() {
+        assertRefused(a, SMALL, Refusal.ARCHIVE_INVALID, "is not one that tar -cf makes");
+        assertRefused(a, new Tar().end(), Refusal.ARCHIVE_INVALID, "has no file");
+    }
+
+    @Test
+    void tooManyFilesOrNamesOfTheSameBytesAreRefused() {
+        assertRefused(a, new Tar().files(2001, i -> new byte[0]).end(), Refusal.FILES_TOO_MANY, "more than 2000");
+        assertRefused(a, new Tar().files(101, i -> SMALL).end(), Refusal.FILES_TOO_MANY, "would have 101 names");
+    }
+
+    @Test
+    void aFullStoreAndAFollowerTakeNothing() throws Exception {
+        byte[] archive = new Tar().files(3, i -> Site.random(1 << 20, i)).end();
+        b.follow(a);
+
+        assertRefused(site.host("small", 2 << 20), archive, Refusal.STORE_FULL, "Needs");
+        assertRefused(b, archive, Refusal.USE_THE_LEADER, "");
+    }
+}
