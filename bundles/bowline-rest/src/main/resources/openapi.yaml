@@ -504,15 +504,31 @@ paths:
                       noSpaceOn: {type: array, items: {$ref: '#/components/schemas/Shortage'}}
         default: {$ref: '#/components/responses/Problem'}
     put:
-      summary: Takes content in one go; ?name= names it.
+      summary: |
+        Takes content in one go; ?name= names it. With ?unpack=true the body is a tar archive of up to
+        2000 files, and each becomes an item that is named by its path:
+        `tar -cf - FOLDER | curl -T - '.../uploads?unpack=true'`. Of an archive that is not valid or
+        breaks off nothing is listed or kept.
       operationId: uploadByQuery
       x-bowline-role: operator
       parameters:
-        - {name: name, in: query, required: true, schema: {type: string}}
+        - {name: name, in: query, schema: {type: string}, description: Required without unpack.}
+        - {name: unpack, in: query, schema: {type: boolean}, description: Not with name or digest.}
         - {$ref: '#/components/parameters/digest'}
-      requestBody: {content: {application/octet-stream: {}}}
+      requestBody: {content: {application/octet-stream: {}, application/x-tar: {}}}
       responses:
-        '201': {description: Taken., content: {application/json: {schema: {$ref: '#/components/schemas/TakenItem'}}}}
+        '201':
+          description: 'Taken: the item, or with unpack one for each file.'
+          content:
+            application/json:
+              schema:
+                oneOf:
+                  - {$ref: '#/components/schemas/TakenItem'}
+                  - type: object
+                    required: [items, noSpaceOn]
+                    properties:
+                      items: {type: array, items: {$ref: '#/components/schemas/ContentItem'}}
+                      noSpaceOn: {type: array, items: {$ref: '#/components/schemas/Shortage'}}
         default: {$ref: '#/components/responses/Problem'}
   /uploads/{id}:
     parameters:

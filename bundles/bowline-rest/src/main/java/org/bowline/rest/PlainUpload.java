@@ -19,7 +19,7 @@ import org.bowline.api.content.Uploads;
 import org.bowline.rest.http.Exchange;
 import org.bowline.rest.http.RestContext;
 
-/** Content that comes in one request, its bytes being the body; or the rest of it. */
+/** Content that comes in one request, its bytes being the body; or the rest of it; or many files as a tar archive. */
 final class PlainUpload {
     /** RFC 9530 and, spelled the same for this hash, RFC 3230. */
     private static final Pattern SHA256 = Pattern.compile("(?i)(?:^|,)\\s*sha-256=:?([A-Za-z0-9+/]{43}=):?");
@@ -43,6 +43,29 @@ final class PlainUpload {
         if (FORMS.stream().anyMatch(media::startsWith)) {
             throw new RefusedException(Refusal.UPLOAD_IS_FORM, "Its Content-Type is " + media);
         }
+        if (exchange.flag("unpack")) {
+            unpack(exchange);
+        } else {
+            takeFile(exchange);
+        }
+    }
+
+    private void unpack(Exchange exchange) throws IOException {
+        boolean named =
+                exchange.values().containsKey("id") || exchange.query("name").isPresent();
+        if (named
+                || expected(exchange).isPresent()
+                || exchange.header("Content-Range").isPresent()) {
+            throw Exchange.invalid("With unpack the archive names the files: send it whole, without name and digest");
+        }
+        Uploads.Unpacked unpacked = uploads.unpack(exchange.input(), exchange.actor());
+        exchange.answer(
+                HttpServletResponse.SC_CREATED,
+                new RestViews.Unpacked(
+                        unpacked.items().stream().map(ContentItem::of).toList(), catalog.shortages(unpacked.added())));
+    }
+
+    private void takeFile(Exchange exchange) throws IOException {
         String name = name(exchange);
         Optional<Digest> expected = expected(exchange);
         long coming = exchange.request().getContentLengthLong();

@@ -37,6 +37,13 @@ final class RestViews {
      */
     record Taken(@JsonUnwrapped ContentItem item, List<Catalog.Shortage> noSpaceOn) {}
 
+    /**
+     * The files of an archive that were taken in.
+     *
+     * @param noSpaceOn hosts on which they will not fit until something is freed there
+     */
+    record Unpacked(List<ContentItem> items, List<Catalog.Shortage> noSpaceOn) {}
+
     /** How far one content bundle is on one host. */
     record SyncRow(
             HostId host, Digest digest, @JsonUnwrapped HostContentStatus status) {}

@@ -22,7 +22,7 @@ import org.osgi.service.component.annotations.Reference;
  * an upload goes on at its offset, also after a restart. Or in one go: {@code curl -T FILE
  * https://HOST:5080/api/v1/uploads/NAME}, optionally with the digest that is expected in {@code ?digest=sha256:…},
  * {@code Repr-Digest} or {@code Digest}; one that breaks off goes on with {@code curl -C OFFSET}, where HEAD tells the
- * offset, or is sent again.
+ * offset, or is sent again. With {@code ?unpack=true} the body is a tar archive, and each of its files becomes an item.
  */
 @Component(service = Servlet.class)
 @RestServlet(servlet_pattern = {"/uploads", "/uploads/*"})

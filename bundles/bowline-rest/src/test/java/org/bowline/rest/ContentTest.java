@@ -238,6 +238,18 @@ class ContentTest {
     }
 
     @Test
+    void takesTheFilesOfAnArchiveWhichAloneNamesThem() throws Exception {
+        byte[] archive = "maps/a\nmaps/b".getBytes(StandardCharsets.US_ASCII);
+        api.content.shortages = List.of(new Catalog.Shortage(FakePairing.SELF, "beta", 6, 1));
+
+        assertThat(TestApi.problem(put("/uploads/f?unpack=true", archive))).isEqualTo("request-invalid");
+        var taken = TestApi.json(put("/uploads?unpack=true", archive));
+
+        assertThat(taken.path("items").findValuesAsText("name")).containsExactly("maps/a", "maps/b");
+        assertThat(taken.at("/noSpaceOn/0/name").asText()).isEqualTo("beta");
+    }
+
+    @Test
     void aFormIsRefusedWithTheCommandThatSendsTheFile() throws Exception {
         for (String form : List.of("application/x-www-form-urlencoded", "Multipart/form-data")) {
             HttpResponse<String> refused = api.send(api.as("operator", "/uploads/f")
