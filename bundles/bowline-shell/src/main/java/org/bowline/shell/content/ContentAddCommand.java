@@ -7,6 +7,7 @@ import java.io.InterruptedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import org.apache.karaf.shell.api.action.Argument;
@@ -29,16 +30,24 @@ import org.bowline.shell.command.UsageException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * {@code content:add}: uploads a file of this machine. The agent itself reads it, so no byte goes through the shell.
+ * {@code content:add}: uploads a file of this machine, or all files of a folder. The agent itself reads them, so no
+ * byte goes through the shell.
  */
 @Service
-@Command(scope = "content", name = "add", description = "Adds a file of this machine to the group's content.")
+@Command(
+        scope = "content",
+        name = "add",
+        description = "Adds a file of this machine, or all files of a folder, to the group's content.")
 public final class ContentAddCommand extends DetailCommand {
-    @Argument(name = "file", description = "On the agent's machine.", multiValued = true, valueToShowInHelp = "")
+    @Argument(
+            name = "file",
+            description = "A file or a folder on the agent's machine.",
+            multiValued = true,
+            valueToShowInHelp = "")
     @Completion(FileCompleter.class)
     List<String> words = List.of();
 
-    @Option(name = "--name", description = "What people call it; the file's name if left out.")
+    @Option(name = "--name", description = "What people call it; the name of the file or folder if left out.")
     @Nullable
     String name;
 
@@ -52,22 +61,58 @@ public final class ContentAddCommand extends DetailCommand {
     @Override
     protected int run(CommandOutput out) throws Exception {
         Path path = session().currentDir().resolve(required(words, "file")).normalize();
+        requireFormat();
+        return Files.isDirectory(path) ? addFolder(out, path) : addFile(out, path);
+    }
+
+    /** Each file becomes an item, named by the folder and its path in it. */
+    private int addFolder(CommandOutput out, Path path) throws Exception {
+        if (digest != null) {
+            throw new UsageException("A folder has no digest: leave --digest out.");
+        }
+        String called = name == null ? Objects.toString(path.getFileName(), "") : name;
+        FolderArchive folder = FolderArchive.of(path, called);
+        int count = folder.members().size();
+        String what = "%d %s, %s".formatted(count, count == 1 ? "file" : "files", ByteSizeText.text(folder.size()));
+        if (dry) {
+            check(out, called, folder.size());
+            out.line("%s, would be added below %s/.", what, called);
+            return OK;
+        }
+        ProgressBar progress = new ProgressBar(out);
+        Uploads.Unpacked unpacked;
+        try (InputStream bytes = new ProgressInput(folder.open(), called, folder.size(), progress)) {
+            unpacked = service(Uploads.class).unpack(bytes, out.actor());
+        } finally {
+            progress.end();
+        }
+        warn(out, unpacked.added());
+        List<ContentItem> items = unpacked.items().stream().map(ContentItem::of).toList();
+        print(out, items, () -> out.line("Added %s, below %s/.", what, called));
+        return OK;
+    }
+
+    /** Only an upload tells whether it would be refused. */
+    private void check(CommandOutput out, String called, long size) throws IOException {
+        Uploads uploads = service(Uploads.class);
+        uploads.cancel(
+                uploads.create(called, OptionalLong.of(size), out.actor()).id());
+        warn(out, size);
+    }
+
+    private int addFile(CommandOutput out, Path path) throws Exception {
         if (!Files.isRegularFile(path) || !Files.isReadable(path)) {
             throw new UsageException("The agent cannot read a file " + path + ".");
         }
-        requireFormat();
         String called = name == null ? path.getFileName().toString() : name;
         long size = Files.size(path);
         Uploads.Announced file = new Uploads.Announced(called, OptionalLong.of(size), expected());
-        Uploads uploads = service(Uploads.class);
         if (dry) {
-            // Only an upload tells whether it would be refused.
-            uploads.cancel(uploads.create(called, file.length(), out.actor()).id());
-            warn(out, size);
+            check(out, called, size);
             out.line("%s would be added as %s.", ByteSizeText.text(size), called);
             return OK;
         }
-        CatalogItem item = upload(out, uploads, path, file);
+        CatalogItem item = upload(out, service(Uploads.class), path, file);
         print(
                 out,
                 ContentItem.of(item),
@@ -133,7 +178,7 @@ public final class ContentAddCommand extends DetailCommand {
             }
             int part = super.read(into, offset, length);
             count += Math.max(part, 0);
-            progress.at(what, count, total);
+            progress.at(what, Math.min(count, total), total); // an archive has headers besides the files
             return part;
         }
     }

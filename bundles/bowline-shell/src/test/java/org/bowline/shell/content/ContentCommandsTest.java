@@ -1,9 +1,11 @@
 package org.bowline.shell.content;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -134,6 +136,48 @@ class ContentCommandsTest {
         assertThat(ran.error()).isEmpty();
         assertThat(ran.out()).startsWith("Added added, revision 1, 4.0 KiB, sha256:cc");
         assertThat(content.acts).containsExactly("added 5 bytes as big one");
+    }
+
+    @Test
+    void addTakesAllFilesOfAFolderInOneAct() throws Exception {
+        Path folder = base.resolve("maps");
+        Files.writeString(Files.createDirectories(folder.resolve("north")).resolve("b.txt"), "bb");
+        Files.writeString(folder.resolve("a.txt"), "a");
+
+        Ran dry = shell.run("", "content:add", folder.toString(), "--dry-run", "--name", "sea");
+        Ran ran = shell.run("", "content:add", folder.toString());
+
+        assertThat(dry.out()).isEqualTo("2 files, 3 B, would be added below sea/.\n");
+        assertThat(ran.out()).isEqualTo("Added 2 files, 3 B, below maps/.\n");
+        assertThat(content.acts).containsExactly("cancelled", "added a as maps/a.txt", "added bb as maps/north/b.txt");
+    }
+
+    @Test
+    void addRefusesAFolderWithoutFilesOrWithOneThatCannotBeRead() throws Exception {
+        Path folder = Files.createDirectories(base.resolve("maps"));
+        assertThat(shell.run("", "content:add", folder.toString()).error()).contains("There is no file in");
+
+        Files.writeString(folder.resolve("a.txt"), "a");
+        Files.createSymbolicLink(folder.resolve("gone"), base.resolve("nowhere"));
+        Ran ran = shell.run("", "content:add", folder.toString());
+
+        assertThat(ran.code()).isEqualTo(2);
+        assertThat(ran.error()).contains("cannot read a file " + folder.resolve("gone"));
+        assertThat(content.acts).isEmpty();
+    }
+
+    @Test
+    void aFileThatChangesWhileItsFolderIsReadFailsTheUpload() throws Exception {
+        Path file = Files.createDirectories(base.resolve("maps")).resolve("a.txt");
+        for (String changed : List.of("a", "aaa")) {
+            Files.writeString(file, "aa");
+            try (InputStream archive =
+                    FolderArchive.of(base.resolve("maps"), "maps").open()) {
+                Files.writeString(file, changed);
+
+                assertThatThrownBy(archive::readAllBytes).hasMessageContaining("a.txt has changed");
+            }
+        }
     }
 
     @Test
