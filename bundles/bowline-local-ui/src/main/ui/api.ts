@@ -42,6 +42,7 @@ export type {
   SetupView as Setup,
   SyncRow,
   TokenView as Token,
+  Unpacked,
   UploadRow as OpenUpload,
 } from 'rest';
 

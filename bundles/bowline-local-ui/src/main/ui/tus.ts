@@ -1,9 +1,9 @@
-import type { Shortage } from './api';
+import type { Shortage, Unpacked } from './api';
 import { away, csrfToken, problemOf, proven, refused, told, url } from './http';
 
 /** A client for tus 1.0: an upload goes on at the offset that the agent answers. */
 const TUS = '1.0.0';
-const SLICE = 8 << 20; // bytes; what one interruption may cost
+export const SLICE = 8 << 20; // bytes; what one interruption may cost
 
 interface Answer {
   status: number;
@@ -49,6 +49,17 @@ export async function append(
   };
   const answer = await send('PATCH', address, headers, slice, (sent) => progress(from + sent), stop);
   return Number(answer.header('Upload-Offset') ?? from + slice.size);
+}
+
+/** Sends a tar archive, of which each file becomes an item. This is no part of tus: it cannot go on. */
+export async function unpack(
+  archive: File,
+  progress: (bytes: number) => void,
+  stop: AbortSignal,
+): Promise<Unpacked> {
+  const headers = { 'Content-Type': 'application/x-tar' };
+  const answer = await send('PUT', url('/uploads?unpack=true'), headers, archive, progress, stop);
+  return JSON.parse(answer.text) as Unpacked;
 }
 
 /** Drops what the agent has of it, if it still has any. */

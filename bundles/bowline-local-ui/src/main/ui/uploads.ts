@@ -1,5 +1,6 @@
 import { useEffect, useState } from 'preact/hooks';
 import type { Problem, Shortage } from './api';
+import { tar, type Picked } from './folders';
 import { problem, told } from './http';
 import { refresh } from './live';
 import * as tus from './tus';
@@ -27,16 +28,19 @@ export interface Upload {
   resumed: boolean;
   noSpaceOn: Shortage[];
   problem: Problem | null;
+  /** Only if the file is an archive of small files: their digests, once the agent has them. */
+  digests?: string[];
 }
 
 const FRESH = { offset: 0, bytesPerSecond: 0, resumed: false, noSpaceOn: [], problem: null };
-const TRIES = 5; // of one request, before a person must decideion
+const TRIES = 5; // of one request, before a person must decide
 const uploads = new Map<string, Upload>();
 const stops = new Map<string, AbortController>();
 /** Files that were chosen again while they were being cancelled. */
 const chosen = new Map<string, File>();
 const listeners = new Set<() => void>();
 let running = false;
+let archives = 0;
 
 addEventListener('beforeunload', (event) => {
   if ([...uploads.values()].some(({ state }) => state === 'waiting' || state === 'sending')) {
@@ -94,8 +98,29 @@ async function onTheirWay(): Promise<string[]> {
   return (locks.held ?? []).map((lock) => lock.name ?? '');
 }
 
-/** Takes files in; one that was begun before goes on where it stopped. */
-export function add(files: Iterable<File>) {
+/** Takes files in. Small ones go together in one request; others alone, so that they can go on. */
+export function add(files: Picked[]) {
+  const small = files.filter(({ file }) => file.size < tus.SLICE);
+  if (small.length > 1) {
+    const key = `bowline.archive ${Date.now()} ${archives++}`;
+    const file = tar(small, title(small));
+    uploads.set(key, { ...FRESH, key, file, state: 'waiting', digests: [] });
+  }
+  addAlone(files.filter(({ file }) => small.length === 1 || file.size >= tus.SLICE).map(renamed));
+}
+
+/** Such as "12 files of maps". */
+function title(files: Picked[]): string {
+  const folder = files[0].path.split('/')[0];
+  const shared = files.every(({ path }) => path.startsWith(`${folder}/`));
+  return shared ? `${files.length} files of ${folder}` : `${files.length} files`;
+}
+
+const renamed = ({ path, file }: Picked) =>
+  path === file.name ? file : new File([file], path, { lastModified: file.lastModified });
+
+/** A file that was begun before goes on where it stopped. */
+function addAlone(files: File[]) {
   for (const file of files) {
     const key = `bowline.upload ${file.name} ${file.size} ${file.lastModified}`;
     const known = uploads.get(key);
@@ -144,7 +169,7 @@ function forget(key: string) {
   localStorage.removeItem(key);
   const again = chosen.get(key);
   chosen.delete(key);
-  if (again) add([again]);
+  if (again) addAlone([again]);
   else tell();
 }
 
@@ -167,10 +192,7 @@ async function send(upload: Upload) {
   stops.set(key, stop);
   change(key, { state: 'sending' });
   try {
-    const [address, from] = await begin(key, file, stop.signal);
-    change(key, { offset: from, resumed: from > 0 });
-    await sendSlices(key, file, address, from, stop.signal);
-    localStorage.removeItem(key);
+    await (upload.digests ? sendArchive : sendFile)(key, file, stop.signal);
     change(key, { state: 'done', offset: file.size, bytesPerSecond: 0 });
     await refresh(['content', 'sync']).catch(() => {});
   } catch (error) {
@@ -180,6 +202,19 @@ async function send(upload: Upload) {
     stops.delete(key);
     if (uploads.get(key)?.state === 'cancelling') void cancel(key);
   }
+}
+
+async function sendFile(key: string, file: File, stop: AbortSignal) {
+  const [address, from] = await begin(key, file, stop);
+  change(key, { offset: from, resumed: from > 0 });
+  await sendSlices(key, file, address, from, stop);
+  localStorage.removeItem(key);
+}
+
+async function sendArchive(key: string, file: File, stop: AbortSignal) {
+  const unpack = () => tus.unpack(file, progressOf(key, file, 0), stop);
+  const { items, noSpaceOn } = await patiently(unpack, stop);
+  change(key, { digests: items.map((item) => item.digest), noSpaceOn });
 }
 
 /** Only the question is asked again: each order to create one may leave an upload behind. */
@@ -193,14 +228,18 @@ async function begin(key: string, file: File, stop: AbortSignal): Promise<[strin
   return [address, 0];
 }
 
-async function sendSlices(key: string, file: File, to: string, from: number, stop: AbortSignal) {
+function progressOf(key: string, file: File, from: number) {
   const began = performance.now();
-  const progress = (offset: number) => {
+  return (offset: number) => {
     const passed = (performance.now() - began) / 1000;
     const last = offset >= file.size;
     const bytesPerSecond = passed > 0.5 ? (offset - from) / passed : 0;
     change(key, { offset, bytesPerSecond, state: last ? 'verifying' : 'sending' });
   };
+}
+
+async function sendSlices(key: string, file: File, to: string, from: number, stop: AbortSignal) {
+  const progress = progressOf(key, file, from);
   let offset = from;
   while (offset < file.size) {
     offset = await patiently(async (again) => {

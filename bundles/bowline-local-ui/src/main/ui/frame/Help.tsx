@@ -36,6 +36,7 @@ const TOPICS: Record<string, Topic> = {
       'now. Each host checks the digest of what it got.',
     commands: {
       'content:add FILE': 'a file of the agent’s machine',
+      'content:add FOLDER': 'all files in it, in one act',
       'content:list': 'what there is',
       'content:sync': 'which host has what',
       'content:uploads': 'what has not ended yet',

@@ -1,5 +1,8 @@
-import { useState } from 'preact/hooks';
+import { useMemo, useState } from 'preact/hooks';
+import type { ContentItem } from '../../api';
 import { bytes, many } from '../../format';
+import { Button } from '../../parts/Button';
+import { Field } from '../../parts/Field';
 import { Icon } from '../../parts/Icon';
 import { Views, type View } from '../../parts/Views';
 import { leaderLost, leaderOf, groupRole, useStore, type State } from '../../store';
@@ -11,6 +14,8 @@ import { SyncTable } from './SyncTable';
 import { UploadButton } from './UploadButton';
 import { UploadList } from './UploadList';
 
+const PAGE = 100; // rows; drawing thousands at each change would stall the page
+
 type Way = 'list' | 'matrix' | 'table';
 
 const VIEWS: View<Way>[] = [
@@ -21,7 +26,6 @@ const VIEWS: View<Way>[] = [
 
 export function Content() {
   const state = useStore();
-  const [view, setView] = useState<Way>('list');
   const closed = cannotUpload(state);
   const sizes = new Map(state.content.map((item) => [item.digest, item.size]));
   const size = [...sizes.values()].reduce((sum, one) => sum + one, 0);
@@ -36,21 +40,47 @@ export function Content() {
               : 'What is uploaded on the leader reaches every host of the group.'}
           </p>
         </div>
-        <UploadButton text="Upload" closed={closed} />
+        <div class="head-actions">
+          <UploadButton text="Upload" closed={closed} />
+          <UploadButton text="Upload folder" closed={closed} folder />
+        </div>
       </div>
       <UploadList />
       <OtherUploads />
-      {state.content.length === 0 ? (
-        <Empty closed={closed} />
-      ) : (
-        <section class="card flush" aria-label="Content bundles">
-          <Views views={VIEWS} view={view} onView={setView} />
-          {view === 'list' && <ContentList />}
-          {view === 'matrix' && <Matrix />}
-          {view === 'table' && <SyncTable />}
-        </section>
-      )}
+      {state.content.length === 0 ? <Empty closed={closed} /> : <Bundles all={state.content} />}
     </DropZone>
+  );
+}
+
+function Bundles({ all }: { all: ContentItem[] }) {
+  const [view, setView] = useState<Way>('list');
+  const [search, setSearch] = useState('');
+  const [most, setMost] = useState(PAGE);
+  const found = useMemo(
+    () => all.filter(({ name }) => name.toLowerCase().includes(search.toLowerCase())),
+    [all, search],
+  );
+  const content = useMemo(() => found.slice(0, most), [found, most]);
+  return (
+    <section class="card flush bundles" aria-label="Content bundles">
+      <Views views={VIEWS} view={view} onView={setView} />
+      {(all.length > PAGE || search !== '') && (
+        <div class="filters">
+          <Field label="Name contains" value={search} onInput={setSearch} />
+          <span class="hint" role="status">
+            Showing {content.length} of {found.length}
+          </span>
+        </div>
+      )}
+      {view === 'list' && <ContentList content={content} />}
+      {view === 'matrix' && <Matrix content={content} />}
+      {view === 'table' && <SyncTable content={content} />}
+      {content.length < found.length && (
+        <div class="more">
+          <Button onClick={() => setMost(most + PAGE)}>Show more</Button>
+        </div>
+      )}
+    </section>
   );
 }
 
@@ -75,7 +105,7 @@ function Empty({ closed }: { closed: string | null }) {
       <p>
         {closed
           ? `What is uploaded on the leader appears here. ${closed}`
-          : 'Drop files anywhere on this page, or click Upload: images, charts, or any other file.'}
+          : 'Drop files or folders anywhere on this page, or click Upload: images, charts, or any other file.'}
       </p>
     </section>
   );

@@ -10,8 +10,7 @@ import { Menu } from '../../parts/Menu';
 import { self, useStore, type State } from '../../store';
 import { cannotUpload } from './Content';
 
-export function ContentList() {
-  const { content } = useStore();
+export function ContentList({ content }: { content: ContentItem[] }) {
   const [asked, ask] = useState<ContentItem | null>(null);
   return (
     <div class="scroll" tabIndex={0} role="group" aria-label="Content bundles">

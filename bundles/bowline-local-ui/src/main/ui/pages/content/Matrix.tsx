@@ -14,8 +14,8 @@ const LEAN = 130; // how far the last host's name leans out
 type Asked = { item: ContentItem; host: HostRow } | null;
 
 /** Bundles down, hosts across, one square each. The table view says the same in words. */
-export function Matrix() {
-  const { hosts, content, holdings } = useStore();
+export function Matrix({ content }: { content: ContentItem[] }) {
+  const { hosts, holdings } = useStore();
   const [asked, ask] = useState<Asked>(null);
   const width = LEFT + hosts.length * STEP + LEAN;
   const height = TOP + content.length * STEP + 8;

@@ -12,8 +12,8 @@ const MANY = 30;
 type Asked = { item: ContentItem; host: HostRow } | null;
 
 /** The matrix in words. */
-export function SyncTable() {
-  const { hosts, content, holdings } = useStore();
+export function SyncTable({ content }: { content: ContentItem[] }) {
+  const { hosts, holdings } = useStore();
   const [asked, ask] = useState<Asked>(null);
   const table = useMemo(
     () => (

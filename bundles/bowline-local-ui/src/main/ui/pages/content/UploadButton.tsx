@@ -1,4 +1,5 @@
 import { useRef } from 'preact/hooks';
+import { picked } from '../../folders';
 import { Button } from '../../parts/Button';
 import { add } from '../../uploads';
 
@@ -7,9 +8,11 @@ interface Props {
   text: string;
   /** Why this host takes no uploads. */
   closed: string | null;
+  /** Whether a folder is chosen instead of files. */
+  folder?: boolean;
 }
 
-export function UploadButton({ text, closed }: Props) {
+export function UploadButton({ text, closed, folder }: Props) {
   const input = useRef<HTMLInputElement>(null);
   return (
     <>
@@ -18,12 +21,19 @@ export function UploadButton({ text, closed }: Props) {
         type="file"
         multiple
         hidden
+        {...(folder && { webkitdirectory: true })}
         onChange={(event) => {
-          add(Array.from(event.currentTarget.files ?? []));
+          add(Array.from(event.currentTarget.files ?? []).map(picked));
           event.currentTarget.value = '';
         }}
       />
-      <Button kind="primary" icon="upload" reason={closed} onClick={() => input.current?.click()}>
+      <Button
+        kind={folder ? 'plain' : 'primary'}
+        icon="upload"
+        reason={closed}
+        reasonAs={folder ? 'tip' : 'note'}
+        onClick={() => input.current?.click()}
+      >
         {text}
       </Button>
     </>

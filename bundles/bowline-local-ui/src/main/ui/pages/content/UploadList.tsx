@@ -97,15 +97,17 @@ function Replicated({ upload, state }: { upload: Upload; state: State }) {
   const item = state.content
     .filter((one) => one.name === upload.file.name && one.size === upload.file.size)
     .at(-1);
-  const held = state.hosts.filter(
-    (host) => item && state.holdings.of(item.digest, host.id)?.state === 'synced',
+  const digests = upload.digests ?? (item ? [item.digest] : []);
+  const listed = digests.length > 0;
+  const held = state.hosts.filter((host) =>
+    digests.every((digest) => state.holdings.of(digest, host.id)?.state === 'synced'),
   ).length;
-  const all = item && held >= state.hosts.length;
+  const all = listed && held >= state.hosts.length;
   return (
     <Chip
       tone={all ? 'good' : 'busy'}
       icon={all ? 'check' : 'sync'}
-      text={item ? `verified, replicated ${held} of ${many(state.hosts.length, 'host')}` : 'verified'}
+      text={listed ? `verified, replicated ${held} of ${many(state.hosts.length, 'host')}` : 'verified'}
     />
   );
 }

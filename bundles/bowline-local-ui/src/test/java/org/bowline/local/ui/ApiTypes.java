@@ -42,6 +42,7 @@ final class ApiTypes {
             "org.bowline.rest.RestViews$Hosts",
             "org.bowline.rest.RestViews$SetAsideRow",
             "org.bowline.rest.RestViews$Taken",
+            "org.bowline.rest.RestViews$Unpacked",
             "org.bowline.rest.RestViews$Unsynced",
             "org.bowline.rest.SetAsideServlet$AsideView",
             "org.bowline.rest.UploadsServlet$UploadRow",

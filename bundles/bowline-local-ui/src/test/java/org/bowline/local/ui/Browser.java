@@ -3,6 +3,7 @@ package org.bowline.local.ui;
 import static java.time.ZoneOffset.UTC;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.ConnectException;
@@ -18,6 +19,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.assertj.core.api.ListAssert;
 import org.awaitility.Awaitility;
 import org.awaitility.core.ThrowingRunnable;
@@ -254,9 +256,9 @@ final class Browser implements AutoCloseable {
         }
     }
 
-    void choose(Path file) {
+    void choose(Path... files) {
         HtmlFileInput input = page.querySelector("input[type=file]");
-        act(() -> input.setFiles(file.toFile()));
+        act(() -> input.setFiles(Stream.of(files).map(Path::toFile).toArray(File[]::new)));
     }
 
     /** Waits until the rows of the table of that name, cells parted by a bar, are as told. */

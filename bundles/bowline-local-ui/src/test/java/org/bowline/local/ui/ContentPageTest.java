@@ -2,10 +2,12 @@ package org.bowline.local.ui;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -29,6 +31,40 @@ class ContentPageTest extends PageTest {
                         .last()
                         .asString()
                         .contains("notes.txt", "file", "11 B", "1 of 1 host", "by admin"));
+    }
+
+    @Test
+    void smallFilesGoTogetherInOneArchive() throws Exception {
+        agent.state.set("leader-alone");
+        String name = "tides".repeat(30);
+        browser.open("/content");
+        browser.see("No content yet");
+
+        browser.choose(
+                Files.writeString(files.resolve("notes.txt"), "tide tables"),
+                Files.writeString(files.resolve(name), "high"));
+
+        browser.see("2 files", "verified, replicated 1 of 1 host");
+        browser.seeRows(
+                "Content bundles",
+                rows -> rows.anyMatch(row -> row.startsWith("notes.txt") && row.contains("11 B"))
+                        .anyMatch(row -> row.startsWith(name) && row.contains("4 B")));
+    }
+
+    @Test
+    void aLongListIsShownInPartsAndCanBeSearched() throws Exception {
+        agent.state.set("leader");
+        ObjectNode content = agent.state.get("content").deepCopy();
+        ObjectNode first = (ObjectNode) content.at("/items/0");
+        ArrayNode items = content.putArray("items");
+        IntStream.range(0, 1000).forEach(i -> items.add(first.deepCopy().put("name", "maps/%03d".formatted(i))));
+        agent.state.put("content", content);
+        browser.open("/content");
+        browser.see("Showing 100 of 1000");
+
+        browser.type("Name contains", "MAPS/99");
+
+        browser.see("Showing 10 of 10", "maps/999");
     }
 
     @Test

@@ -13,6 +13,7 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import org.bowline.base.archive.TarReader;
 
 /** {@code /api/v1/*} with answers of the state; acts move the state on. */
 final class FakeApi extends HttpServlet {
@@ -218,6 +219,10 @@ final class FakeApi extends HttpServlet {
             answer(response, 200, open);
             return;
         }
+        if (call.equals("PUT /uploads")) {
+            unpack(request, response);
+            return;
+        }
         if (call.equals("POST /uploads")) {
             String name = request.getHeader("Upload-Metadata").split(" ")[1];
             String id = "u" + uploads.size();
@@ -265,6 +270,20 @@ final class FakeApi extends HttpServlet {
         }
         response.setHeader("Upload-Offset", String.valueOf(upload.offset()));
         response.setStatus(204);
+    }
+
+    /** Reads the archive as the agent does. */
+    private void unpack(HttpServletRequest request, HttpServletResponse response) throws IOException {
+        TarReader tar = new TarReader(request.getInputStream(), IOException::new, path -> true);
+        for (var member = tar.next(); member.isPresent(); member = tar.next()) {
+            long length = tar.content().readAllBytes().length;
+            Upload upload = new Upload(member.get().path(), length, length);
+            uploads.put("u" + uploads.size(), upload);
+            list(upload);
+        }
+        ObjectNode unpacked = state.get("content").deepCopy();
+        unpacked.putArray("noSpaceOn");
+        answer(response, 201, unpacked);
     }
 
     /** Refused once with what the state says. */

@@ -1,0 +1,68 @@
+/** Folders that are chosen or dropped, and the tar archive in which many files go to the agent. */
+
+/** A file with its path, which becomes the name of the content. */
+export interface Picked {
+  path: string;
+  file: File;
+}
+
+const BLOCK = 512; // bytes
+
+export const picked = (file: File): Picked => ({ path: file.webkitRelativePath || file.name, file });
+
+/** All files that were dropped, also those in folders. Call it before the event ends. */
+export async function dropped(transfer: DataTransfer): Promise<Picked[]> {
+  const entries = Array.from(transfer.items).flatMap((item) => item.webkitGetAsEntry() ?? []);
+  return entries.length > 0 ? below(entries) : Array.from(transfer.files).map(picked);
+}
+
+function below(entries: FileSystemEntry[]): Promise<Picked[]> {
+  const found = entries.map(async (entry): Promise<Picked[]> => {
+    if (entry.isDirectory) return children(entry as FileSystemDirectoryEntry).then(below);
+    const file = await new Promise<File>((ok, fail) => (entry as FileSystemFileEntry).file(ok, fail));
+    return [{ path: entry.fullPath.slice(1), file }];
+  });
+  return Promise.all(found).then((lists) => lists.flat());
+}
+
+/** A browser hands them out in parts, and the last one is empty. */
+async function children(folder: FileSystemDirectoryEntry): Promise<FileSystemEntry[]> {
+  const reader = folder.createReader();
+  let all: FileSystemEntry[] = [];
+  for (;;) {
+    const part = await new Promise<FileSystemEntry[]>((ok, fail) => reader.readEntries(ok, fail));
+    if (part.length === 0) return all;
+    all = all.concat(part);
+  }
+}
+
+/** The browser reads the files only while it sends the archive. */
+export function tar(files: Picked[], name: string): File {
+  const parts = files.flatMap(({ path, file }) => {
+    const long = new TextEncoder().encode(path); // GNU's long name takes any length and any script
+    return [
+      header('L', long.length),
+      long,
+      padding(long.length),
+      header('0', file.size),
+      file,
+      padding(file.size),
+    ];
+  });
+  return new File([...parts, new Uint8Array(2 * BLOCK)], name);
+}
+
+const padding = (size: number) => new Uint8Array(-size & (BLOCK - 1));
+
+function header(kind: string, size: number) {
+  const block = new Uint8Array(BLOCK);
+  const put = (at: number, text: string) => block.set(new TextEncoder().encode(text), at);
+  put(0, 'file');
+  put(100, '0000644'); // mode
+  put(124, size.toString(8).padStart(11, '0'));
+  put(148, ' '.repeat(8)); // the checksum counts its own field as blanks
+  put(156, kind);
+  put(257, 'ustar  ');
+  put(148, block.reduce((sum, byte) => sum + byte, 0).toString(8));
+  return block;
+}
