@@ -3,16 +3,20 @@ package org.bowline.itests;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.http.HttpRequest.BodyPublishers;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import org.bowline.base.archive.TarHeader;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
@@ -213,6 +217,33 @@ class ContentIT {
         }
         site.awaitSynced();
         assertThat(Site.digestOf(c, digest)).isEqualTo(digest);
+    }
+
+    @Test
+    @Order(7)
+    void aThousandSmallFilesReachEveryHostInOneAct() throws Exception {
+        ByteArrayOutputStream tar = new ByteArrayOutputStream();
+        for (int i = 0; i < 1000; i++) {
+            byte[] bytes = ("file " + i).getBytes(StandardCharsets.US_ASCII);
+            tar.writeBytes(TarHeader.of("maps/" + i, bytes.length));
+            tar.writeBytes(Arrays.copyOf(bytes, TarHeader.BLOCK));
+        }
+        int before = a.rest().get("/content").path("items").size();
+        assertThat(unpack(tar).refusal()).as("without its end").isEqualTo("archive-invalid");
+        assertThat(a.rest().get("/content").path("items")).hasSize(before);
+        tar.writeBytes(new byte[2 * TarHeader.BLOCK]);
+
+        JsonNode items = unpack(tar).body().path("items");
+
+        assertThat(items).hasSize(1000);
+        site.awaitSynced();
+        String last = items.get(999).path("digest").asText();
+        assertThat(Site.digestOf(b, last)).isEqualTo(last);
+        assertThat(b.rest().get("/content").path("items")).hasSize(before + 1000);
+    }
+
+    private static Rest.Answer unpack(ByteArrayOutputStream tar) throws IOException {
+        return a.rest().send("PUT", "/uploads?unpack=true", BodyPublishers.ofByteArray(tar.toByteArray()));
     }
 
     private static java.net.http.HttpRequest.BodyPublisher body() {
