@@ -4,13 +4,16 @@ import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Random;
+import java.util.stream.Stream;
 import org.bowline.api.Actor;
 import org.bowline.api.content.CatalogItem;
 import org.bowline.api.content.Digest;
@@ -22,7 +25,9 @@ import org.bowline.api.group.Member;
 import org.bowline.api.identity.Endpoint;
 import org.bowline.api.identity.TrustedHost;
 import org.bowline.api.peers.ProtocolHandler;
+import org.bowline.base.file.AtomicFiles;
 import org.bowline.content.catalog.ContentSlice;
+import org.bowline.content.chunk.Chunk;
 import org.bowline.content.chunk.ChunkList;
 import org.bowline.content.chunk.Manifest;
 import org.bowline.content.chunk.Sha256;
@@ -130,12 +135,7 @@ final class Site implements AutoCloseable {
             group = new MemoryGroup(world, member);
             presence = new MemoryPresence(board, identity.id(), "boot-" + name);
             listing = new ContentSlice(group);
-            store = DiskContentStore.at(data.resolve("store"), quota);
-            uploads = new DiskUploads(store, listing, group, audit);
-            sync = new ContentSync(store, listing, group, peers, presence, audit, TransferRateLimit.unlimited());
-            catalog = new GroupCatalog(group, listing, sync, audit);
-            peers.host(new ContentServer(store));
-            sync.start();
+            start();
         }
 
         /** Puts another handler before the content's. */
@@ -148,9 +148,54 @@ final class Site implements AutoCloseable {
             store.close();
         }
 
-        /** As an agent that was killed and started again. */
+        /** As an agent that was stopped and started again. */
         void restart() throws Exception {
             stop();
+            start();
+        }
+
+        /**
+         * As an agent that was killed and started again: it finds the files that were there before anything could be
+         * put in order. References are copied first, because what they need was written before them.
+         */
+        void kill() throws Exception {
+            Path root = data.resolve("store");
+            Path image = Files.createDirectories(data.resolve("image"));
+            List<Path> parts = list(root);
+            parts.sort(
+                    Comparator.comparing(part -> !part.getFileName().toString().startsWith("refs")));
+            for (Path part : parts) {
+                copy(part, image.resolve(part.getFileName()));
+            }
+            stop();
+            AtomicFiles.deleteTree(root);
+            Files.move(image, root);
+            start();
+        }
+
+        private static List<Path> list(Path directory) throws IOException {
+            try (Stream<Path> all = Files.list(directory)) {
+                return new ArrayList<>(all.toList());
+            }
+        }
+
+        private static void copy(Path from, Path to) throws IOException {
+            try {
+                Files.copy(from, to);
+                for (Path inner : Files.isDirectory(to) ? list(from) : List.<Path>of()) {
+                    copy(inner, to.resolve(inner.getFileName()));
+                }
+            } catch (NoSuchFileException e) {
+                AtomicFiles.deleteTree(to); // it was deleted meanwhile
+            }
+        }
+
+        @Override
+        public String toString() {
+            return member.facts().name();
+        }
+
+        private void start() throws IOException {
             store = DiskContentStore.at(data.resolve("store"), quota);
             uploads = new DiskUploads(store, listing, group, audit);
             sync = new ContentSync(store, listing, group, peers, presence, audit, TransferRateLimit.unlimited());
@@ -193,13 +238,23 @@ final class Site implements AutoCloseable {
 
         /** Turns one bit of each of its chunks on this host's disk. */
         void damageChunks(CatalogItem item) throws IOException {
-            try (ChunkList.Opened opened = store.manifests().open(item.manifest())) {
-                ChunkList list = opened.chunks();
-                for (var next = list.next(); next.isPresent(); next = list.next()) {
-                    String name = next.get().digest().hex();
-                    damage("chunks/" + name.substring(0, 2) + "/" + name);
+            store.manifests().open(item.manifest()).chunks().forEach(this::damage);
+        }
+
+        /** The same for the chunk that has the byte at that offset. */
+        void damageChunkAt(CatalogItem item, long offset) throws IOException {
+            try (ChunkList list = store.manifests().open(item.manifest()).chunks()) {
+                Chunk chunk = list.next().orElseThrow();
+                for (long end = chunk.length(); end <= offset; end += chunk.length()) {
+                    chunk = list.next().orElseThrow();
                 }
+                damage(chunk);
             }
+        }
+
+        private void damage(Chunk chunk) throws IOException {
+            String name = chunk.digest().hex();
+            damage("chunks/" + name.substring(0, 2) + "/" + name);
         }
 
         void damageManifest(CatalogItem item) throws IOException {

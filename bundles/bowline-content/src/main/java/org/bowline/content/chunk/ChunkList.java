@@ -1,6 +1,7 @@
 package org.bowline.content.chunk;
 
 import java.io.BufferedInputStream;
+import java.io.ByteArrayInputStream;
 import java.io.Closeable;
 import java.io.DataInputStream;
 import java.io.EOFException;
@@ -64,6 +65,11 @@ public final class ChunkList implements Closeable {
         } catch (NoSuchFileException e) {
             return bare(InputStream.nullInputStream(), 0);
         }
+    }
+
+    /** The same for a list in memory. */
+    public static ChunkList bare(byte[] entries) {
+        return bare(new ByteArrayInputStream(entries), entries.length / Chunk.ENCODED);
     }
 
     private static ChunkList bare(InputStream stream, long chunks) {

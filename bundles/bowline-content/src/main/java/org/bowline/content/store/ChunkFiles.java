@@ -39,6 +39,11 @@ public final class ChunkFiles {
         return sizeOf(layout.chunk(chunk.digest())) == chunk.length();
     }
 
+    /** Whether there is a file for that chunk. */
+    public boolean exists(Digest digest) {
+        return Files.exists(layout.chunk(digest));
+    }
+
     /**
      * Whether the chunk is here, for a caller that relies on it: the sweep that runs now spares it. For later sweeps
      * the caller has noted before that it needs the chunk.

@@ -26,6 +26,7 @@ import org.bowline.api.identity.Host;
 import org.bowline.base.thread.NamedThreads;
 import org.bowline.content.chunk.Chunk;
 import org.bowline.content.chunk.ChunkList;
+import org.bowline.content.chunk.Sha256;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.ConfigurationPolicy;
@@ -70,6 +71,8 @@ public final class DiskContentStore implements ContentStore {
     private final ContentReferences<ContentReference> refs;
     private final ContentReferences<CatalogItem> fetches;
     private final GarbageCollector sweeper;
+    private final ArrivingChunks arriving = new ArrivingChunks();
+    private final RunningUpload runningUpload;
     private final Set<ChunkBatch> batches = ConcurrentHashMap.newKeySet();
     private final AtomicBoolean sweepWanted = new AtomicBoolean();
     private final ExecutorService forcing =
@@ -97,6 +100,7 @@ public final class DiskContentStore implements ContentStore {
         layout = new StoreLayout(root);
         layout.prepare();
         capacity = new StoreCapacity(root, quota);
+        runningUpload = new RunningUpload(layout);
         Optional<Long> noted = layout.takeUsage();
         chunks = new ChunkFiles(layout, capacity, gate, unforced);
         manifests = new ManifestFiles(layout, capacity, gate, new ParallelForce(forcing));
@@ -116,6 +120,7 @@ public final class DiskContentStore implements ContentStore {
     /** Waits for the threads, because an interrupt would close files. */
     @Deactivate
     public void close() throws InterruptedException, IOException {
+        runningUpload.close();
         capacity.stopCounting();
         sweeper.stop();
         for (ExecutorService threads : List.of(sweeping, forcing)) {
@@ -165,6 +170,21 @@ public final class DiskContentStore implements ContentStore {
         }
     }
 
+    /** Reads a whole chunk and verifies it; empty if it is not here, or damaged. */
+    public Optional<byte[]> readChunk(Digest digest) throws IOException {
+        Optional<byte[]> bytes = Optional.empty();
+        try {
+            bytes = Optional.of(Files.readAllBytes(layout.chunk(digest)))
+                    .filter(read -> Sha256.digest(read, 0, read.length).equals(digest));
+        } catch (IOException e) {
+            LOG.debug("{} cannot be read", digest, e);
+        }
+        if (bytes.isEmpty()) {
+            checks.chunk(digest);
+        }
+        return bytes;
+    }
+
     @Override
     public Space space() {
         try {
@@ -194,6 +214,16 @@ public final class DiskContentStore implements ContentStore {
 
     public ChunkFiles chunks() {
         return chunks;
+    }
+
+    /** The chunks that other hosts are sending right now. */
+    public ArrivingChunks arriving() {
+        return arriving;
+    }
+
+    /** The chunks of the upload that other hosts may fetch already. */
+    public RunningUpload runningUpload() {
+        return runningUpload;
     }
 
     public ManifestFiles manifests() {

@@ -2,36 +2,76 @@ package org.bowline.content.sync;
 
 import java.io.Closeable;
 import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Comparator;
+import java.util.Deque;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
 import org.bowline.api.content.Digest;
 import org.bowline.content.chunk.Chunk;
 import org.bowline.content.chunk.ChunkList;
 import org.bowline.content.store.ChunkBatch;
-import org.bowline.content.store.ChunkFiles;
+import org.bowline.content.store.DiskContentStore;
 
 /**
  * The chunks of one content that are still missing, for several {@link ChunkFetcher}s. It reads the manifest on the
- * way, so that a large one is never in memory. Safe for use by any thread.
+ * way, so that a large one is never in memory. The list of a running upload comes in parts. Safe for use by any thread.
  */
 final class ChunkQueue implements Closeable {
-    private final ChunkList list;
-    private final ChunkFiles files;
+    private static final int LOOK_AHEAD = 16; // chunks
+
+    private final DiskContentStore store;
     private final FetchProgress progress;
 
     // Guarded by this.
-    private final Set<Digest> fetching = new HashSet<>();
-    private final NavigableMap<Long, Chunk> again = new TreeMap<>(); // in the order of failures
+    private final Deque<ChunkList> lists = new ArrayDeque<>();
+    private final EarlierVersion earlier;
+    private final Map<Digest, MissingChunk> fetching = new LinkedHashMap<>(); // in the order of the content
+    private final NavigableMap<Long, MissingChunk> again = new TreeMap<>(); // in the order of failures
     private long failures;
-    private boolean readToEnd;
+    private boolean complete;
 
-    ChunkQueue(ChunkList list, ChunkFiles files, FetchProgress progress) {
-        this.list = list;
-        this.files = files;
+    ChunkQueue(DiskContentStore store, FetchProgress progress) {
+        this.store = store;
         this.progress = progress;
+        this.earlier = new EarlierVersion(store);
+    }
+
+    /** The next chunks of the content; this queue closes the list. */
+    synchronized void add(ChunkList list) {
+        lists.add(list);
+        notifyAll();
+    }
+
+    /** No more chunks will be added. */
+    synchronized void complete() {
+        complete = true;
+        notifyAll();
+    }
+
+    /** How many chunks were added and not looked at yet. */
+    synchronized long unread() {
+        return lists.stream().mapToLong(ChunkList::left).sum();
+    }
+
+    /** Whether all chunks so far were looked at, and more are to come. */
+    synchronized boolean waitsForUpload() {
+        return !complete && lists.isEmpty();
+    }
+
+    /** Waits at most that long for chunks that were not looked at; answers false if none will come. */
+    synchronized boolean awaitUnread(Duration limit) throws InterruptedException {
+        if (waitsForUpload()) {
+            TimeUnit.NANOSECONDS.timedWait(this, limit.toNanos());
+        }
+        return !complete || !lists.isEmpty();
     }
 
     /** Starts to ask one host. */
@@ -41,9 +81,9 @@ final class ChunkQueue implements Closeable {
 
     /**
      * Chooses what one host is asked for. It looks at each failed chunk only once, because a host may lack thousands.
-     * One thread.
      */
     final class Visit {
+        // Guarded by the queue.
         private final Set<Digest> lacking = new HashSet<>();
         private long seen; // the last failure that was looked at
 
@@ -54,11 +94,11 @@ final class ChunkQueue implements Closeable {
          *
          * @param batch gets the chunks that are here already, but that a power cut could still take
          */
-        Optional<Chunk> next(ChunkBatch batch) throws IOException {
+        Optional<MissingChunk> next(ChunkBatch batch) throws IOException {
             synchronized (ChunkQueue.this) {
                 for (var failed = again.higherEntry(seen); failed != null; failed = again.higherEntry(seen)) {
                     seen = failed.getKey();
-                    if (!lacking.contains(failed.getValue().digest())) {
+                    if (!lacking.contains(failed.getValue().chunk().digest())) {
                         again.remove(seen);
                         return Optional.of(failed.getValue());
                     }
@@ -68,26 +108,47 @@ final class ChunkQueue implements Closeable {
         }
 
         /** The host does not have it. */
-        void lacks(Chunk chunk) {
-            lacking.add(chunk.digest());
-            failed(chunk);
+        void lacks(MissingChunk missing) {
+            synchronized (ChunkQueue.this) {
+                lacking.add(missing.chunk().digest());
+                failed(missing);
+            }
         }
 
         /** Whether the host had all that it was asked for. */
         boolean hadAll() {
-            return lacking.isEmpty();
+            synchronized (ChunkQueue.this) {
+                return lacking.isEmpty();
+            }
         }
     }
 
-    private Optional<Chunk> unread(ChunkBatch batch) throws IOException {
-        for (var chunk = list.next(); chunk.isPresent(); chunk = list.next()) {
-            if (!fetching.contains(chunk.get().digest()) && !files.hold(chunk.get(), batch)) {
-                fetching.add(chunk.get().digest());
-                return chunk;
+    private Optional<MissingChunk> unread(ChunkBatch batch) throws IOException {
+        for (; !lists.isEmpty(); lists.remove().close()) {
+            ChunkList list = lists.element();
+            for (var next = list.next(); next.isPresent(); next = list.next()) {
+                Chunk chunk = next.get();
+                if (fetching.containsKey(chunk.digest()) || store.chunks().hold(chunk, batch)) {
+                    earlier.present(chunk);
+                } else {
+                    MissingChunk missing = earlier.missing(chunk);
+                    fetching.put(chunk.digest(), missing);
+                    return Optional.of(missing);
+                }
             }
         }
-        readToEnd = true;
         return Optional.empty();
+    }
+
+    /**
+     * Finds the next missing chunks if none is known, as before the first host answers. Then there is something to
+     * probe another host with.
+     */
+    synchronized void lookAhead(ChunkBatch batch) throws IOException {
+        int count = fetching.isEmpty() ? LOOK_AHEAD : 0;
+        for (int i = 0; i < count; i++) {
+            unread(batch).ifPresent(this::failed);
+        }
     }
 
     /** The chunk is stored. */
@@ -96,23 +157,35 @@ final class ChunkQueue implements Closeable {
         progress.received(chunk.length());
     }
 
-    /** Another host has to be asked for it. */
-    synchronized void failed(Chunk chunk) {
-        again.put(++failures, chunk);
+    /** It has to be asked for, or asked for again. */
+    synchronized void failed(MissingChunk missing) {
+        again.put(++failures, missing);
+    }
+
+    /** Whether chunks are known to be missing. */
+    synchronized boolean isFetching() {
+        return !fetching.isEmpty();
+    }
+
+    /** A long chunk among those asked for that is not the next to arrive; empty if none was asked for. */
+    synchronized Optional<Chunk> ahead() {
+        int count = Math.min(fetching.size(), ChunkFetcher.MAX_ASKED);
+        return fetching.values().stream()
+                .skip(count / 4)
+                .limit(count / 4 + 1)
+                .map(MissingChunk::chunk)
+                .max(Comparator.comparingInt(Chunk::length));
     }
 
     /** Whether nothing is left to fetch. */
     synchronized boolean isDrained() {
-        return readToEnd && fetching.isEmpty();
-    }
-
-    /** Whether no chunk is left to ask for now. One that is being fetched may still fail, and come back. */
-    synchronized boolean isEmpty() {
-        return readToEnd && again.isEmpty();
+        return complete && lists.isEmpty() && fetching.isEmpty();
     }
 
     @Override
     public synchronized void close() throws IOException {
-        list.close();
+        for (ChunkList list : lists) {
+            list.close();
+        }
     }
 }

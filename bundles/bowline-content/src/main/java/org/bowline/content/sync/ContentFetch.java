@@ -2,16 +2,12 @@ package org.bowline.content.sync;
 
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.InterruptedIOException;
-import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Future;
 import java.util.function.LongSupplier;
-import java.util.stream.Stream;
 import org.bowline.api.content.CatalogItem;
+import org.bowline.api.content.Kind;
 import org.bowline.api.group.Entry;
 import org.bowline.api.identity.HostId;
 import org.bowline.content.catalog.WantedContent;
@@ -29,14 +25,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Fetches one content: first its manifest, then the chunks that are missing, over several channels at once, and last it
- * writes the reference by which the content counts as held. If it fails on the way, what was fetched stays on disk.
+ * Fetches one content: first its manifest, then the chunks that are missing, and last it writes the reference by which
+ * the content counts as held. If it fails on the way, what was fetched stays on disk.
  */
 final class ContentFetch {
     private static final Logger LOG = LoggerFactory.getLogger(ContentFetch.class);
-    private static final int MIN_CHANNELS = 2; // one reads while the other verifies
-    private static final int MAX_CHANNELS = 4;
-    private static final long BYTES_PER_CHANNEL = 4L << 20; // for less another channel is not worth it
+    private static final int KEY = 12; // hex digits of the digest that name the content in presence
 
     private final WantedContent wanted;
     private final CatalogItem item;
@@ -102,10 +96,6 @@ final class ContentFetch {
         stopped = true;
     }
 
-    boolean isStopped() {
-        return stopped;
-    }
-
     /** Whether the store was told to keep what this fetch needs. */
     boolean isRegistered() {
         return registered;
@@ -149,7 +139,7 @@ final class ContentFetch {
     }
 
     private void fetchManifest() throws IOException {
-        for (HostId host : sources.holders(item, Set.of())) {
+        for (HostId host : sources.candidates(sources.holders(item), Set.of())) {
             try (ManifestFiles.Draft draft = store.manifests().draft()) {
                 if (!stopped && sources.ask(host, client -> receiveManifest(client, draft))) {
                     draft.keep(item.manifest(), () -> store.fetches().put(item.digest(), item));
@@ -181,36 +171,30 @@ final class ContentFetch {
         counted = true;
         store.require(missing, promised.getAsLong());
         if (missing > 0) {
-            try (ChunkList.Opened opened = store.manifests().open(item.manifest());
-                    ChunkQueue queue = new ChunkQueue(opened.chunks(), store.chunks(), progress)) {
-                fetchAll(queue, channels(missing));
-            }
+            transfer(missing);
             if (missing(found) > 0) {
                 throw new NoSourceException();
             }
         }
     }
 
-    /** Several channels help also if there is only one host to ask. */
-    private int channels(long missing) {
-        int most = Math.max(MIN_CHANNELS, Math.min(MAX_CHANNELS, sources.count(item)));
-        return (int) Math.max(1, Math.min(most, missing / BYTES_PER_CHANNEL));
+    private void transfer(long missing) throws IOException {
+        var job = new BulkScheduler.Job(
+                urgency(), item.size(), item.digest().hex().substring(0, KEY));
+        var content = new ChunkTransfer.Content(job, missing, () -> sources.holders(item), progress);
+        try (ChunkQueue queue = new ChunkQueue(store, progress)) {
+            queue.add(store.manifests().open(item.manifest()).chunks());
+            queue.complete();
+            new ChunkTransfer(content, queue, store, sources, threads, () -> stopped).run();
+        }
     }
 
-    private void fetchAll(ChunkQueue queue, int channels) throws IOException {
-        List<ChunkFetcher> workers = Stream.generate(() -> new ChunkFetcher(this, queue, store, sources))
-                .limit(channels)
-                .toList();
-        try {
-            for (Future<?> done : threads.invokeAll(workers)) {
-                done.get();
-            }
-        } catch (ExecutionException e) {
-            throw e.getCause() instanceof IOException io ? io : new IOException(e);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new InterruptedIOException("interrupted");
+    private BulkScheduler.Urgency urgency() {
+        if (!wanted.view().voters().contains(item.addedOn())) {
+            return BulkScheduler.Urgency.BROUGHT;
         }
+        boolean code = item.kind() == Kind.AGENT || item.kind() == Kind.PROVIDER;
+        return code ? BulkScheduler.Urgency.CODE : BulkScheduler.Urgency.UPLOADED;
     }
 
     /** Bytes that are not here; equal chunks in a row count once. */

@@ -14,6 +14,8 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.bowline.api.Actor;
 import org.bowline.api.Refusal;
 import org.bowline.api.audit.Audit;
@@ -45,17 +47,25 @@ final class ContentSources {
     private static final Duration PAUSE = Duration.ofSeconds(2);
     private static final Duration SLOW_PAUSE = Duration.ofSeconds(30);
     private static final Duration WRONG_BYTES_PAUSE = Duration.ofMinutes(5);
+    private static final Duration FAR = Duration.ofMillis(12); // there and back; a LAN takes less than 1 ms
+    private static final Duration PINGING = Duration.ofMillis(150); // a busy host answers some pings late
+    private static final Duration DISTANCE_VALID = Duration.ofMinutes(1);
+    private static final Duration PROBE_VALID = Duration.ofMinutes(5);
     private static final Duration MAX_IDLE = Duration.ofSeconds(10);
 
     private final Group group;
     private final Peers peers;
     private final HostContentReports reports;
+    private final TransferReports transfers;
+    private final BulkScheduler scheduler = new BulkScheduler();
     private final Audit audit;
     private final TransferRateLimit rate;
     private final Map<HostId, Long> avoidedUntil = new ConcurrentHashMap<>(); // nano time
     private final Set<HostId> busy = ConcurrentHashMap.newKeySet(); // closed the channel at the last attempt
     private final Map<HostId, AtomicInteger> uses = new ConcurrentHashMap<>();
     private final Map<HostId, Deque<Idle>> idle = new ConcurrentHashMap<>(); // the newest first
+    private final Map<HostId, Distance> distances = new ConcurrentHashMap<>();
+    private final Map<HostId, Probe> probes = new ConcurrentHashMap<>();
     private final Set<ContentClient> inUse = ConcurrentHashMap.newKeySet();
 
     /** A host at one moment: the number of its uses changes while others are compared. */
@@ -63,6 +73,12 @@ final class ContentSources {
 
     /** A channel that was done with at that nano time. */
     private record Idle(ContentClient client, long since) {}
+
+    /** What was measured at that nano time. */
+    private record Distance(boolean far, long at) {}
+
+    /** The bytes a second at which a host answered a probe, at that nano time. */
+    private record Probe(double rate, long at) {}
 
     /** What one host is asked for. */
     interface Request {
@@ -92,6 +108,7 @@ final class ContentSources {
         this.group = group;
         this.peers = peers;
         this.reports = reports;
+        this.transfers = reports.transfers();
         this.audit = audit;
         this.rate = rate;
     }
@@ -101,22 +118,32 @@ final class ContentSources {
         return group.view().name(host);
     }
 
+    TransferReports reports() {
+        return transfers;
+    }
+
+    BulkScheduler scheduler() {
+        return scheduler;
+    }
+
     /**
-     * Members worth asking for that content. First come those that report that they have it, the leader and the host
-     * that added it, then the others. Among equals those that are asked least come first.
+     * The hosts that report that they have that content, and the one that added it: its report may still be on its way.
      */
-    List<HostId> holders(CatalogItem item, Set<HostId> except) {
+    Set<HostId> holders(CatalogItem item) {
+        Set<HostId> holders = new HashSet<>(reports.holders(item));
+        holders.add(item.addedOn());
+        return holders;
+    }
+
+    /**
+     * All members that may be asked. First come the holders and the leader, then the others. Among equals those that
+     * are asked least come first.
+     */
+    List<HostId> candidates(Set<HostId> holders, Set<HostId> except) {
         GroupView view = group.view();
-        Set<HostId> unreachable = reports.unreachable();
-        Set<HostId> likely = new HashSet<>(reports.holders(item));
-        likely.add(item.addedOn());
+        Set<HostId> likely = new HashSet<>(holders);
         view.leader().ifPresent(likely::add);
-        List<Choice> choices = new ArrayList<>(view.members().stream()
-                .map(Member::id)
-                .filter(host -> !host.equals(view.self()))
-                .filter(host -> !except.contains(host))
-                .filter(host -> !avoided(host))
-                .filter(host -> !unreachable.contains(host))
+        List<Choice> choices = new ArrayList<>(askable(view, except)
                 .map(host -> new Choice(host, likely.contains(host), uses(host).get()))
                 .toList());
         Collections.shuffle(choices);
@@ -124,9 +151,45 @@ final class ContentSources {
         return choices.stream().map(Choice::host).toList();
     }
 
-    /** How many reachable hosts report that they have all of it. */
-    int count(CatalogItem item) {
-        return reports.holders(item).size();
+    /** The chain of the content with that key, as it is now. */
+    Chain chain(String key, Set<HostId> holders, Set<HostId> except) {
+        GroupView view = group.view();
+        return new Chain(
+                view.self(), askable(view, except).collect(Collectors.toSet()), holders, transfers.sources(key));
+    }
+
+    private Stream<HostId> askable(GroupView view, Set<HostId> except) {
+        Set<HostId> unreachable = reports.unreachable();
+        return view.members().stream()
+                .map(Member::id)
+                .filter(host -> !host.equals(view.self()) && !except.contains(host))
+                .filter(host -> !avoided(host) && !unreachable.contains(host));
+    }
+
+    /** Whether packets take so long to that host that TCP recovers slowly from losing one. May wait for the network. */
+    boolean isFar(ContentClient client) throws IOException {
+        Distance known = distances.get(client.peer());
+        if (known != null && System.nanoTime() - known.at() < DISTANCE_VALID.toNanos()) {
+            return known.far();
+        }
+        boolean far = true;
+        long deadline = System.nanoTime() + PINGING.toNanos();
+        while (far && deadline - System.nanoTime() > 0) {
+            far = client.ping().compareTo(FAR) >= 0;
+        }
+        distances.put(client.peer(), new Distance(far, System.nanoTime()));
+        return far;
+    }
+
+    /** A probe of that host has shown that it gives no more than about this rate. */
+    void probedInVain(HostId host, double rate) {
+        probes.put(host, new Probe(rate, System.nanoTime()));
+    }
+
+    /** Whether that host was probed lately and did not exceed this rate. Another probe would only take bandwidth. */
+    boolean wasNoFaster(HostId host, double rate) {
+        Probe last = probes.get(host);
+        return last != null && last.rate() <= rate && System.nanoTime() - last.at() < PROBE_VALID.toNanos();
     }
 
     /** Those items that a reachable host reports as Synced. */
@@ -155,7 +218,7 @@ final class ContentSources {
         try {
             client = open(host);
             boolean complete = request.send(client);
-            reusable = true;
+            reusable = client.isIdle();
             return complete;
         } catch (DiskException e) {
             throw e;
@@ -187,6 +250,11 @@ final class ContentSources {
         } else {
             busy.remove(host);
         }
+    }
+
+    /** Does not ask that host for a while, because another one is much faster. */
+    void avoidSlow(HostId host) {
+        avoid(host, SLOW_PAUSE);
     }
 
     /** Whether a reachable host has all of it, but serves too many others now. */

@@ -47,6 +47,7 @@ public final class ContentSync {
     private final Presence presence;
     private final HeldContentReconciler reconciler;
     private final FetchQueue fetches;
+    private final UploadPrefetcher prefetcher;
     private final HostContentReports reports;
     private final ContentReporter reporter;
     private final ChangeListeners listeners = new ChangeListeners();
@@ -74,7 +75,10 @@ public final class ContentSync {
         this.presence = presence;
         reconciler = new HeldContentReconciler(store, listing);
         reports = new HostContentReports(presence, listing);
-        fetches = new FetchQueue(store, new ContentSources(group, peers, reports, audit, rate), threads, this::wake);
+        ContentSources sources = new ContentSources(group, peers, reports, audit, rate);
+        fetches = new FetchQueue(store, sources, threads, this::wake);
+        prefetcher = new UploadPrefetcher(store, sources, threads);
+        store.runningUpload().onChange(loop::wake);
         reporter = new ContentReporter(
                 presence, fetches::status, () -> store.space().free(), System::nanoTime);
     }
@@ -91,6 +95,7 @@ public final class ContentSync {
     public void stop() throws InterruptedException {
         watches.forEach(Subscription::close);
         loop.close();
+        prefetcher.stop();
         fetches.stop();
         threads.shutdown();
         if (!threads.awaitTermination(STOP_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)) {
@@ -115,6 +120,7 @@ public final class ContentSync {
         WantedContent wanted = listing.wanted();
         Duration untilReport = IDLE;
         if (wanted.view().known()) { // if not, running fetches go on, and there is nothing new to report
+            prefetcher.run(wanted.view());
             fetches.run(wanted);
             untilReport = reporter.report(wanted);
         }
@@ -122,7 +128,8 @@ public final class ContentSync {
         if (changed) {
             return BETWEEN_CALLBACKS;
         }
-        return ReconcileLoop.sooner(untilReport, reconciled && fetches.isIdle() && !fetches.isWaiting() ? IDLE : BUSY);
+        boolean idle = reconciled && prefetcher.isIdle() && fetches.isIdle() && !fetches.isWaiting();
+        return ReconcileLoop.sooner(untilReport, idle ? IDLE : BUSY);
     }
 
     /** Answers false if it has to be tried again; that keeps nothing from being fetched. */

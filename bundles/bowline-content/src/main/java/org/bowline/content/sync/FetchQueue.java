@@ -138,8 +138,8 @@ final class FetchQueue {
     }
 
     /**
-     * First what has not failed yet, by priority, then what has waited longest. Otherwise content that nobody has any
-     * more could keep all else from being fetched.
+     * First what has not failed yet, by priority and size, then what has waited longest. Otherwise content that nobody
+     * has any more could keep all else from being fetched.
      *
      * @param failed must not change while the order is in use
      */
@@ -150,6 +150,8 @@ final class FetchQueue {
                     return failure == null ? Long.MIN_VALUE : failure.retryAt() - now;
                 })
                 .thenComparing(entry -> priority(entry.value()))
+                .thenComparingLong(
+                        entry -> isTiny(entry.value()) ? 0 : entry.value().size())
                 .thenComparingLong(Entry::revision);
     }
 

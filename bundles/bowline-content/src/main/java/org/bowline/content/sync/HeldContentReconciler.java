@@ -158,7 +158,8 @@ final class HeldContentReconciler {
                         "A part of {} is damaged or gone: fetching it again",
                         entry.value().name());
                 store.fetches().put(digest, held.get());
-                store.fetches().force(digest); // else a power cut could leave all of its chunks to the garbage collector
+                store.fetches()
+                        .force(digest); // else a power cut could leave all of its chunks to the garbage collector
                 store.refs().remove(digest);
             }
         }

@@ -39,6 +39,11 @@ public final class HostContentReports {
         this.listing = listing;
     }
 
+    /** What the hosts report about their running transfers. */
+    TransferReports transfers() {
+        return new TransferReports(presence);
+    }
+
     /** Hosts that do not answer the leaders. */
     Set<HostId> unreachable() {
         return presence.heard().entrySet().stream()

@@ -9,6 +9,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Future;
 import java.util.concurrent.Semaphore;
 import org.bowline.content.chunk.Chunk;
+import org.bowline.content.chunk.ChunkList;
 import org.bowline.content.chunk.Sha256;
 import org.bowline.content.store.ChunkBatch;
 import org.bowline.content.store.DiskContentStore;
@@ -26,6 +27,7 @@ final class ChunkWriter implements AutoCloseable {
     private final DiskContentStore store;
     private final UploadFiles files;
     private final ExecutorService thread;
+    private final ChunkList.Visitor stored;
     private final ChunkBatch batch;
     private final Semaphore waiting = new Semaphore(MAX_WAITING);
 
@@ -41,8 +43,11 @@ final class ChunkWriter implements AutoCloseable {
     /**
      * @param thread runs one task at a time, in order
      * @param noted bytes of the chunks that are noted already
+     * @param stored called for each chunk as soon as it can be read from the store
      */
-    ChunkWriter(DiskContentStore store, UploadFiles files, ExecutorService thread, long noted) {
+    ChunkWriter(
+            DiskContentStore store, UploadFiles files, ExecutorService thread, long noted, ChunkList.Visitor stored) {
+        this.stored = stored;
         this.store = store;
         this.files = files;
         this.thread = thread;
@@ -65,6 +70,7 @@ final class ChunkWriter implements AutoCloseable {
                 if (store.chunks().put(chunk, bytes, batch)) {
                     added += bytes.length;
                 }
+                stored.visit(chunk);
                 unforced += bytes.length;
                 if (unforced >= MAX_UNFORCED) {
                     force();

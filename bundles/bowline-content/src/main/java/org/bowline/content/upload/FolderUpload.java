@@ -53,7 +53,7 @@ final class FolderUpload {
     long read(InputStream archive) throws IOException {
         TarReader tar = new TarReader(archive, FolderUpload::invalid, path -> true); // see name()
         ExecutorService thread = Executors.newSingleThreadExecutor(new NamedThreads("bowline-content-upload"));
-        try (ChunkWriter writer = new ChunkWriter(store, directory, thread, 0)) {
+        try (ChunkWriter writer = new ChunkWriter(store, directory, thread, 0, chunk -> {})) {
             try {
                 readFiles(tar, writer);
             } finally {

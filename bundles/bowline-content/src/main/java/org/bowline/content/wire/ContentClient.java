@@ -1,5 +1,6 @@
 package org.bowline.content.wire;
 
+import java.io.ByteArrayOutputStream;
 import java.io.Closeable;
 import java.io.DataInputStream;
 import java.io.FilterInputStream;
@@ -7,13 +8,17 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.net.SocketTimeoutException;
+import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.List;
+import java.util.Optional;
 import java.util.function.LongSupplier;
 import org.bowline.api.content.Digest;
 import org.bowline.api.identity.HostId;
 import org.bowline.api.transport.Channel;
+import org.bowline.content.chunk.ChunkEncoding;
 import org.bowline.content.chunk.Sha256;
 
 /**
@@ -29,13 +34,16 @@ public final class ContentClient implements Closeable {
     private final Channel channel;
     private final DataInputStream in;
     private final OutputStream out;
-    private final byte[] question = new byte[ContentFrame.HEAD + Sha256.LENGTH];
-    private final Deque<Integer> open = new ArrayDeque<>();
+    private final Deque<Question> open = new ArrayDeque<>();
     private final TransferRateLimit rate;
     private final LongSupplier nanoTime;
+    private volatile boolean closed;
     private int next;
     private long started; // nano time at which the current answer was awaited
     private long received; // bytes of its payload
+
+    /** @param readable the best encoding that the answer may have */
+    private record Question(int id, ChunkEncoding readable) {}
 
     /** The peer answers, but far too slowly. */
     public static final class SlowException extends IOException {
@@ -83,6 +91,9 @@ public final class ContentClient implements Closeable {
 
     /** Takes the bytes of an answer. */
     public interface Sink {
+        /** The answer begins, or begins anew: bytes that came before do not count. Only that of a chunk may. */
+        default void begin(ChunkEncoding encoding) {}
+
         /**
          * The next bytes of the answer.
          *
@@ -133,19 +144,68 @@ public final class ContentClient implements Closeable {
         }
     }
 
+    /** Whether it is open, and every question was answered to its end. */
+    public boolean isIdle() {
+        return !closed && open.isEmpty();
+    }
+
     public void askManifest(Digest manifest) throws IOException {
-        ask(ContentFrame.GET_MANIFEST, manifest);
+        ask(ContentFrame.GET_MANIFEST, 0, Sha256.bytes(manifest), ChunkEncoding.RAW);
     }
 
-    public void askChunk(Digest chunk) throws IOException {
-        ask(ContentFrame.GET_CHUNK, chunk);
+    /**
+     * Asks for a chunk.
+     *
+     * @param readable the best encoding that the answer may have
+     * @param wait whether the peer is to wait some seconds for a chunk that it does not have yet
+     */
+    public void askChunk(Digest chunk, ChunkEncoding readable, boolean wait) throws IOException {
+        ByteBuffer digests = ByteBuffer.allocate((1 + readable.bases().size()) * Sha256.LENGTH);
+        digests.put(Sha256.bytes(chunk));
+        readable.bases().forEach(base -> digests.put(Sha256.bytes(base)));
+        int flags = (readable.compressed() ? ContentFrame.COMPRESSED : 0) | (wait ? ContentFrame.WAIT : 0);
+        ask(ContentFrame.GET_CHUNK, flags, digests.array(), readable);
     }
 
-    private void ask(int kind, Digest digest) throws IOException {
-        byte[] hash = Sha256.bytes(digest);
-        System.arraycopy(hash, 0, question, ContentFrame.HEAD, hash.length);
-        open.add(next);
-        ContentFrame.write(out, question, kind, 0, next++, hash.length);
+    /**
+     * Asks for the next chunks of a running upload, and waits for the answer. No other answer may be outstanding.
+     *
+     * @param from how many of its chunks are known already
+     * @return a bare list of chunks; empty if the upload has ended
+     */
+    public Optional<byte[]> uploadChunks(long number, long from) throws IOException {
+        byte[] payload = ByteBuffer.allocate(2 * Long.BYTES)
+                .putLong(number)
+                .putLong(from)
+                .array();
+        return call(ContentFrame.GET_UPLOAD, payload);
+    }
+
+    /** Measures the time until the peer answers. No other answer may be outstanding. */
+    public Duration ping() throws IOException {
+        long began = nanoTime.getAsLong();
+        call(ContentFrame.PING, new byte[0]);
+        return Duration.ofNanos(nanoTime.getAsLong() - began);
+    }
+
+    /** Asks a question whose answer fits into one frame. */
+    private Optional<byte[]> call(int kind, byte[] payload) throws IOException {
+        ask(kind, 0, payload, ChunkEncoding.RAW);
+        ByteArrayOutputStream answer = new ByteArrayOutputStream();
+        boolean complete = take((in, length) -> {
+            if (answer.size() + length > ContentFrame.MAX_PAYLOAD) {
+                throw new IOException("an answer that is too long");
+            }
+            answer.write(in.readNBytes(length));
+        });
+        return complete ? Optional.of(answer.toByteArray()) : Optional.empty();
+    }
+
+    private void ask(int kind, int flags, byte[] payload, ChunkEncoding readable) throws IOException {
+        byte[] frame = new byte[ContentFrame.HEAD + payload.length];
+        System.arraycopy(payload, 0, frame, ContentFrame.HEAD, payload.length);
+        open.add(new Question(next, readable));
+        ContentFrame.write(out, frame, kind, flags, next++, payload.length);
     }
 
     /**
@@ -155,29 +215,54 @@ public final class ContentClient implements Closeable {
      * @throws SlowException if it takes longer than any usable link needs
      */
     public boolean take(Sink sink) throws IOException {
-        int id = open.remove();
+        Question question = open.element();
         started = nanoTime.getAsLong();
         received = 0;
-        while (true) {
-            ContentFrame frame = ContentFrame.read(in);
-            if (frame.id() != id || (frame.flags() & ContentFrame.ENCODING) != 0) {
-                throw new IOException("an answer that was not asked for: " + frame);
+        ContentFrame last = read(question, sink);
+        for (int again = 1; last.kind() == ContentFrame.AGAIN; again++) {
+            if (again > ContentFrame.MAX_AGAIN) {
+                throw new IOException("an answer that begins anew too often");
             }
+            last = read(question, sink);
+        }
+        open.remove();
+        return last.kind() == ContentFrame.DATA;
+    }
+
+    /** Reads an answer from its beginning; returns the frame that ended it. */
+    private ContentFrame read(Question question, Sink sink) throws IOException {
+        for (boolean first = true; ; first = false) {
+            ContentFrame frame = ContentFrame.read(in);
+            ChunkEncoding encoding = encoding(frame, question);
             if (frame.kind() != ContentFrame.DATA) {
                 in.skipNBytes(frame.length());
-                return false;
+                return frame;
+            }
+            if (first) {
+                sink.begin(encoding);
             }
             sink.accept(in, frame.length());
             rate.take(frame.length());
             received += frame.length();
-            if ((frame.flags() & ContentFrame.LAST) != 0) {
-                return true;
+            if (frame.has(ContentFrame.LAST)) {
+                return frame;
             }
         }
     }
 
+    private static ChunkEncoding encoding(ContentFrame frame, Question question) throws IOException {
+        for (ChunkEncoding encoding : List.of(ChunkEncoding.RAW, ChunkEncoding.COMPRESSED, question.readable())) {
+            boolean named = (frame.flags() & ContentFrame.ENCODING) == ContentFrame.flags(encoding);
+            if (named && frame.id() == question.id() && question.readable().allows(encoding)) {
+                return encoding;
+            }
+        }
+        throw new IOException("an answer that was not asked for: " + frame);
+    }
+
     @Override
     public void close() {
+        closed = true;
         channel.close();
     }
 }

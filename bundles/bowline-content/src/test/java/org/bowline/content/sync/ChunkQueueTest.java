@@ -32,8 +32,10 @@ class ChunkQueueTest {
         Path list = Files.write(base.resolve("list"), entries.array());
         DiskContentStore store = DiskContentStore.at(base.resolve("store"), 0);
 
-        try (ChunkQueue queue = new ChunkQueue(ChunkList.bare(list), store.chunks(), new FetchProgress(MANY));
+        try (ChunkQueue queue = new ChunkQueue(store, new FetchProgress(MANY));
                 ChunkBatch batch = store.batch()) {
+            queue.add(ChunkList.bare(list));
+            queue.complete();
             assertThat(lacking(queue, batch)).isEqualTo(MANY);
             assertThat(lacking(queue, batch)).isEqualTo(MANY);
             assertThat(queue.isDrained()).isFalse();

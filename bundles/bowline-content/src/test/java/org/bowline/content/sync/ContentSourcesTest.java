@@ -83,7 +83,7 @@ class ContentSourcesTest {
         board.reachable(gone, false);
         sources.open(busy);
 
-        assertThat(sources.holders(item, Set.of())).containsExactly(free, busy, without);
+        assertThat(sources.candidates(sources.holders(item), Set.of())).containsExactly(free, busy, without);
     }
 
     @Test
@@ -93,12 +93,12 @@ class ContentSourcesTest {
         member(listed.revision() - 1);
         HostId gone = member(listed.revision());
         board.reachable(gone, false);
-        assertThat(sources.count(item)).isZero();
+        assertThat(sources.holders(item)).containsOnly(item.addedOn());
         assertThat(sources.held(List.of(listed))).isEmpty();
 
         board.reachable(gone, true);
 
-        assertThat(sources.count(item)).isOne();
+        assertThat(sources.holders(item)).containsOnly(item.addedOn(), gone);
         assertThat(sources.held(List.of(listed))).containsExactly(item.digest());
     }
 
@@ -123,13 +123,13 @@ class ContentSourcesTest {
     void aChoiceAmongManyReadsPresenceAsOftenAsOneAmongFew() throws IOException {
         CatalogItem item = listing.add(Listed.entry(1).value(), Listed.ADMIN);
         member(0);
-        sources.holders(item, Set.of());
+        sources.candidates(sources.holders(item), Set.of());
         int few = reads.getAndSet(0);
         for (int i = 0; i < 40; i++) {
             member(i);
         }
 
-        assertThat(sources.holders(item, Set.of())).hasSize(41);
+        assertThat(sources.candidates(sources.holders(item), Set.of())).hasSize(41);
 
         assertThat(reads).hasValue(few);
     }

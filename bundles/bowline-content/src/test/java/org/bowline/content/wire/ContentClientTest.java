@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicLong;
+import org.bowline.content.chunk.ChunkEncoding;
 import org.bowline.content.chunk.Sha256;
 import org.bowline.testkit.ScriptedChannel;
 import org.junit.jupiter.api.Test;
@@ -32,21 +33,15 @@ class ContentClientTest {
     private int take(byte[] answer, int most, Duration each) throws IOException {
         InputStream slow = new FilterInputStream(new ByteArrayInputStream(answer)) {
             @Override
-            public int read() throws IOException {
-                now.addAndGet(most == 1 ? each.toNanos() : 0);
-                return in.read();
-            }
-
-            @Override
             public int read(byte[] into, int off, int len) throws IOException {
-                now.addAndGet(each.toNanos());
+                now.addAndGet(len == ContentFrame.HEAD && most > 1 ? 0 : each.toNanos());
                 return in.read(into, off, Math.min(len, most));
             }
         };
         int[] taken = new int[1];
         ContentClient conversation =
                 new ContentClient(new ScriptedChannel(slow), TransferRateLimit.unlimited(), now::get);
-        conversation.askChunk(Sha256.digest(new byte[0], 0, 0));
+        conversation.askChunk(Sha256.digest(new byte[0], 0, 0), ChunkEncoding.RAW, false);
         conversation.take((in, n) -> {
             in.readFully(new byte[n]);
             taken[0] += n;

@@ -5,6 +5,10 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.List;
+import org.bowline.content.chunk.ChunkEncoding;
 import org.bowline.content.chunk.Sha256;
 import org.bowline.content.store.DiskContentStore;
 import org.bowline.testkit.Fuzz;
@@ -27,7 +31,7 @@ class ContentFuzzTest {
     @Test
     void anyQuestion(@TempDir Path data) throws Exception {
         DiskContentStore store = DiskContentStore.at(data, 0);
-        ContentServer server = new ContentServer(store);
+        ContentServer server = new ContentServer(store, Duration.ZERO);
 
         Fuzz.feed(
                 message -> {
@@ -35,6 +39,9 @@ class ContentFuzzTest {
                     return null;
                 },
                 frame(ContentFrame.GET_CHUNK, 0, HASH),
+                frame(ContentFrame.GET_CHUNK, ContentFrame.COMPRESSED, Arrays.copyOf(HASH, 2 * HASH.length)),
+                frame(ContentFrame.GET_UPLOAD, 0, new byte[2 * Long.BYTES]),
+                frame(ContentFrame.PING, 0),
                 frame(ContentFrame.GET_MANIFEST, 0, HASH));
         store.close();
     }
@@ -45,10 +52,16 @@ class ContentFuzzTest {
                 message -> {
                     ScriptedChannel channel = new ScriptedChannel(new ByteArrayInputStream(message));
                     ContentClient asker = new ContentClient(channel, TransferRateLimit.unlimited());
-                    asker.askChunk(Sha256.named(HASH));
+                    asker.askChunk(Sha256.named(HASH), new ChunkEncoding(true, List.of(Sha256.named(HASH))), true);
                     return asker.take((in, length) -> in.skipNBytes(length));
                 },
                 frame(ContentFrame.DATA, ContentFrame.LAST, (byte) 'a', (byte) 'b'),
+                frame(ContentFrame.DATA, ContentFrame.LAST | ContentFrame.COMPRESSED | ContentFrame.DIFFERENCE, (byte)
+                        'a'),
+                ByteBuffer.allocate(2 * ContentFrame.HEAD)
+                        .put(frame(ContentFrame.AGAIN, 0))
+                        .put(frame(ContentFrame.NOT_HERE, 0))
+                        .array(),
                 frame(ContentFrame.NOT_HERE, 0));
     }
 }

@@ -1,0 +1,192 @@
+package org.bowline.content.sync;
+
+import java.io.IOException;
+import java.io.InterruptedIOException;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.Executor;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+import org.bowline.api.identity.HostId;
+import org.bowline.content.store.ChunkBatch;
+import org.bowline.content.store.DiskContentStore;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Brings the chunks of a {@link ChunkQueue} to this host, with one {@link Download} after another. Large content comes
+ * through a {@link Chain}, and the source is changed if it is slow. Small content comes straight from a host that has
+ * it. If no such host is left, all others are asked for what they have.
+ */
+final class ChunkTransfer {
+    private static final Logger LOG = LoggerFactory.getLogger(ChunkTransfer.class);
+    private static final long SMALL = 1L << 20; // bytes; for so few a chain takes longer to form than it saves
+    private static final long LARGE = 8L << 20; // bytes; from here on more channels may be worth their handshakes
+    private static final Duration TICK = Duration.ofMillis(200);
+    private static final Duration MAX_SILENCE = Duration.ofMillis(4500); // an honest host gives up waiting after 4 s
+    private static final Duration MIN_STAY = Duration.ofSeconds(1); // until the reports of others show the last move
+    private static final Duration MAX_FINISH = Duration.ofSeconds(2); // before it gives way to a more urgent transfer
+    private static final int MIN_FORCED = 4; // chunks
+
+    /**
+     * What is transferred.
+     *
+     * @param missing about how many bytes
+     * @param holders the hosts that have all of it now
+     */
+    record Content(BulkScheduler.Job job, long missing, Supplier<Set<HostId>> holders, FetchProgress progress) {}
+
+    private final Content content;
+    private final ChunkQueue queue;
+    private final DiskContentStore store;
+    private final ContentSources sources;
+    private final Executor threads;
+    private final BooleanSupplier stopped;
+    private final boolean chained;
+    private final Set<HostId> passedOver = new HashSet<>(); // in the chain
+    private final Set<HostId> lacking = new HashSet<>();
+    private @Nullable HostId next; // the source that the last download ended for
+
+    ChunkTransfer(
+            Content content,
+            ChunkQueue queue,
+            DiskContentStore store,
+            ContentSources sources,
+            Executor threads,
+            BooleanSupplier stopped) {
+        this.content = content;
+        this.queue = queue;
+        this.store = store;
+        this.sources = sources;
+        this.threads = threads;
+        this.stopped = stopped;
+        this.chained = content.missing() > SMALL;
+    }
+
+    /**
+     * Waits until all chunks are on the disk, no host is left to ask, or it is stopped.
+     *
+     * @throws ContentSources.DiskException if this host cannot store them
+     */
+    void run() throws IOException {
+        try (ChunkBatch batch = store.batch()) {
+            if (chained) {
+                sources.scheduler().add(content.job());
+            }
+            try {
+                downloadAll(batch);
+            } finally {
+                sources.reports().fetchesNoMore(content.job().key());
+                sources.scheduler().remove(content.job());
+            }
+            force(batch, 0);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new InterruptedIOException("interrupted");
+        }
+    }
+
+    private void downloadAll(ChunkBatch batch) throws IOException, InterruptedException {
+        while (!stopped.getAsBoolean() && !queue.isDrained()) {
+            if (chained && !sources.scheduler().awaitTurn(content.job(), TICK)) {
+                next = null; // the chain will be another by then
+                continue;
+            }
+            Set<HostId> holders = content.holders().get();
+            Optional<HostId> inChain =
+                    Optional.ofNullable(next).or(() -> chain(holders).flatMap(Chain::source));
+            Optional<HostId> host = inChain.or(
+                    () -> sources.candidates(holders, lacking).stream().findFirst());
+            if (host.isEmpty()) {
+                return;
+            }
+            next = null;
+            if (inChain.isPresent()) {
+                sources.reports().fetchesFrom(content.job().key(), host.get());
+            }
+            download(host.get(), inChain.isPresent() && !holders.contains(host.get()), batch);
+        }
+    }
+
+    private Optional<Chain> chain(Set<HostId> holders) {
+        return chained ? Optional.of(sources.chain(content.job().key(), holders, passedOver)) : Optional.empty();
+    }
+
+    private void download(HostId host, boolean relayed, ChunkBatch batch) throws IOException, InterruptedException {
+        Download download = new Download(
+                host,
+                relayed,
+                queue,
+                sources,
+                threads,
+                (it, client) -> new ChunkFetcher(it, queue, store, batch, client));
+        String name = sources.name(host);
+        content.progress().from(name);
+        try {
+            download.start(content.missing() >= LARGE);
+            supervise(download, batch);
+        } finally {
+            content.progress().noLongerFrom(name);
+            if (!download.abort()) {
+                passedOver.add(host);
+                if (!relayed) {
+                    lacking.add(host);
+                }
+            }
+        }
+    }
+
+    /** Returns when the download is over, or has to be ended. */
+    private void supervise(Download download, ChunkBatch batch) throws IOException, InterruptedException {
+        SlowSourceDetector detector = new SlowSourceDetector(download, queue, sources, threads);
+        long began = System.nanoTime();
+        long lastFirst = began; // when no other transfer was more urgent
+        while (!download.await(TICK) && !stopped.getAsBoolean()) {
+            long now = System.nanoTime();
+            if (!chained || sources.scheduler().isFirst(content.job())) {
+                lastFirst = now;
+            } else {
+                download.finish();
+            }
+            Optional<Chain> chain = chain(content.holders().get());
+            boolean mayMove = now - began > MIN_STAY.toNanos();
+            if (now - lastFirst > MAX_FINISH.toNanos()
+                    || chain.isPresent() && leaves(download.host(), detector, chain.get(), mayMove)) {
+                return;
+            }
+            if (download.received() == 0) {
+                queue.lookAhead(batch);
+            }
+            force(batch, MIN_FORCED);
+        }
+    }
+
+    /** Decides whether to leave that source, and for which one. */
+    private boolean leaves(HostId source, SlowSourceDetector detector, Chain chain, boolean mayMove) {
+        Optional<HostId> alternative = chain.alternativeTo(source);
+        Optional<HostId> faster = alternative.flatMap(detector::check);
+        if (faster.isPresent() || detector.silence().compareTo(MAX_SILENCE) > 0 && alternative.isPresent()) {
+            LOG.info("{} sends content too slowly or not at all; fetching from another host", sources.name(source));
+            passedOver.add(source);
+            if (faster.isPresent()) {
+                sources.avoidSlow(source);
+            }
+            next = faster.orElse(null);
+            return true;
+        }
+        next = mayMove ? chain.endOfOtherChain(source).orElse(null) : null;
+        return next != null;
+    }
+
+    /** Waits until the stored chunks are on the disk, if there are that many. */
+    private static void force(ChunkBatch batch, int least) throws IOException {
+        int count = batch.chunks().size();
+        if (count >= least) {
+            batch.force(count);
+            batch.forget(count);
+        }
+    }
+}

@@ -1,0 +1,198 @@
+package org.bowline.content.sync;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.Set;
+import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BiFunction;
+import org.bowline.api.identity.HostId;
+import org.bowline.content.wire.ContentClient;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The part of a {@link ChunkTransfer} that comes from one host: one {@link ChunkFetcher} for each channel, each on a
+ * thread. If one of them fails, the download is over. Safe for use by any thread.
+ */
+final class Download {
+    private static final long WINDOW = 4L << 20; // bytes asked for and not yet here, on all channels together
+    private static final int FAR_CHANNELS = 8; // one lost packet then slows only an eighth of the transfer
+
+    private final HostId host;
+    private final boolean relayed;
+    private final ChunkQueue queue;
+    private final ChunkQueue.Visit visit;
+    private final ContentSources sources;
+    private final Executor threads;
+    private final BiFunction<Download, ContentClient, ChunkFetcher> fetchers;
+    private final AtomicLong received = new AtomicLong();
+    private final AtomicLong worked = new AtomicLong();
+    private volatile int channels = 1;
+    private volatile boolean ending;
+
+    // Guarded by this.
+    private final Set<ContentClient> clients = new HashSet<>();
+    private int threadCount;
+    private int connected; // of the threads; the others may wait long for a host that does not answer
+    private boolean failed;
+    private boolean aborted;
+    private ContentSources.@Nullable DiskException diskFailure;
+
+    /** @param relayed whether the host is still fetching the content itself, and passes it on */
+    Download(
+            HostId host,
+            boolean relayed,
+            ChunkQueue queue,
+            ContentSources sources,
+            Executor threads,
+            BiFunction<Download, ContentClient, ChunkFetcher> fetchers) {
+        this.host = host;
+        this.relayed = relayed;
+        this.queue = queue;
+        this.visit = queue.visit();
+        this.sources = sources;
+        this.threads = threads;
+        this.fetchers = fetchers;
+    }
+
+    /** @param large whether it is worth more channels if the host is far away */
+    synchronized void start(boolean large) {
+        try {
+            threads.execute(() -> run(large));
+            threadCount++;
+        } catch (RejectedExecutionException e) {
+            failed = true; // the agent ends
+        }
+    }
+
+    private void run(boolean large) {
+        ContentClient[] own = new ContentClient[1];
+        boolean well = false;
+        try {
+            well = sources.ask(host, client -> {
+                own[0] = client;
+                return !connect(client) || fetch(client, large);
+            });
+        } catch (ContentSources.DiskException e) {
+            synchronized (this) {
+                diskFailure = e;
+            }
+        } finally {
+            ended(own[0] != null, well);
+        }
+    }
+
+    private synchronized boolean connect(ContentClient client) {
+        connected++;
+        return !aborted && clients.add(client);
+    }
+
+    private boolean fetch(ContentClient client, boolean large) throws IOException {
+        try {
+            if (large && sources.isFar(client)) {
+                channels = FAR_CHANNELS;
+                for (int i = 1; i < FAR_CHANNELS; i++) {
+                    start(false);
+                }
+            }
+            return fetchers.apply(this, client).run();
+        } catch (IOException e) {
+            if (isAborted() && !(e instanceof ContentSources.DiskException)) {
+                return true; // this host closed the channel
+            }
+            throw e;
+        } finally {
+            synchronized (this) {
+                clients.remove(client);
+            }
+        }
+    }
+
+    private synchronized boolean isAborted() {
+        return aborted;
+    }
+
+    private synchronized void ended(boolean wasConnected, boolean well) {
+        threadCount--;
+        connected -= wasConnected ? 1 : 0;
+        failed |= !well;
+        notifyAll();
+    }
+
+    /** Waits at most that long; answers whether it is over. */
+    synchronized boolean await(Duration limit) throws InterruptedException {
+        if (!isOver()) {
+            TimeUnit.NANOSECONDS.timedWait(this, limit.toNanos());
+        }
+        return isOver();
+    }
+
+    private boolean isOver() {
+        return failed || threadCount == 0 || connected == 0 && (ending || queue.isDrained());
+    }
+
+    /** Asks for nothing more; what was asked for still comes. */
+    void finish() {
+        ending = true;
+    }
+
+    /**
+     * Closes the channels that are still in use, and waits until their chunks are back in the queue.
+     *
+     * @return false if the host failed, or lacks something
+     */
+    synchronized boolean abort() throws ContentSources.DiskException, InterruptedException {
+        ending = true;
+        aborted = true;
+        clients.forEach(ContentClient::close);
+        while (connected > 0) {
+            wait();
+        }
+        if (diskFailure != null) {
+            throw diskFailure;
+        }
+        return !failed && visit.hadAll();
+    }
+
+    HostId host() {
+        return host;
+    }
+
+    boolean isRelayed() {
+        return relayed;
+    }
+
+    boolean isEnding() {
+        return ending;
+    }
+
+    ChunkQueue.Visit visit() {
+        return visit;
+    }
+
+    /** Bytes that one channel asks for ahead. */
+    long window() {
+        return WINDOW / channels;
+    }
+
+    void received(int bytes) {
+        received.addAndGet(bytes);
+    }
+
+    /** Bytes that came over the wire so far. */
+    long received() {
+        return received.get();
+    }
+
+    void worked(long nanos) {
+        worked.addAndGet(nanos / channels);
+    }
+
+    /** For how many nanoseconds so far this host was busy with chunks, and did not wait for the other one. */
+    long worked() {
+        return worked.get();
+    }
+}

@@ -1,0 +1,12 @@
+package org.bowline.content.sync;
+
+import java.util.List;
+import org.bowline.api.content.Digest;
+import org.bowline.content.chunk.Chunk;
+
+/**
+ * A chunk that this host has to fetch.
+ *
+ * @param bases chunks on this host that are probably similar to it; often none
+ */
+record MissingChunk(Chunk chunk, List<Digest> bases) {}

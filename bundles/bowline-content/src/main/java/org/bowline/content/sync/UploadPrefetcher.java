@@ -1,0 +1,160 @@
+package org.bowline.content.sync;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import org.bowline.api.group.GroupView;
+import org.bowline.api.identity.HostId;
+import org.bowline.content.chunk.Chunk;
+import org.bowline.content.chunk.ChunkList;
+import org.bowline.content.chunk.ChunkingParameters;
+import org.bowline.content.store.DiskContentStore;
+import org.bowline.content.store.RunningUpload.Announcement;
+import org.bowline.content.wire.ContentClient;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Fetches the chunks of a large upload while it is still running on a leader. Nothing of it is listed or shown: when
+ * the content is in the catalog, its {@link ContentFetch} finds the chunks here. If it never gets there, the garbage
+ * collector deletes them. {@link #run} belongs to one thread and does not wait.
+ */
+final class UploadPrefetcher {
+    private static final Logger LOG = LoggerFactory.getLogger(UploadPrefetcher.class);
+    private static final int MAX_UNREAD = 256; // chunks that are known and not asked for yet
+    private static final Duration BETWEEN_PARTS = Duration.ofMillis(50); // of the list
+    private static final Duration UNTIL_LISTED = Duration.ofSeconds(3); // it goes on so long after the upload's end
+    private static final Duration UNTIL_SWEEP = Duration.ofMinutes(1);
+
+    private final DiskContentStore store;
+    private final ContentSources sources;
+    private final Executor threads;
+    private @Nullable Prefetch last;
+    private boolean swept = true;
+
+    UploadPrefetcher(DiskContentStore store, ContentSources sources, Executor threads) {
+        this.store = store;
+        this.sources = sources;
+        this.threads = threads;
+    }
+
+    /** Announces this host's running upload, and begins to fetch that of another leader. */
+    void run(GroupView view) {
+        sources.reports().announce(store.runningUpload().announcement());
+        Prefetch before = last;
+        if (before != null && before.isRunning()) {
+            return;
+        }
+        for (Map.Entry<HostId, Announcement> upload :
+                sources.reports().uploads(view.voters()).entrySet()) {
+            boolean isNew = before == null || !before.upload.equals(upload.getValue());
+            if (isNew && !upload.getKey().equals(view.self())) {
+                last = new Prefetch(upload.getKey(), upload.getValue());
+                swept = false;
+                threads.execute(last);
+                return;
+            }
+        }
+        if (!swept && before != null && System.nanoTime() - before.endedAt > UNTIL_SWEEP.toNanos()) {
+            swept = true;
+            store.sweepSoon();
+        }
+    }
+
+    /** Whether it fetches nothing now. */
+    boolean isIdle() {
+        return last == null || !last.isRunning();
+    }
+
+    void stop() {
+        if (last != null) {
+            last.stopped.countDown();
+        }
+    }
+
+    /** Reads the list of one upload on one thread, and transfers its chunks on another. */
+    private final class Prefetch implements Runnable {
+        private final HostId leader;
+        private final Announcement upload;
+        private final CountDownLatch stopped = new CountDownLatch(1);
+        private volatile long endedAt; // nano time; 0 while it runs
+
+        Prefetch(HostId leader, Announcement upload) {
+            this.leader = leader;
+            this.upload = upload;
+        }
+
+        boolean isRunning() {
+            return endedAt == 0;
+        }
+
+        @Override
+        public void run() {
+            FetchProgress progress = new FetchProgress(upload.length());
+            try (ChunkQueue queue = new ChunkQueue(store, progress)) {
+                store.require(upload.length(), 0);
+                CompletableFuture<Void> transfer = CompletableFuture.runAsync(() -> transfer(queue, progress), threads);
+                try {
+                    sources.ask(leader, client -> readList(client, queue));
+                    queue.complete();
+                    isStoppedWithin(UNTIL_LISTED);
+                } finally {
+                    stopped.countDown();
+                    transfer.join();
+                }
+            } catch (IOException | RuntimeException e) {
+                LOG.debug("The upload on {} is fetched only after its end", leader, e);
+            } finally {
+                endedAt = System.nanoTime() | 1;
+            }
+        }
+
+        private void transfer(ChunkQueue queue, FetchProgress progress) {
+            var job = new BulkScheduler.Job(
+                    BulkScheduler.Urgency.UNFINISHED, upload.length(), Long.toHexString(upload.number()));
+            var content = new ChunkTransfer.Content(job, upload.length(), () -> Set.of(leader), progress);
+            try {
+                new ChunkTransfer(content, queue, store, sources, threads, () -> stopped.getCount() == 0).run();
+            } catch (IOException e) {
+                LOG.debug("The rest of the upload on {} is fetched after its end", leader, e);
+            } finally {
+                stopped.countDown();
+            }
+        }
+
+        /** Returns when the upload has ended. */
+        private boolean readList(ContentClient client, ChunkQueue queue) throws IOException {
+            long known = 0;
+            do {
+                if (queue.unread() < MAX_UNREAD) {
+                    Optional<byte[]> entries = client.uploadChunks(upload.number(), known);
+                    if (entries.isEmpty()) {
+                        return true;
+                    }
+                    known += entries.get().length / Chunk.ENCODED;
+                    if (known > upload.length() / ChunkingParameters.PLAIN.min() + 1) {
+                        throw new IOException(known + " chunks in an upload of " + upload.length() + " bytes");
+                    }
+                    queue.add(ChunkList.bare(entries.get()));
+                }
+            } while (!isStoppedWithin(BETWEEN_PARTS));
+            return true;
+        }
+
+        private boolean isStoppedWithin(Duration time) {
+            try {
+                return stopped.await(time.toNanos(), TimeUnit.NANOSECONDS);
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+                return true;
+            }
+        }
+    }
+}

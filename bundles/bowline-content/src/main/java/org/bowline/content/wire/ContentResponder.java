@@ -1,0 +1,224 @@
+package org.bowline.content.wire;
+
+import java.io.DataInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.ByteBuffer;
+import java.security.MessageDigest;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Semaphore;
+import org.bowline.api.content.Digest;
+import org.bowline.content.chunk.Chunk;
+import org.bowline.content.chunk.ChunkEncoding;
+import org.bowline.content.chunk.Sha256;
+import org.bowline.content.store.ArrivingChunk;
+import org.bowline.content.store.DiskContentStore;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Answers the questions of one channel: from the disk, or with the bytes of a chunk while they arrive. It never
+ * completes an answer whose bytes have another digest. One thread.
+ */
+final class ContentResponder {
+    private static final Logger LOG = LoggerFactory.getLogger(ContentResponder.class);
+    private static final int PAYLOAD =
+            60 << 10; // bytes; four records of TLS, and what each host of a chain adds in delay
+    private static final int MAX_QUESTION = (1 + ChunkEncoding.MAX_BASES) * Sha256.LENGTH; // bytes
+
+    private final DiskContentStore store;
+    private final Semaphore memory;
+    private final Duration maxWait;
+    private final OutputStream out;
+    private final ChunkEncoder encoder;
+    private final byte[] frame = new byte[ContentFrame.HEAD + PAYLOAD];
+    private int id; // of the question that is being answered
+
+    /** @param memory one permit for each chunk that an answer keeps in memory; without one it comes from the disk */
+    ContentResponder(DiskContentStore store, Semaphore memory, Duration maxWait, OutputStream out) {
+        this.maxWait = maxWait;
+        this.store = store;
+        this.memory = memory;
+        this.out = out;
+        this.encoder = new ChunkEncoder(store);
+    }
+
+    /** Reads the payload of a question, and answers it. */
+    void answer(ContentFrame question, DataInputStream in) throws IOException {
+        id = question.id();
+        byte[] bytes = new byte[Math.min(question.length(), MAX_QUESTION)];
+        in.readFully(bytes);
+        in.skipNBytes(question.length() - bytes.length); // of a later release
+        ByteBuffer payload = ByteBuffer.wrap(bytes);
+        boolean answered = true;
+        if (question.kind() == ContentFrame.GET_CHUNK && bytes.length >= Sha256.LENGTH) {
+            answered = chunk(digest(payload), encoding(question, payload), question.has(ContentFrame.WAIT));
+        } else if (question.kind() == ContentFrame.GET_MANIFEST && bytes.length >= Sha256.LENGTH) {
+            answered = manifest(digest(payload));
+        } else if (question.kind() == ContentFrame.GET_UPLOAD && bytes.length >= 2 * Long.BYTES) {
+            answered = upload(payload.getLong(), payload.getLong());
+        } else if (question.kind() == ContentFrame.PING) {
+            write(ContentFrame.DATA, ContentFrame.LAST, 0);
+        } else {
+            write(ContentFrame.UNKNOWN, 0, 0);
+        }
+        if (!answered) {
+            write(ContentFrame.NOT_HERE, 0, 0);
+        }
+    }
+
+    private static Digest digest(ByteBuffer payload) {
+        byte[] hash = new byte[Sha256.LENGTH];
+        payload.get(hash);
+        return Sha256.named(hash);
+    }
+
+    private static ChunkEncoding encoding(ContentFrame question, ByteBuffer payload) {
+        List<Digest> bases = new ArrayList<>();
+        while (payload.remaining() >= Sha256.LENGTH) {
+            bases.add(digest(payload));
+        }
+        return question.has(ContentFrame.COMPRESSED) ? new ChunkEncoding(true, bases) : ChunkEncoding.RAW;
+    }
+
+    private boolean upload(long number, long from) throws IOException {
+        Optional<byte[]> entries = store.runningUpload().read(number, from, PAYLOAD / Chunk.ENCODED);
+        if (entries.isPresent()) {
+            send(entries.get(), 0, entries.get().length, ContentFrame.LAST);
+        }
+        return entries.isPresent();
+    }
+
+    private boolean manifest(Digest digest) throws IOException {
+        Optional<InputStream> file = store.manifests().bytes(digest);
+        boolean sent = file.isPresent() && stream(file.get(), digest);
+        if (file.isPresent() && !sent) {
+            store.checks().manifest(digest);
+        }
+        return sent;
+    }
+
+    /** @param wait whether to wait for a chunk that is not here yet */
+    private boolean chunk(Digest digest, ChunkEncoding readable, boolean wait) throws IOException {
+        long deadline = deadline();
+        for (int again = 0; ; ) {
+            long seen = store.arriving().changes();
+            Optional<ArrivingChunk> arriving =
+                    store.arriving().find(digest).filter(chunk -> wait && readable.allows(chunk.encoding()));
+            if (arriving.isPresent() && memory.tryAcquire()) {
+                if (relay(arriving.get())) {
+                    return true;
+                }
+                if (++again > ContentFrame.MAX_AGAIN
+                        || store.arriving().find(digest).equals(arriving)) {
+                    return false; // it broke off too often, or stands still
+                }
+                write(ContentFrame.AGAIN, 0, 0);
+                deadline = deadline();
+            } else if (store.chunks().exists(digest)) {
+                return stored(digest, readable);
+            } else if (!wait || !store.arriving().awaitChange(seen, deadline)) {
+                return false;
+            }
+        }
+    }
+
+    private long deadline() {
+        return System.nanoTime() + maxWait.toNanos();
+    }
+
+    /** Passes the bytes on as they come, and releases the permit. Answers false if the chunk did not arrive. */
+    private boolean relay(ArrivingChunk chunk) throws IOException {
+        try {
+            int flags = ContentFrame.flags(chunk.encoding());
+            int sent = 0;
+            while (true) {
+                int there = chunk.awaitMore(sent, deadline());
+                if (chunk.isVerified()) {
+                    send(chunk.bytes(), sent, chunk.filled(), flags | ContentFrame.LAST);
+                    return true;
+                }
+                if (there == sent) {
+                    return false;
+                }
+                send(chunk.bytes(), sent, there, flags);
+                sent = there;
+            }
+        } finally {
+            memory.release();
+        }
+    }
+
+    private boolean stored(Digest digest, ChunkEncoding readable) throws IOException {
+        ChunkEncoding tried = encoder.next(readable);
+        if (tried.compressed() && memory.tryAcquire()) {
+            try {
+                return encoded(digest, tried);
+            } finally {
+                memory.release();
+            }
+        }
+        Optional<InputStream> file = store.chunks().open(digest);
+        boolean sent = file.isPresent() && stream(file.get(), digest);
+        if (file.isPresent() && !sent) {
+            store.checks().chunk(digest);
+        }
+        return sent;
+    }
+
+    private boolean encoded(Digest digest, ChunkEncoding tried) throws IOException {
+        Optional<byte[]> chunk = store.readChunk(digest);
+        if (chunk.isEmpty()) {
+            return false;
+        }
+        ChunkEncoder.Encoded best = encoder.encode(chunk.get(), tried);
+        send(best.bytes(), 0, best.bytes().length, ContentFrame.LAST | ContentFrame.flags(best.encoding()));
+        return true;
+    }
+
+    /** Sends a file and closes it. Answers false, and sends no last frame, if the bytes do not have that digest. */
+    private boolean stream(InputStream file, Digest digest) throws IOException {
+        try (file) {
+            MessageDigest sha = Sha256.start();
+            int length = read(file, sha);
+            for (; length == PAYLOAD; length = read(file, sha)) {
+                write(ContentFrame.DATA, 0, length);
+            }
+            boolean right = Sha256.named(sha.digest()).equals(digest);
+            if (right) {
+                write(ContentFrame.DATA, ContentFrame.LAST, length);
+            }
+            return right;
+        }
+    }
+
+    private int read(InputStream file, MessageDigest sha) {
+        try {
+            int length = file.readNBytes(frame, ContentFrame.HEAD, PAYLOAD);
+            sha.update(frame, ContentFrame.HEAD, length);
+            return length;
+        } catch (IOException e) {
+            LOG.debug("The disk cannot read what another host asked for", e);
+            return 0;
+        }
+    }
+
+    /** Sends these bytes in one frame or more; only the last one may get the flag {@code LAST}. */
+    private void send(byte[] bytes, int from, int to, int flags) throws IOException {
+        int at = from;
+        do {
+            int length = Math.min(PAYLOAD, to - at);
+            System.arraycopy(bytes, at, frame, ContentFrame.HEAD, length);
+            at += length;
+            write(ContentFrame.DATA, at == to ? flags : flags & ~ContentFrame.LAST, length);
+        } while (at < to);
+    }
+
+    private void write(int kind, int flags, int length) throws IOException {
+        ContentFrame.write(out, frame, kind, flags, id, length);
+    }
+}

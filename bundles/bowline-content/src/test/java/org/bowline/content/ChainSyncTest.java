@@ -1,0 +1,218 @@
+package org.bowline.content;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Random;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+import org.bowline.api.content.CatalogItem;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Named;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** A leader and three followers, each behind a link of its own. Bytes are counted; times are left to the benchmarks. */
+class ChainSyncTest {
+    private static final int MIB = 1 << 20;
+    private static final long RATE = 32 * MIB;
+    private static final int HEAD = 12; // bytes of a frame before its payload
+
+    @TempDir
+    Path base;
+
+    private Site site;
+    private Site.Node leader;
+    private Uplink leadersLink;
+    private final List<Site.Node> followers = new ArrayList<>(); // in the order of the chain
+    private final List<Uplink> links = new ArrayList<>();
+
+    @BeforeEach
+    void build() throws IOException {
+        site = new Site(base);
+        for (String name : List.of("a", "b", "c", "d")) {
+            followers.add(site.host(name));
+        }
+        followers.sort(Comparator.comparing(host -> host.identity.id()));
+        Collections.rotate(followers, 2); // so that the chain passes the end of the ring
+        leader = followers.remove(0);
+        leadersLink = new Uplink(leader, RATE);
+        for (Site.Node follower : followers) {
+            links.add(new Uplink(follower, RATE));
+            follower.follow(leader);
+        }
+    }
+
+    @AfterEach
+    void end() throws Exception {
+        site.close();
+    }
+
+    private void assertReaches(List<Site.Node> hosts, CatalogItem item, byte[] bytes) throws IOException {
+        await().until(() -> hosts.stream().allMatch(host -> host.holds(item)));
+        for (Site.Node host : hosts) {
+            assertThat(Arrays.equals(host.bytes(item.digest()), bytes)).isTrue();
+        }
+    }
+
+    @Test
+    void theLeaderSendsContentOnceAndTheFollowersPassItOn() throws IOException {
+        byte[] bytes = Site.random(8 * MIB, 1);
+
+        CatalogItem item = leader.upload("bundle", bytes);
+
+        assertReaches(followers, item, bytes);
+        assertThat(leadersLink.sent()).isBetween(8L * MIB, 12L * MIB);
+    }
+
+    @Test
+    void chunksTravelWhileTheUploadRunsAndNothingIsListedBeforeItsEnd() throws IOException {
+        byte[] bytes = Site.random(16 * MIB, 2);
+        String id = leader.uploads
+                .create("bundle", OptionalLong.of(bytes.length), Site.ADMIN)
+                .id();
+
+        leader.uploads.append(id, 0, new ByteArrayInputStream(bytes, 0, 8 * MIB));
+
+        Site.Node last = followers.get(2);
+        await().until(() -> last.store.space().used() > 6 * MIB);
+        assertThat(last.catalog.items()).isEmpty();
+        assertThat(last.store.held()).isEmpty();
+        leader.uploads.append(id, 8 * MIB, new ByteArrayInputStream(bytes, 8 * MIB, 8 * MIB));
+        assertReaches(followers, leader.uploads.finish(id, Optional.empty()), bytes);
+        assertThat(leadersLink.sent()).isLessThan(24L * MIB);
+    }
+
+    @Test
+    void aSlowHostIsPassedOver() throws IOException {
+        links.get(0).limit(128 << 10); // it would take a minute
+        byte[] bytes = Site.random(8 * MIB, 3);
+
+        CatalogItem item = leader.upload("bundle", bytes);
+
+        assertReaches(followers, item, bytes);
+        assertThat(links.get(0).sent()).isLessThan(2L * MIB);
+    }
+
+    @Test
+    void theChainClosesBehindAHostThatDies() throws IOException {
+        leadersLink.limit(8 * MIB);
+        byte[] bytes = Site.random(8 * MIB, 4);
+        CatalogItem item = leader.upload("bundle", bytes);
+        await().until(() -> links.get(0).sent() > MIB);
+
+        site.network.isolate(followers.get(0).identity.id());
+
+        assertReaches(followers.subList(1, 3), item, bytes);
+        assertThat(leadersLink.sent()).isLessThan(14L * MIB);
+    }
+
+    static Stream<Named<UnaryOperator<byte[]>>> lies() {
+        return Stream.of(
+                Named.of("wrong bytes", frame -> {
+                    frame[frame.length - 1] ^= 1;
+                    return frame;
+                }),
+                Named.of("too many bytes", frame -> withLength(frame, frame.length - HEAD + 1)),
+                Named.of("too few bytes", frame -> withLength(frame, frame.length - HEAD - 1)));
+    }
+
+    private static byte[] withLength(byte[] frame, int length) {
+        return ByteBuffer.wrap(Arrays.copyOf(frame, HEAD + length))
+                .putInt(HEAD - Integer.BYTES, length)
+                .array();
+    }
+
+    @ParameterizedTest
+    @MethodSource("lies")
+    void aHostThatPassesOnSomethingElseIsNamedAndNobodyElseIs(UnaryOperator<byte[]> lie) throws IOException {
+        links.get(0).tamper(lie);
+        byte[] bytes = Site.random(3 * MIB, 5);
+
+        CatalogItem item = leader.upload("bundle", bytes);
+
+        assertReaches(followers, item, bytes);
+        assertThat(followers.stream().flatMap(host -> host.audit.acts().stream()))
+                .isNotEmpty()
+                .allMatch(refused ->
+                        refused.subject().equals(followers.get(0).identity.id().value()));
+    }
+
+    @Test
+    void aHostThatPassesOnNothingIsLeftOut() throws IOException {
+        links.get(0).tamper(frame -> new byte[0]);
+        byte[] bytes = Site.random(3 * MIB, 6);
+
+        CatalogItem item = leader.upload("bundle", bytes);
+
+        assertReaches(followers, item, bytes);
+    }
+
+    @Test
+    void textTravelsCompressed() throws IOException {
+        StringBuilder text = new StringBuilder();
+        new Random(7).ints(200_000, 0, 1000).forEach(number -> text.append("line with " + number + "\n"));
+        byte[] bytes = text.toString().getBytes(StandardCharsets.US_ASCII);
+
+        CatalogItem item = leader.upload("bundle", bytes);
+
+        assertReaches(followers, item, bytes);
+        assertThat(leadersLink.sent()).isLessThan(bytes.length / 2);
+    }
+
+    /** A byte is changed in every other MiB, and some are inserted and deleted. */
+    private static byte[] update(byte[] before) {
+        byte[] after = before.clone();
+        for (int at = MIB + MIB / 2; at < after.length; at += 2 * MIB) {
+            after[at] ^= 1;
+        }
+        System.arraycopy(after, 3 * MIB, after, 3 * MIB + 5000, 2 * MIB);
+        return after;
+    }
+
+    @Test
+    void anUpdateMovesOnlyWhatChangedWhateverItsName() throws IOException {
+        List<Site.Node> one = followers.subList(0, 1); // the others might probe the leader, which takes bytes too
+        followers.subList(1, 3).forEach(host -> site.network.isolate(host.identity.id()));
+        byte[] before = Site.random(8 * MIB, 8);
+        assertReaches(one, leader.upload("app-1.tar", before), before);
+        long sent = leadersLink.sent();
+        byte[] after = update(before);
+
+        CatalogItem item = leader.upload("app-2.tar", after);
+
+        assertReaches(one, item, after);
+        assertThat(leadersLink.sent() - sent).isLessThan(100_000);
+    }
+
+    @Test
+    void anUpdateArrivesThoughTheEarlierVersionIsDamagedAndNobodyIsBlamed() throws IOException {
+        byte[] before = Site.random(4 * MIB, 9);
+        CatalogItem old = leader.upload("app-1.tar", before);
+        assertReaches(followers, old, before);
+        byte[] after = before.clone();
+        after[2 * MIB] ^= 1;
+        Site.Node damaged = followers.get(0);
+        damaged.damageChunkAt(old, 2 * MIB);
+
+        CatalogItem item = leader.upload("app-2.tar", after);
+
+        assertReaches(followers, item, after);
+        assertThat(damaged.audit.acts()).isEmpty();
+    }
+}

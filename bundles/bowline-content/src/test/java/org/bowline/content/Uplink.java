@@ -1,0 +1,72 @@
+package org.bowline.content;
+
+import java.io.FilterOutputStream;
+import java.io.IOException;
+import java.util.Arrays;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.UnaryOperator;
+import org.bowline.api.peers.ProtocolHandler;
+import org.bowline.api.transport.Channel;
+import org.bowline.api.transport.ForwardingChannel;
+import org.bowline.content.wire.ContentServer;
+
+/** Serves a host's content over a link with a limited rate, counts the bytes, and may change them. */
+final class Uplink implements ProtocolHandler {
+    private static final int LARGE = 1000; // bytes; smaller frames carry no chunks here
+
+    private final ContentServer server;
+    private final AtomicLong sent = new AtomicLong();
+    private final AtomicLong free = new AtomicLong(System.nanoTime()); // from when on the link is free
+    private volatile long bytesPerSecond;
+    private volatile UnaryOperator<byte[]> change = frame -> frame;
+
+    /** From now on that host serves through this link. */
+    Uplink(Site.Node host, long bytesPerSecond) {
+        this.server = new ContentServer(host.store);
+        this.bytesPerSecond = bytesPerSecond;
+        host.serve(this);
+    }
+
+    long sent() {
+        return sent.get();
+    }
+
+    void limit(long rate) {
+        bytesPerSecond = rate;
+    }
+
+    /** Sends something else instead of each large frame. */
+    void tamper(UnaryOperator<byte[]> with) {
+        change = with;
+    }
+
+    @Override
+    public String protocol() {
+        return server.protocol();
+    }
+
+    @Override
+    public void handle(Channel channel) throws IOException {
+        server.handle(new ForwardingChannel(channel, new FilterOutputStream(channel.output()) {
+            @Override
+            public void write(byte[] bytes, int off, int len) throws IOException {
+                byte[] frame = Arrays.copyOfRange(bytes, off, off + len);
+                if (len > LARGE) {
+                    pace(len);
+                }
+                out.write(len > LARGE ? change.apply(frame) : frame);
+                sent.addAndGet(len);
+            }
+        }));
+    }
+
+    private void pace(int length) {
+        long takes = TimeUnit.SECONDS.toNanos(length) / bytesPerSecond;
+        long until = free.updateAndGet(before -> Math.max(before, System.nanoTime()) + takes);
+        while (until - System.nanoTime() > 0) {
+            LockSupport.parkNanos(until - System.nanoTime());
+        }
+    }
+}
