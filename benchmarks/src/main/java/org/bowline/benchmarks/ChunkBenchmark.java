@@ -3,7 +3,7 @@ package org.bowline.benchmarks;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import org.bowline.content.chunk.Chunker;
-import org.bowline.content.chunk.Sha256;
+import org.bowline.content.chunk.Digests;
 import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.infra.Blackhole;
 
@@ -13,7 +13,7 @@ public class ChunkBenchmark extends Step {
     @Benchmark
     public void sha256(Blackhole result) {
         for (int at = 0; at < bytes.length; at += CHUNK) {
-            result.consume(Sha256.digest(bytes, at, CHUNK));
+            result.consume(Digests.digest(bytes, at, CHUNK));
         }
     }
 

@@ -9,7 +9,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.bowline.content.chunk.Chunk;
-import org.bowline.content.chunk.Sha256;
+import org.bowline.content.chunk.Digests;
 import org.bowline.content.store.ChunkBatch;
 import org.bowline.content.store.DiskContentStore;
 import org.openjdk.jmh.annotations.Benchmark;
@@ -26,7 +26,7 @@ public class StoreBenchmark extends Step {
     @Setup
     public void hash() {
         for (int at = 0; at < bytes.length; at += CHUNK) {
-            chunks.put(new Chunk(Sha256.digest(bytes, at, CHUNK), CHUNK), Arrays.copyOfRange(bytes, at, at + CHUNK));
+            chunks.put(new Chunk(Digests.digest(bytes, at, CHUNK), CHUNK), Arrays.copyOfRange(bytes, at, at + CHUNK));
         }
     }
 

@@ -29,8 +29,8 @@ import org.bowline.base.file.AtomicFiles;
 import org.bowline.content.catalog.ContentSlice;
 import org.bowline.content.chunk.Chunk;
 import org.bowline.content.chunk.ChunkList;
+import org.bowline.content.chunk.Digests;
 import org.bowline.content.chunk.Manifest;
-import org.bowline.content.chunk.Sha256;
 import org.bowline.content.store.ContentReference;
 import org.bowline.content.store.DiskContentStore;
 import org.bowline.content.store.ManifestFiles;
@@ -81,7 +81,7 @@ final class Site implements AutoCloseable {
     }
 
     static Digest digest(byte[] bytes) {
-        return Sha256.digest(bytes, 0, bytes.length);
+        return Digests.digest(bytes, 0, bytes.length);
     }
 
     /** The same under another digest. */

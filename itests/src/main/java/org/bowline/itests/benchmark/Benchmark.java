@@ -47,7 +47,7 @@ public final class Benchmark {
             }
             Path own = Files.createDirectories(folder.resolve("group-" + next));
             System.out.println("Starting " + links.size() + " agents of " + first.text("home") + " in " + own);
-            try (Group group = new Group(first, own)) {
+            try (MeasuredGroup group = new MeasuredGroup(first, own)) {
                 group.start(links);
                 Cases runner = new Cases(group, own);
                 runner.warmUp(first);

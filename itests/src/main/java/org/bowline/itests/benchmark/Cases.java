@@ -9,12 +9,12 @@ import java.util.Optional;
 final class Cases {
     private static final double MB = 1e6; // bytes
 
-    private final Group group;
+    private final MeasuredGroup group;
     private final Path random;
     private final PlainTools plain;
 
     /** @param folder for the files that the runs write */
-    Cases(Group group, Path folder) {
+    Cases(MeasuredGroup group, Path folder) {
         this.group = group;
         random = folder.resolve("payload");
         plain = new PlainTools(folder);
@@ -66,7 +66,7 @@ final class Cases {
 
     private Figures slow(Options options, Payload payload) throws IOException {
         Node slow = group.followers().get(options.which());
-        Group.shape(slow, options, options.number("rate") / 10);
+        MeasuredGroup.shape(slow, options, options.number("rate") / 10);
         try (Transfer transfer = new Transfer(group, without(slow), payload)) {
             return finish(transfer, options, slow, payload);
         }

@@ -28,7 +28,7 @@ final class Transfer implements AutoCloseable {
      *
      * @param measured the hosts that nothing is done to, the leader first
      */
-    Transfer(Group group, List<Node> measured, Payload payload) throws IOException {
+    Transfer(MeasuredGroup group, List<Node> measured, Payload payload) throws IOException {
         this.payload = payload;
         this.measured = measured;
         for (Node node : group.nodes()) {

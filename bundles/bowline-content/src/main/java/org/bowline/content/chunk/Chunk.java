@@ -10,7 +10,7 @@ import org.bowline.api.content.Digest;
  */
 public record Chunk(Digest digest, int length) {
     /** Bytes of a chunk in a list of chunks: the hash and the length, big endian. */
-    public static final int ENCODED = Sha256.LENGTH + Integer.BYTES;
+    public static final int ENCODED = Digests.LENGTH + Integer.BYTES;
 
     public Chunk {
         if (length < 1 || length > ChunkingParameters.MAX_CHUNK) {

@@ -82,7 +82,7 @@ public final class ChunkList implements Closeable {
             return Optional.empty();
         }
         left--;
-        byte[] hash = new byte[Sha256.LENGTH];
+        byte[] hash = new byte[Digests.LENGTH];
         int length;
         try {
             in.readFully(hash);
@@ -98,7 +98,7 @@ public final class ChunkList implements Closeable {
         if (!possible) {
             throw new MalformedException("list with a chunk of " + length + " bytes");
         }
-        return Optional.of(new Chunk(Sha256.named(hash), length));
+        return Optional.of(new Chunk(Digests.named(hash), length));
     }
 
     /** How many chunks are still to be read. */

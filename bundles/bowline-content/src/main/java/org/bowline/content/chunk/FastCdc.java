@@ -37,7 +37,7 @@ final class FastCdc {
     static long[] gearTable() {
         long[] table = new long[256];
         for (int i = 0; i < table.length; i++) {
-            table[i] = ByteBuffer.wrap(Sha256.of("bowline gear 1: " + i)).getLong();
+            table[i] = ByteBuffer.wrap(Digests.of("bowline gear 1: " + i)).getLong();
         }
         return table;
     }

@@ -21,7 +21,7 @@ import org.bowline.api.content.Digest;
  */
 public record Manifest(Digest content, long size, ChunkingParameters cutting, long chunks) {
     /** Bytes before the first chunk. */
-    public static final int HEAD = 4 + 1 + 1 + 3 * 4 + 8 + Sha256.LENGTH + 8;
+    public static final int HEAD = 4 + 1 + 1 + 3 * 4 + 8 + Digests.LENGTH + 8;
 
     private static final int MAGIC = 'B' << 24 | 'W' << 16 | 'L' << 8 | 'M';
     private static final int VERSION = 1;
@@ -53,7 +53,7 @@ public record Manifest(Digest content, long size, ChunkingParameters cutting, lo
         out.writeInt(cutting.average());
         out.writeInt(cutting.max());
         out.writeLong(size);
-        out.write(Sha256.bytes(content));
+        out.write(Digests.bytes(content));
         out.writeLong(chunks);
     }
 
@@ -74,9 +74,9 @@ public record Manifest(Digest content, long size, ChunkingParameters cutting, lo
             ChunkingParameters cutting =
                     new ChunkingParameters(in.readUnsignedByte(), in.readInt(), in.readInt(), in.readInt());
             long size = in.readLong();
-            byte[] hash = new byte[Sha256.LENGTH];
+            byte[] hash = new byte[Digests.LENGTH];
             in.readFully(hash);
-            Digest content = Sha256.named(hash);
+            Digest content = Digests.named(hash);
             return new Manifest(content, size, cutting, in.readLong());
         } catch (EOFException e) {
             throw new MalformedException("manifest that ends early", e);

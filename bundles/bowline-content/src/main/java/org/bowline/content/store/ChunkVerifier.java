@@ -13,7 +13,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import org.bowline.api.content.Digest;
-import org.bowline.content.chunk.Sha256;
+import org.bowline.content.chunk.Digests;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -87,7 +87,7 @@ public final class ChunkVerifier {
             return false;
         }
         try (InputStream in = found.get()) {
-            return Sha256.digest(in).equals(digest(file));
+            return Digests.digest(in).equals(digest(file));
         } catch (ClosedChannelException e) {
             throw e; // this thread was interrupted, which says nothing of the disk
         } catch (IOException e) {

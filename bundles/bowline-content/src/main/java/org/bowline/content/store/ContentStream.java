@@ -6,7 +6,7 @@ import java.io.InputStream;
 import java.util.Optional;
 import org.bowline.content.chunk.Chunk;
 import org.bowline.content.chunk.ChunkList;
-import org.bowline.content.chunk.Sha256;
+import org.bowline.content.chunk.Digests;
 
 /**
  * Reads a content's chunks as one stream, each checked before any of its bytes is given. Holds one chunk file open, and
@@ -44,7 +44,7 @@ final class ContentStream extends InputStream {
         current.close(); // it fails from then on: nobody reads past what is damaged
         boolean right = false;
         try (InputStream file = file(chunk)) {
-            right = Sha256.digest(file).equals(chunk.digest());
+            right = Digests.digest(file).equals(chunk.digest());
         } finally {
             if (!right) {
                 checks.chunk(chunk.digest());

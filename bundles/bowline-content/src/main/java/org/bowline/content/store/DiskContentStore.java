@@ -26,7 +26,7 @@ import org.bowline.api.identity.Host;
 import org.bowline.base.thread.NamedThreads;
 import org.bowline.content.chunk.Chunk;
 import org.bowline.content.chunk.ChunkList;
-import org.bowline.content.chunk.Sha256;
+import org.bowline.content.chunk.Digests;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.ConfigurationPolicy;
@@ -175,7 +175,7 @@ public final class DiskContentStore implements ContentStore {
         Optional<byte[]> bytes = Optional.empty();
         try {
             bytes = Optional.of(Files.readAllBytes(layout.chunk(digest)))
-                    .filter(read -> Sha256.digest(read, 0, read.length).equals(digest));
+                    .filter(read -> Digests.digest(read, 0, read.length).equals(digest));
         } catch (IOException e) {
             LOG.debug("{} cannot be read", digest, e);
         }

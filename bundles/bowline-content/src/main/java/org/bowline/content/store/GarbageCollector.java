@@ -14,9 +14,9 @@ import java.util.function.Consumer;
 import org.bowline.api.content.Digest;
 import org.bowline.content.chunk.Chunk;
 import org.bowline.content.chunk.ChunkList;
+import org.bowline.content.chunk.Digests;
 import org.bowline.content.chunk.MalformedException;
 import org.bowline.content.chunk.Manifest;
-import org.bowline.content.chunk.Sha256;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -136,7 +136,7 @@ final class GarbageCollector {
                 if (Arrays.equals(chunk, new byte[Chunk.ENCODED])) {
                     throw new MalformedException("list with a hole");
                 }
-                marks.add(DigestSet.shorten(HexFormat.of().formatHex(chunk, 0, Sha256.LENGTH)));
+                marks.add(DigestSet.shorten(HexFormat.of().formatHex(chunk, 0, Digests.LENGTH)));
                 left--;
             }
             if (left != 0 || chunk.length != 0) {

@@ -17,8 +17,8 @@ import org.bowline.api.content.Digest;
 import org.bowline.base.file.AtomicFiles;
 import org.bowline.content.chunk.Chunk;
 import org.bowline.content.chunk.ChunkList;
+import org.bowline.content.chunk.Digests;
 import org.bowline.content.chunk.Manifest;
-import org.bowline.content.chunk.Sha256;
 
 /** The manifests on disk. Safe for use by any thread; calls wait for the disk. */
 public final class ManifestFiles {
@@ -86,7 +86,7 @@ public final class ManifestFiles {
     /** A manifest being written. Not safe for use by several threads. */
     public final class Draft implements Closeable {
         private final Path file = layout.newTemporary();
-        private final MessageDigest sha = Sha256.start();
+        private final MessageDigest sha = Digests.start();
         private final DataOutputStream out;
         private long length;
 
@@ -101,7 +101,7 @@ public final class ManifestFiles {
         }
 
         public void chunk(Chunk chunk) throws IOException {
-            out.write(Sha256.bytes(chunk.digest()));
+            out.write(Digests.bytes(chunk.digest()));
             out.writeInt(chunk.length());
             length += Chunk.ENCODED;
         }
@@ -120,7 +120,7 @@ public final class ManifestFiles {
         /** Ends it: what it holds names it. */
         public Digest end() throws IOException {
             out.close();
-            return Sha256.named(sha.digest());
+            return Digests.named(sha.digest());
         }
 
         /** As {@link #keepAll}, for this one alone. */

@@ -9,7 +9,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.ThreadLocalRandom;
 import org.bowline.content.chunk.Chunk;
-import org.bowline.content.chunk.Sha256;
+import org.bowline.content.chunk.Digests;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -66,7 +66,7 @@ public final class RunningUpload {
             now.chunks().seek(count * Chunk.ENCODED);
             now.chunks()
                     .write(ByteBuffer.allocate(Chunk.ENCODED)
-                            .put(Sha256.bytes(chunk.digest()))
+                            .put(Digests.bytes(chunk.digest()))
                             .putInt(chunk.length())
                             .array());
             count++;

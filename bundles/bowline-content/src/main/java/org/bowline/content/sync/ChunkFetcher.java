@@ -11,7 +11,7 @@ import java.util.Optional;
 import org.bowline.api.content.Digest;
 import org.bowline.content.chunk.Chunk;
 import org.bowline.content.chunk.ChunkEncoding;
-import org.bowline.content.chunk.Sha256;
+import org.bowline.content.chunk.Digests;
 import org.bowline.content.store.ArrivingChunk;
 import org.bowline.content.store.ChunkBatch;
 import org.bowline.content.store.DiskContentStore;
@@ -20,14 +20,14 @@ import org.bowline.content.wire.ContentClient;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Fetches chunks over one channel of a {@link Download}. It asks for several chunks ahead, lets other hosts read each
- * one while it arrives, and verifies it before it writes it. Holds one chunk in memory. One thread.
+ * Fetches chunks over one channel of a {@link HostDownload}. It asks for several chunks ahead, lets other hosts read
+ * each one while it arrives, and verifies it before it writes it. Holds one chunk in memory. One thread.
  */
 final class ChunkFetcher implements ContentClient.Sink {
     static final int MAX_ASKED = 128; // chunks asked for and not yet here
     private static final Duration RECHECK = Duration.ofMillis(50); // while it waits for an upload
 
-    private final Download download;
+    private final HostDownload download;
     private final ChunkQueue queue;
     private final DiskContentStore store;
     private final ChunkBatch batch;
@@ -36,7 +36,8 @@ final class ChunkFetcher implements ContentClient.Sink {
     private long ahead; // bytes asked for and not yet here
     private @Nullable ArrivingChunk arriving;
 
-    ChunkFetcher(Download download, ChunkQueue queue, DiskContentStore store, ChunkBatch batch, ContentClient client) {
+    ChunkFetcher(
+            HostDownload download, ChunkQueue queue, DiskContentStore store, ChunkBatch batch, ContentClient client) {
         this.download = download;
         this.queue = queue;
         this.store = store;
@@ -142,7 +143,7 @@ final class ChunkFetcher implements ContentClient.Sink {
         long began = System.nanoTime();
         Chunk chunk = arrived.chunk();
         byte[] bytes = ChunkCompression.restore(arrived, store)
-                .filter(restored -> Sha256.digest(restored, 0, restored.length).equals(chunk.digest()))
+                .filter(restored -> Digests.digest(restored, 0, restored.length).equals(chunk.digest()))
                 .orElseThrow(() -> wrong(chunk));
         arrived.verified();
         try {

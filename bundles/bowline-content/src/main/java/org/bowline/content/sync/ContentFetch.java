@@ -13,9 +13,9 @@ import org.bowline.api.identity.HostId;
 import org.bowline.content.catalog.WantedContent;
 import org.bowline.content.chunk.Chunk;
 import org.bowline.content.chunk.ChunkList;
+import org.bowline.content.chunk.Digests;
 import org.bowline.content.chunk.MalformedException;
 import org.bowline.content.chunk.Manifest;
-import org.bowline.content.chunk.Sha256;
 import org.bowline.content.store.ChunkBatch;
 import org.bowline.content.store.ContentReference;
 import org.bowline.content.store.DiskContentStore;
@@ -193,8 +193,12 @@ final class ContentFetch {
         if (!wanted.view().voters().contains(item.addedOn())) {
             return BulkScheduler.Urgency.BROUGHT;
         }
-        boolean code = item.kind() == Kind.AGENT || item.kind() == Kind.PROVIDER;
-        return code ? BulkScheduler.Urgency.CODE : BulkScheduler.Urgency.UPLOADED;
+        return isCode(item) ? BulkScheduler.Urgency.CODE : BulkScheduler.Urgency.UPLOADED;
+    }
+
+    /** Whether a rollout or a cluster may be waiting for it. */
+    static boolean isCode(CatalogItem item) {
+        return item.kind() == Kind.AGENT || item.kind() == Kind.PROVIDER;
     }
 
     /** Bytes that are not here; equal chunks in a row count once. */
@@ -233,7 +237,7 @@ final class ContentFetch {
         }
         boolean right = false;
         try (InputStream in = store.read(item.manifest(), 0)) {
-            right = Sha256.digest(in).equals(item.digest());
+            right = Digests.digest(in).equals(item.digest());
         } finally {
             if (!right) {
                 requireUndamaged();

@@ -13,7 +13,6 @@ import java.util.concurrent.ExecutorService;
 import org.bowline.api.content.CatalogItem;
 import org.bowline.api.content.Digest;
 import org.bowline.api.content.HostContentStatus;
-import org.bowline.api.content.Kind;
 import org.bowline.api.group.Entry;
 import org.bowline.content.catalog.WantedContent;
 import org.bowline.content.store.DiskContentStore;
@@ -131,7 +130,7 @@ final class FetchQueue {
     }
 
     private static Priority priority(CatalogItem item) {
-        if (item.kind() == Kind.AGENT || item.kind() == Kind.PROVIDER) {
+        if (ContentFetch.isCode(item)) {
             return Priority.CODE;
         }
         return item.size() < BULK ? Priority.SMALL : Priority.BULK;

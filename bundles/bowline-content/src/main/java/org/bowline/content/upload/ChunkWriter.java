@@ -10,7 +10,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.Semaphore;
 import org.bowline.content.chunk.Chunk;
 import org.bowline.content.chunk.ChunkList;
-import org.bowline.content.chunk.Sha256;
+import org.bowline.content.chunk.Digests;
 import org.bowline.content.store.ChunkBatch;
 import org.bowline.content.store.DiskContentStore;
 import org.jspecify.annotations.Nullable;
@@ -66,7 +66,7 @@ final class ChunkWriter implements AutoCloseable {
     private void write(byte[] bytes) {
         try {
             if (failed == null) {
-                Chunk chunk = new Chunk(Sha256.digest(bytes, 0, bytes.length), bytes.length);
+                Chunk chunk = new Chunk(Digests.digest(bytes, 0, bytes.length), bytes.length);
                 if (store.chunks().put(chunk, bytes, batch)) {
                     added += bytes.length;
                 }

@@ -19,8 +19,8 @@ import org.bowline.base.archive.TarReader;
 import org.bowline.base.thread.NamedThreads;
 import org.bowline.content.catalog.ContentSlice;
 import org.bowline.content.chunk.Chunker;
+import org.bowline.content.chunk.Digests;
 import org.bowline.content.chunk.Manifest;
-import org.bowline.content.chunk.Sha256;
 import org.bowline.content.store.DiskContentStore;
 
 /**
@@ -74,7 +74,7 @@ final class FolderUpload {
                 chunker.feed(tar.content(), cut);
                 chunker.finish(cut);
                 Manifest manifest = new Manifest(
-                        Sha256.named(cut.sha.digest()), member.get().size(), chunker.cutting(), cut.chunks);
+                        Digests.named(cut.sha.digest()), member.get().size(), chunker.cutting(), cut.chunks);
                 files.add(new File(name, cut.kind, manifest));
             }
         }
@@ -114,7 +114,7 @@ final class FolderUpload {
     /** Hashes one file, and hands its chunks to the writer. */
     private static final class Cutting implements Chunker.Sink {
         private final ChunkWriter writer;
-        private final MessageDigest sha = Sha256.start();
+        private final MessageDigest sha = Digests.start();
         private Kind kind = Kind.FILE;
         private long chunks;
 

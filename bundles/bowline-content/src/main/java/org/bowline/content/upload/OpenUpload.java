@@ -22,8 +22,8 @@ import org.bowline.content.chunk.Chunk;
 import org.bowline.content.chunk.ChunkList;
 import org.bowline.content.chunk.Chunker;
 import org.bowline.content.chunk.ChunkingParameters;
+import org.bowline.content.chunk.Digests;
 import org.bowline.content.chunk.Manifest;
-import org.bowline.content.chunk.Sha256;
 import org.bowline.content.store.DiskContentStore;
 import org.bowline.content.store.ManifestFiles;
 import org.jspecify.annotations.Nullable;
@@ -229,7 +229,7 @@ final class OpenUpload {
         ChunkingParameters cutting = chunker.cutting();
         write(before, chunker, chunker::finish);
         ended = true;
-        return new Whole(Sha256.named(copy(before.sha()).digest()), cutting);
+        return new Whole(Digests.named(copy(before.sha()).digest()), cutting);
     }
 
     /** After {@link #end}: how many of its bytes this host did not have before. */
@@ -343,7 +343,7 @@ final class OpenUpload {
     }
 
     private Known restore() throws IOException {
-        MessageDigest sha = Sha256.start();
+        MessageDigest sha = Digests.start();
         ChunkingParameters cutting = null;
         ended = false;
         try (ChunkList list = files.chunks()) {

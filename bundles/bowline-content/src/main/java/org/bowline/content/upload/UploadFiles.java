@@ -14,7 +14,7 @@ import org.bowline.api.RefusedException;
 import org.bowline.base.file.AtomicFiles;
 import org.bowline.content.chunk.Chunk;
 import org.bowline.content.chunk.ChunkList;
-import org.bowline.content.chunk.Sha256;
+import org.bowline.content.chunk.Digests;
 import org.bowline.content.store.ContentJson;
 import org.bowline.content.store.DiskContentStore;
 
@@ -101,7 +101,7 @@ final class UploadFiles {
         requireOwn();
         ByteBuffer entries = ByteBuffer.allocate(chunks.size() * Chunk.ENCODED);
         for (Chunk chunk : chunks) {
-            entries.put(Sha256.bytes(chunk.digest())).putInt(chunk.length());
+            entries.put(Digests.bytes(chunk.digest())).putInt(chunk.length());
         }
         entries.flip();
         try (FileChannel file = FileChannel.open(list, StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {

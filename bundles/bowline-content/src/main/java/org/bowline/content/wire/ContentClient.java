@@ -19,7 +19,7 @@ import org.bowline.api.content.Digest;
 import org.bowline.api.identity.HostId;
 import org.bowline.api.transport.Channel;
 import org.bowline.content.chunk.ChunkEncoding;
-import org.bowline.content.chunk.Sha256;
+import org.bowline.content.chunk.Digests;
 
 /**
  * The asking side of one channel. Several questions may be asked before the first answer is taken; the answers come in
@@ -150,7 +150,7 @@ public final class ContentClient implements Closeable {
     }
 
     public void askManifest(Digest manifest) throws IOException {
-        ask(ContentFrame.GET_MANIFEST, 0, Sha256.bytes(manifest), ChunkEncoding.RAW);
+        ask(ContentFrame.GET_MANIFEST, 0, Digests.bytes(manifest), ChunkEncoding.RAW);
     }
 
     /**
@@ -160,9 +160,9 @@ public final class ContentClient implements Closeable {
      * @param wait whether the peer is to wait some seconds for a chunk that it does not have yet
      */
     public void askChunk(Digest chunk, ChunkEncoding readable, boolean wait) throws IOException {
-        ByteBuffer digests = ByteBuffer.allocate((1 + readable.bases().size()) * Sha256.LENGTH);
-        digests.put(Sha256.bytes(chunk));
-        readable.bases().forEach(base -> digests.put(Sha256.bytes(base)));
+        ByteBuffer digests = ByteBuffer.allocate((1 + readable.bases().size()) * Digests.LENGTH);
+        digests.put(Digests.bytes(chunk));
+        readable.bases().forEach(base -> digests.put(Digests.bytes(base)));
         int flags = (readable.compressed() ? ContentFrame.COMPRESSED : 0) | (wait ? ContentFrame.WAIT : 0);
         ask(ContentFrame.GET_CHUNK, flags, digests.array(), readable);
     }

@@ -14,7 +14,7 @@ import java.util.concurrent.Semaphore;
 import org.bowline.api.content.Digest;
 import org.bowline.content.chunk.Chunk;
 import org.bowline.content.chunk.ChunkEncoding;
-import org.bowline.content.chunk.Sha256;
+import org.bowline.content.chunk.Digests;
 import org.bowline.content.store.ArrivingChunk;
 import org.bowline.content.store.DiskContentStore;
 import org.slf4j.Logger;
@@ -28,7 +28,7 @@ final class ContentResponder {
     private static final Logger LOG = LoggerFactory.getLogger(ContentResponder.class);
     private static final int PAYLOAD =
             60 << 10; // bytes; four records of TLS, and what each host of a chain adds in delay
-    private static final int MAX_QUESTION = (1 + ChunkEncoding.MAX_BASES) * Sha256.LENGTH; // bytes
+    private static final int MAX_QUESTION = (1 + ChunkEncoding.MAX_BASES) * Digests.LENGTH; // bytes
 
     private final DiskContentStore store;
     private final Semaphore memory;
@@ -55,9 +55,9 @@ final class ContentResponder {
         in.skipNBytes(question.length() - bytes.length); // of a later release
         ByteBuffer payload = ByteBuffer.wrap(bytes);
         boolean answered = true;
-        if (question.kind() == ContentFrame.GET_CHUNK && bytes.length >= Sha256.LENGTH) {
+        if (question.kind() == ContentFrame.GET_CHUNK && bytes.length >= Digests.LENGTH) {
             answered = chunk(digest(payload), encoding(question, payload), question.has(ContentFrame.WAIT));
-        } else if (question.kind() == ContentFrame.GET_MANIFEST && bytes.length >= Sha256.LENGTH) {
+        } else if (question.kind() == ContentFrame.GET_MANIFEST && bytes.length >= Digests.LENGTH) {
             answered = manifest(digest(payload));
         } else if (question.kind() == ContentFrame.GET_UPLOAD && bytes.length >= 2 * Long.BYTES) {
             answered = upload(payload.getLong(), payload.getLong());
@@ -72,14 +72,14 @@ final class ContentResponder {
     }
 
     private static Digest digest(ByteBuffer payload) {
-        byte[] hash = new byte[Sha256.LENGTH];
+        byte[] hash = new byte[Digests.LENGTH];
         payload.get(hash);
-        return Sha256.named(hash);
+        return Digests.named(hash);
     }
 
     private static ChunkEncoding encoding(ContentFrame question, ByteBuffer payload) {
         List<Digest> bases = new ArrayList<>();
-        while (payload.remaining() >= Sha256.LENGTH) {
+        while (payload.remaining() >= Digests.LENGTH) {
             bases.add(digest(payload));
         }
         return question.has(ContentFrame.COMPRESSED) ? new ChunkEncoding(true, bases) : ChunkEncoding.RAW;
@@ -183,12 +183,12 @@ final class ContentResponder {
     /** Sends a file and closes it. Answers false, and sends no last frame, if the bytes do not have that digest. */
     private boolean stream(InputStream file, Digest digest) throws IOException {
         try (file) {
-            MessageDigest sha = Sha256.start();
+            MessageDigest sha = Digests.start();
             int length = read(file, sha);
             for (; length == PAYLOAD; length = read(file, sha)) {
                 write(ContentFrame.DATA, 0, length);
             }
-            boolean right = Sha256.named(sha.digest()).equals(digest);
+            boolean right = Digests.named(sha.digest()).equals(digest);
             if (right) {
                 write(ContentFrame.DATA, ContentFrame.LAST, length);
             }

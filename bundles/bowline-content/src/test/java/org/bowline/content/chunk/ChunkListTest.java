@@ -23,10 +23,10 @@ class ChunkListTest {
         out.writeInt(256 * KIB);
         out.writeInt(ChunkingParameters.MAX_CHUNK);
         out.writeLong(size);
-        out.write(new byte[Sha256.LENGTH]);
+        out.write(new byte[Digests.LENGTH]);
         out.writeLong(chunks);
         for (int length : lengths) {
-            out.write(new byte[Sha256.LENGTH]);
+            out.write(new byte[Digests.LENGTH]);
             out.writeInt(length);
         }
         return bytes.toByteArray();

@@ -101,7 +101,7 @@ public final class ChunkingMeasurement {
 
             @Override
             public void chunk(byte[] from, int off, int len) {
-                if (held.add(Sha256.digest(from, off, len))) {
+                if (held.add(Digests.digest(from, off, len))) {
                     fresh[0] += len;
                 }
             }

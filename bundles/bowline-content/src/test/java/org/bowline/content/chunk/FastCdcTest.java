@@ -32,7 +32,7 @@ class FastCdcTest {
 
             @Override
             public void chunk(byte[] from, int off, int len) {
-                chunks.add(new Chunk(Sha256.digest(from, off, len), len));
+                chunks.add(new Chunk(Digests.digest(from, off, len), len));
             }
         };
         Chunker chunker = new Chunker();

@@ -25,8 +25,8 @@ import org.bowline.api.content.Digest;
 import org.bowline.api.content.Kind;
 import org.bowline.content.chunk.Chunk;
 import org.bowline.content.chunk.ChunkingParameters;
+import org.bowline.content.chunk.Digests;
 import org.bowline.content.chunk.Manifest;
-import org.bowline.content.chunk.Sha256;
 import org.bowline.testkit.TestIdentity;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -70,14 +70,14 @@ class DiskContentStoreTest {
     }
 
     private static Chunk chunk(byte[] bytes) {
-        return new Chunk(Sha256.digest(bytes, 0, bytes.length), bytes.length);
+        return new Chunk(Digests.digest(bytes, 0, bytes.length), bytes.length);
     }
 
     /** Stores content of which each part is a chunk. */
     private CatalogItem put(byte[]... parts) throws IOException {
         List<Chunk> chunks = new ArrayList<>();
         int size = 0;
-        var whole = Sha256.start();
+        var whole = Digests.start();
         try (ChunkBatch batch = store.batch();
                 ManifestFiles.Draft draft = store.manifests().draft()) {
             for (byte[] part : parts) {
@@ -86,7 +86,7 @@ class DiskContentStoreTest {
                 whole.update(part);
                 size += part.length;
             }
-            Digest content = Sha256.named(whole.digest());
+            Digest content = Digests.named(whole.digest());
             draft.head(new Manifest(content, size, ChunkingParameters.PLAIN, chunks.size()));
             for (Chunk chunk : chunks) {
                 draft.chunk(chunk);
@@ -234,7 +234,7 @@ class DiskContentStoreTest {
         CatalogItem gone = put(random(90 * KIB, 7));
         Path manifest = store.layout().object(item.manifest());
         byte[] list = Files.readAllBytes(manifest);
-        list[Manifest.HEAD + Sha256.LENGTH] = -1; // of the first chunk's length
+        list[Manifest.HEAD + Digests.LENGTH] = -1; // of the first chunk's length
         Files.write(manifest, list);
 
         store.refs().remove(gone.digest());

@@ -16,9 +16,9 @@ import java.util.function.Consumer;
 import org.bowline.api.content.Digest;
 import org.bowline.content.chunk.Chunk;
 import org.bowline.content.chunk.ChunkingParameters;
+import org.bowline.content.chunk.Digests;
 import org.bowline.content.chunk.MalformedException;
 import org.bowline.content.chunk.Manifest;
-import org.bowline.content.chunk.Sha256;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -57,7 +57,7 @@ class GarbageCollectorTest {
 
     private Chunk stored(int seed, ChunkBatch batch) throws IOException {
         byte[] bytes = {(byte) seed, 1, 2, 3};
-        Chunk chunk = new Chunk(Sha256.digest(bytes, 0, bytes.length), bytes.length);
+        Chunk chunk = new Chunk(Digests.digest(bytes, 0, bytes.length), bytes.length);
         files.put(chunk, bytes, batch);
         return chunk;
     }

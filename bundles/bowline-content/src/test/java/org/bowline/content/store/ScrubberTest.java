@@ -10,7 +10,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Random;
 import org.bowline.content.chunk.Chunk;
-import org.bowline.content.chunk.Sha256;
+import org.bowline.content.chunk.Digests;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -123,7 +123,7 @@ class ScrubberTest {
     private Chunk put(long seed, Duration age) throws IOException {
         byte[] bytes = new byte[LENGTH];
         new Random(seed).nextBytes(bytes);
-        Chunk chunk = new Chunk(Sha256.digest(bytes, 0, LENGTH), LENGTH);
+        Chunk chunk = new Chunk(Digests.digest(bytes, 0, LENGTH), LENGTH);
         store.chunks().put(chunk, bytes, batch);
         age(chunk, age);
         return chunk;

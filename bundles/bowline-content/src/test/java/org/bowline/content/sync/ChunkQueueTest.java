@@ -8,7 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.bowline.content.chunk.Chunk;
 import org.bowline.content.chunk.ChunkList;
-import org.bowline.content.chunk.Sha256;
+import org.bowline.content.chunk.Digests;
 import org.bowline.content.store.ChunkBatch;
 import org.bowline.content.store.DiskContentStore;
 import org.junit.jupiter.api.Test;
@@ -27,7 +27,7 @@ class ChunkQueueTest {
     void hostsThatLackAllOfManyChunksAreSoonDoneWith() throws Exception {
         ByteBuffer entries = ByteBuffer.allocate(MANY * Chunk.ENCODED);
         for (int i = 0; i < MANY; i++) {
-            entries.putInt(i).put(new byte[Sha256.LENGTH - Integer.BYTES]).putInt(1);
+            entries.putInt(i).put(new byte[Digests.LENGTH - Integer.BYTES]).putInt(1);
         }
         Path list = Files.write(base.resolve("list"), entries.array());
         DiskContentStore store = DiskContentStore.at(base.resolve("store"), 0);

@@ -32,8 +32,8 @@ import org.bowline.content.catalog.ContentSlice;
 import org.bowline.content.catalog.WantedContent;
 import org.bowline.content.chunk.Chunk;
 import org.bowline.content.chunk.ChunkingParameters;
+import org.bowline.content.chunk.Digests;
 import org.bowline.content.chunk.Manifest;
-import org.bowline.content.chunk.Sha256;
 import org.bowline.content.store.ChunkBatch;
 import org.bowline.content.store.DiskContentStore;
 import org.bowline.content.store.ManifestFiles;
@@ -217,7 +217,7 @@ class FetchQueueTest {
 
         byte[] bytes = new byte[MIB];
         try (ChunkBatch batch = store.batch()) {
-            store.chunks().put(new Chunk(Sha256.digest(bytes, 0, MIB), MIB), bytes, batch);
+            store.chunks().put(new Chunk(Digests.digest(bytes, 0, MIB), MIB), bytes, batch);
         }
 
         assertThat(fetches.status(large.value()).reason()).isEqualTo("The store is full: needs 6.0 MiB, has 4.0 MiB");

@@ -29,7 +29,7 @@ import org.bowline.api.content.Uploads.Upload;
 import org.bowline.api.group.Member;
 import org.bowline.content.catalog.ContentSlice;
 import org.bowline.content.chunk.Chunk;
-import org.bowline.content.chunk.Sha256;
+import org.bowline.content.chunk.Digests;
 import org.bowline.content.store.DiskContentStore;
 import org.bowline.testkit.MemoryAudit;
 import org.bowline.testkit.MemoryGroup;
@@ -85,7 +85,7 @@ class DiskUploadsTest {
     }
 
     private static Digest digest(byte[] bytes) {
-        return Sha256.digest(bytes, 0, bytes.length);
+        return Digests.digest(bytes, 0, bytes.length);
     }
 
     private static InputStream part(byte[] bytes, int from, int to) {

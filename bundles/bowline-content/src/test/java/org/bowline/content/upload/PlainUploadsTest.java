@@ -21,7 +21,7 @@ import org.bowline.api.content.Digest;
 import org.bowline.api.content.Uploads.Announced;
 import org.bowline.api.group.Member;
 import org.bowline.content.catalog.ContentSlice;
-import org.bowline.content.chunk.Sha256;
+import org.bowline.content.chunk.Digests;
 import org.bowline.content.store.DiskContentStore;
 import org.bowline.testkit.MemoryAudit;
 import org.bowline.testkit.MemoryGroup;
@@ -67,7 +67,7 @@ class PlainUploadsTest {
     }
 
     private static Digest digest(byte[] bytes) {
-        return Sha256.digest(bytes, 0, bytes.length);
+        return Digests.digest(bytes, 0, bytes.length);
     }
 
     private CatalogItem take(String name, long from, InputStream in) throws IOException {

@@ -11,7 +11,7 @@ import java.io.InputStream;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicLong;
 import org.bowline.content.chunk.ChunkEncoding;
-import org.bowline.content.chunk.Sha256;
+import org.bowline.content.chunk.Digests;
 import org.bowline.testkit.ScriptedChannel;
 import org.junit.jupiter.api.Test;
 
@@ -41,7 +41,7 @@ class ContentClientTest {
         int[] taken = new int[1];
         ContentClient conversation =
                 new ContentClient(new ScriptedChannel(slow), TransferRateLimit.unlimited(), now::get);
-        conversation.askChunk(Sha256.digest(new byte[0], 0, 0), ChunkEncoding.RAW, false);
+        conversation.askChunk(Digests.digest(new byte[0], 0, 0), ChunkEncoding.RAW, false);
         conversation.take((in, n) -> {
             in.readFully(new byte[n]);
             taken[0] += n;

@@ -9,7 +9,7 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import org.bowline.content.chunk.ChunkEncoding;
-import org.bowline.content.chunk.Sha256;
+import org.bowline.content.chunk.Digests;
 import org.bowline.content.store.DiskContentStore;
 import org.bowline.testkit.Fuzz;
 import org.bowline.testkit.ScriptedChannel;
@@ -18,7 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Whatever is asked or answered over {@code content/1}. */
 class ContentFuzzTest {
-    private static final byte[] HASH = Sha256.bytes(Sha256.digest(new byte[0], 0, 0));
+    private static final byte[] HASH = Digests.bytes(Digests.digest(new byte[0], 0, 0));
 
     private static byte[] frame(int kind, int flags, byte... payload) throws IOException {
         byte[] frame = ByteBuffer.allocate(ContentFrame.HEAD + payload.length).array();
@@ -52,7 +52,7 @@ class ContentFuzzTest {
                 message -> {
                     ScriptedChannel channel = new ScriptedChannel(new ByteArrayInputStream(message));
                     ContentClient asker = new ContentClient(channel, TransferRateLimit.unlimited());
-                    asker.askChunk(Sha256.named(HASH), new ChunkEncoding(true, List.of(Sha256.named(HASH))), true);
+                    asker.askChunk(Digests.named(HASH), new ChunkEncoding(true, List.of(Digests.named(HASH))), true);
                     return asker.take((in, length) -> in.skipNBytes(length));
                 },
                 frame(ContentFrame.DATA, ContentFrame.LAST, (byte) 'a', (byte) 'b'),

@@ -13,7 +13,7 @@ import org.bowline.itests.Site;
 import org.bowline.itests.netns.VirtualNetwork;
 
 /** A leader and its followers, each behind a link of its own. One thread at a time uses it. */
-final class Group implements AutoCloseable {
+final class MeasuredGroup implements AutoCloseable {
     private static final long LEFT_IN_STORE = 16 << 10; // bytes that a store may keep of retired content
 
     private final Options options;
@@ -21,7 +21,7 @@ final class Group implements AutoCloseable {
     private final List<Node> nodes = new ArrayList<>();
     private long emptyStore; // bytes
 
-    Group(Options options, Path folder) {
+    MeasuredGroup(Options options, Path folder) {
         this.options = options;
         site = new Site(Path.of(options.text("home")).toAbsolutePath(), folder);
     }

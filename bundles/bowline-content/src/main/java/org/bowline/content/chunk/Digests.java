@@ -4,26 +4,22 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 import org.bowline.api.content.Digest;
+import org.bowline.base.hash.Sha256;
 
-/** The one hash of the store. */
-public final class Sha256 {
+/** Makes the {@link Digest}s by which the store names content, manifests and chunks. */
+public final class Digests {
     /** Bytes of a hash. */
     public static final int LENGTH = 32;
 
     private static final int READ = 64 << 10; // bytes
 
-    private Sha256() {}
+    private Digests() {}
 
     /** A fresh digest. */
     public static MessageDigest start() {
-        try {
-            return MessageDigest.getInstance("SHA-256");
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every Java platform has SHA-256", e);
-        }
+        return Sha256.digest();
     }
 
     /** The digest of those bytes. */
