@@ -191,7 +191,8 @@ final class LocalUi {
     }
 
     void upload(Path file) {
-        page.locator("input[type=file]").setInputFiles(file);
+        String kind = Files.isDirectory(file) ? "[webkitdirectory]" : ":not([webkitdirectory])";
+        page.locator("input[type=file]" + kind).setInputFiles(file);
     }
 
     /** Lets a file fall onto the page, as a mouse that drags it does. */

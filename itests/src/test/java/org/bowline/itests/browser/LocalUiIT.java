@@ -238,6 +238,20 @@ class LocalUiIT {
 
     @Test
     @Order(11)
+    void theFilesOfAFolderAreListedByTheirPaths() throws Exception {
+        Path north = Files.createDirectories(folder.resolve("maps/north"));
+        Files.writeString(north.resolve("1.txt"), "one");
+        Files.writeString(north.resolveSibling("overview.txt"), "all");
+
+        a.upload(north.getParent());
+
+        b.seeRow("maps/north/1.txt", "2 of 2 hosts");
+        a.seeRow("maps/overview.txt", "2 of 2 hosts");
+        a.look("content-folder");
+    }
+
+    @Test
+    @Order(12)
     void theFollowerUnlinksItselfFromTheUpperRight() {
         a.menu("Linked Edge Hosts");
         b.menu("Linked Edge Hosts");
@@ -252,7 +266,7 @@ class LocalUiIT {
     }
 
     @Test
-    @Order(12)
+    @Order(13)
     void stopTokenGenerationEndsTheLeaderStatus() {
         a.press("Stop token generation");
         a.see("Stop token generation?");
