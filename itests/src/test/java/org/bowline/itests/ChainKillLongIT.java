@@ -1,0 +1,117 @@
+package org.bowline.itests;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.Random;
+import java.util.concurrent.FutureTask;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * While an upload goes down the chain, one host is killed: the leader, one that passes chunks on, or the last one.
+ * Afterwards every host has what was accepted, and all that is listed is whole.
+ *
+ * <p>{@code -Dchain.kills=30} for more kills, {@code -Dchain.seed=7} for others.
+ */
+class ChainKillLongIT {
+    private static final int KILLS = Integer.getInteger("chain.kills", 6);
+    private static final long SEED = Long.getLong("chain.seed", 1);
+    private static final int SIZE = 24 << 20; // bytes; large enough to travel while it is uploaded
+
+    @TempDir
+    Path files;
+
+    @Test
+    void whatWasAcceptedReachesAllWhoeverIsKilled() throws Exception {
+        Random random = new Random(SEED);
+        try (Site site = TestAgents.site("chain-kills")) {
+            for (String name : List.of("alpha", "beta", "gamma", "delta")) {
+                site.start(TestAgents.agent(name));
+            }
+            site.awaitReady();
+            site.linkAll();
+            for (int round = 0; round < KILLS; round++) {
+                Agent killed = site.agents().get(random.nextInt(site.agents().size()));
+                Agent watched = site.agents().get(random.nextInt(site.agents().size()));
+                int bytes = random.nextInt(SIZE);
+                Path file = RandomFile.write(files.resolve("file"), SIZE, random);
+
+                Optional<String> accepted = uploadAndKill(site, file, killed, watched, bytes);
+
+                System.out.printf(
+                        "seed %d, round %d: %s died when %s had %d bytes; accepted: %s%n",
+                        SEED, round, killed.name(), watched.name(), bytes, accepted.isPresent());
+                assertWholeEverywhere(site, accepted);
+                clear(site);
+            }
+        }
+    }
+
+    /** Answers the digest if the leader has accepted the upload. */
+    private static Optional<String> uploadAndKill(Site site, Path file, Agent killed, Agent watched, int bytes)
+            throws Exception {
+        FutureTask<Optional<String>> upload =
+                new FutureTask<>(() -> upload(site.agents().get(0), file));
+        new Thread(upload).start();
+        Site.await(watched.name() + " has " + bytes + " bytes", Site.SOON, () -> stored(watched) >= bytes);
+        killed.kill();
+        Optional<String> accepted = upload.get();
+        killed.start().awaitReady();
+        return accepted;
+    }
+
+    private static Optional<String> upload(Agent leader, Path file) {
+        try {
+            return Optional.of(leader.rest().upload(file, "file").path("digest").asText());
+        } catch (IOException e) {
+            return Optional.empty(); // the leader was killed
+        }
+    }
+
+    private static long stored(Agent agent) {
+        return size(agent.base().resolve("data/store/chunks").toFile());
+    }
+
+    /** Files may come and go meanwhile. */
+    private static long size(File file) {
+        return file.isFile()
+                ? file.length()
+                : Stream.ofNullable(file.listFiles())
+                        .flatMap(Stream::of)
+                        .mapToLong(ChainKillLongIT::size)
+                        .sum();
+    }
+
+    private static void assertWholeEverywhere(Site site, Optional<String> accepted) throws IOException {
+        List<String> listed =
+                site.agents().get(0).rest().get("/content").path("items").findValuesAsText("digest");
+        assertThat(listed).containsAll(accepted.stream().toList());
+        site.awaitSynced();
+        for (Agent agent : site.agents()) {
+            for (String digest : listed) {
+                assertThat(Site.digestOf(agent, digest)).isEqualTo(digest);
+            }
+        }
+    }
+
+    /** Also the chunks of an upload that was never listed have to go, which takes a minute. */
+    private static void clear(Site site) throws IOException {
+        Rest leader = site.agents().get(0).rest();
+        for (JsonNode upload : leader.get("/uploads").path("items")) {
+            leader.delete("/uploads/" + upload.path("id").asText());
+        }
+        for (JsonNode item : leader.get("/content").path("items")) {
+            leader.delete("/content/" + item.path("digest").asText());
+        }
+        for (Agent agent : site.agents()) {
+            Site.await(agent.name() + " has freed its disk", Site.SOON, () -> stored(agent) == 0);
+        }
+    }
+}
