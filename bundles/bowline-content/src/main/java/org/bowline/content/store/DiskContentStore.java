@@ -72,7 +72,7 @@ public final class DiskContentStore implements ContentStore {
     private final ContentReferences<CatalogItem> fetches;
     private final GarbageCollector sweeper;
     private final ArrivingChunks arriving = new ArrivingChunks();
-    private final RunningUpload runningUpload;
+    private final UploadChunkIndex uploadIndex;
     private final Set<ChunkBatch> batches = ConcurrentHashMap.newKeySet();
     private final AtomicBoolean sweepWanted = new AtomicBoolean();
     private final ExecutorService forcing =
@@ -100,7 +100,7 @@ public final class DiskContentStore implements ContentStore {
         layout = new StoreLayout(root);
         layout.prepare();
         capacity = new StoreCapacity(root, quota);
-        runningUpload = new RunningUpload(layout);
+        uploadIndex = new UploadChunkIndex(layout);
         Optional<Long> noted = layout.takeUsage();
         chunks = new ChunkFiles(layout, capacity, gate, unforced);
         manifests = new ManifestFiles(layout, capacity, gate, new ParallelForce(forcing));
@@ -120,7 +120,7 @@ public final class DiskContentStore implements ContentStore {
     /** Waits for the threads, because an interrupt would close files. */
     @Deactivate
     public void close() throws InterruptedException, IOException {
-        runningUpload.close();
+        uploadIndex.close();
         capacity.stopCounting();
         sweeper.stop();
         for (ExecutorService threads : List.of(sweeping, forcing)) {
@@ -222,8 +222,8 @@ public final class DiskContentStore implements ContentStore {
     }
 
     /** The chunks of the upload that other hosts may fetch already. */
-    public RunningUpload runningUpload() {
-        return runningUpload;
+    public UploadChunkIndex uploadIndex() {
+        return uploadIndex;
     }
 
     public ManifestFiles manifests() {

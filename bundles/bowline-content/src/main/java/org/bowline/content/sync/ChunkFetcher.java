@@ -20,14 +20,14 @@ import org.bowline.content.wire.ContentClient;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Fetches chunks over one channel of a {@link HostDownload}. It asks for several chunks ahead, lets other hosts read
+ * Fetches chunks over one channel of a {@link SourceDownload}. It asks for several chunks ahead, lets other hosts read
  * each one while it arrives, and verifies it before it writes it. Holds one chunk in memory. One thread.
  */
 final class ChunkFetcher implements ContentClient.Sink {
     static final int MAX_ASKED = 128; // chunks asked for and not yet here
     private static final Duration RECHECK = Duration.ofMillis(50); // while it waits for an upload
 
-    private final HostDownload download;
+    private final SourceDownload download;
     private final ChunkQueue queue;
     private final DiskContentStore store;
     private final ChunkBatch batch;
@@ -37,7 +37,7 @@ final class ChunkFetcher implements ContentClient.Sink {
     private @Nullable ArrivingChunk arriving;
 
     ChunkFetcher(
-            HostDownload download, ChunkQueue queue, DiskContentStore store, ChunkBatch batch, ContentClient client) {
+            SourceDownload download, ChunkQueue queue, DiskContentStore store, ChunkBatch batch, ContentClient client) {
         this.download = download;
         this.queue = queue;
         this.store = store;

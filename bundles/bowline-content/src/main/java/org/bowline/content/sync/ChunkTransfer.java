@@ -17,7 +17,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Brings the chunks of a {@link ChunkQueue} to this host, with one {@link HostDownload} after another. Large content
+ * Brings the chunks of a {@link ChunkQueue} to this host, with one {@link SourceDownload} after another. Large content
  * comes through a {@link Chain}, and the source is changed if it is slow. Small content comes straight from a host that
  * has it. If no such host is left, all others are asked for what they have.
  */
@@ -116,7 +116,7 @@ final class ChunkTransfer {
     }
 
     private void download(HostId host, boolean relayed, ChunkBatch batch) throws IOException, InterruptedException {
-        HostDownload download = new HostDownload(
+        SourceDownload download = new SourceDownload(
                 host,
                 relayed,
                 queue,
@@ -140,7 +140,7 @@ final class ChunkTransfer {
     }
 
     /** Returns when the download is over, or has to be ended. */
-    private void supervise(HostDownload download, ChunkBatch batch) throws IOException, InterruptedException {
+    private void supervise(SourceDownload download, ChunkBatch batch) throws IOException, InterruptedException {
         SlowSourceDetector detector = new SlowSourceDetector(download, queue, sources, threads);
         long began = System.nanoTime();
         long lastFirst = began; // when no other transfer was more urgent

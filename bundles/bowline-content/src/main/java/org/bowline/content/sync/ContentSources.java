@@ -56,7 +56,7 @@ final class ContentSources {
     private final Group group;
     private final Peers peers;
     private final HostContentReports reports;
-    private final TransferReports transfers;
+    private final ChainReports transfers;
     private final BulkScheduler scheduler = new BulkScheduler();
     private final Audit audit;
     private final TransferRateLimit rate;
@@ -118,7 +118,7 @@ final class ContentSources {
         return group.view().name(host);
     }
 
-    TransferReports reports() {
+    ChainReports reports() {
         return transfers;
     }
 

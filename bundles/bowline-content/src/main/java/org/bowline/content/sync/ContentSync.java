@@ -78,7 +78,7 @@ public final class ContentSync {
         ContentSources sources = new ContentSources(group, peers, reports, audit, rate);
         fetches = new FetchQueue(store, sources, threads, this::wake);
         prefetcher = new UploadPrefetcher(store, sources, threads);
-        store.runningUpload().onChange(loop::wake);
+        store.uploadIndex().onChange(loop::wake);
         reporter = new ContentReporter(
                 presence, fetches::status, () -> store.space().free(), System::nanoTime);
     }

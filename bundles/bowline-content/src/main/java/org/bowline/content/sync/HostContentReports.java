@@ -40,8 +40,8 @@ public final class HostContentReports {
     }
 
     /** What the hosts report about their running transfers. */
-    TransferReports transfers() {
-        return new TransferReports(presence);
+    ChainReports transfers() {
+        return new ChainReports(presence);
     }
 
     /** Hosts that do not answer the leaders. */

@@ -12,10 +12,10 @@ import org.bowline.content.wire.ContentClient;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds out whether the source of a {@link HostDownload} holds it up. The rate alone does not tell, because every host
- * behind a slow one is just as slow. So it probes the host before the source, for a chunk that is not due yet. In a
- * healthy chain that host does not have it either, and the probe costs nothing. If it sends the chunk twice as fast as
- * the source, and does so again, the source is slow. One thread.
+ * Finds out whether the source of a {@link SourceDownload} holds it up. The rate alone does not tell, because every
+ * host behind a slow one is just as slow. So it probes the host before the source, for a chunk that is not due yet. In
+ * a healthy chain that host does not have it either, and the probe costs nothing. If it sends the chunk twice as fast
+ * as the source, and does so again, the source is slow. One thread.
  */
 final class SlowSourceDetector {
     private static final Duration START =
@@ -36,7 +36,7 @@ final class SlowSourceDetector {
     /** @param rate bytes a second; 0 if the host did not have the chunk */
     private record Probe(HostId host, CompletableFuture<Double> rate) {}
 
-    private final HostDownload download;
+    private final SourceDownload download;
     private final ChunkQueue queue;
     private final ContentSources sources;
     private final Executor threads;
@@ -46,7 +46,7 @@ final class SlowSourceDetector {
     private @Nullable Probe probe;
     private int wins;
 
-    SlowSourceDetector(HostDownload download, ChunkQueue queue, ContentSources sources, Executor threads) {
+    SlowSourceDetector(SourceDownload download, ChunkQueue queue, ContentSources sources, Executor threads) {
         this.download = download;
         this.queue = queue;
         this.sources = sources;

@@ -15,7 +15,7 @@ import org.bowline.content.chunk.Chunk;
 import org.bowline.content.chunk.ChunkList;
 import org.bowline.content.chunk.ChunkingParameters;
 import org.bowline.content.store.DiskContentStore;
-import org.bowline.content.store.RunningUpload.Announcement;
+import org.bowline.content.store.UploadChunkIndex.Announcement;
 import org.bowline.content.wire.ContentClient;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -47,7 +47,7 @@ final class UploadPrefetcher {
 
     /** Announces this host's running upload, and begins to fetch that of another leader. */
     void run(GroupView view) {
-        sources.reports().announce(store.runningUpload().announcement());
+        sources.reports().announce(store.uploadIndex().announcement());
         Prefetch before = last;
         if (before != null && before.isRunning()) {
             return;

@@ -258,7 +258,7 @@ final class OpenUpload {
     /** Under the claim: deletes all of it. */
     void drop() throws IOException {
         dropped = true;
-        store.runningUpload().end(id);
+        store.uploadIndex().end(id);
         files.delete();
     }
 
@@ -269,7 +269,7 @@ final class OpenUpload {
     /** Cuts, stores and forces to the disk. If it fails, the offset tells how much was kept. */
     private void write(Known before, Chunker chunker, Feeding feeding) throws IOException {
         ExecutorService thread = Executors.newSingleThreadExecutor(new NamedThreads("bowline-content-upload"));
-        ChunkList.Visitor stored = chunk -> store.runningUpload().add(id, description.length(), chunk);
+        ChunkList.Visitor stored = chunk -> store.uploadIndex().add(id, description.length(), chunk);
         try (ChunkWriter writer = new ChunkWriter(store, files, thread, cut, stored)) {
             try {
                 feeding.into(new Storing(before.sha(), writer, bytesLeft()));

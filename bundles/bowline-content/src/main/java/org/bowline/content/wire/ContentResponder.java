@@ -86,7 +86,7 @@ final class ContentResponder {
     }
 
     private boolean upload(long number, long from) throws IOException {
-        Optional<byte[]> entries = store.runningUpload().read(number, from, PAYLOAD / Chunk.ENCODED);
+        Optional<byte[]> entries = store.uploadIndex().read(number, from, PAYLOAD / Chunk.ENCODED);
         if (entries.isPresent()) {
             send(entries.get(), 0, entries.get().length, ContentFrame.LAST);
         }

@@ -189,7 +189,7 @@ public final class HeartbeatPresence implements Presence, ProtocolHandler {
         try {
             changed(); // the peer is told everything at once
             InputStream in = new BufferedInputStream(channel.input());
-            DeltaDecoder deltas = new DeltaDecoder();
+            PresenceDeltaDecoder deltas = new PresenceDeltaDecoder();
             for (Optional<PresenceMessage> message = codec.read(channel, in);
                     message.isPresent();
                     message = codec.read(channel, in)) {

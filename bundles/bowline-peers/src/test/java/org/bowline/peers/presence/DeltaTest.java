@@ -196,7 +196,7 @@ class DeltaTest {
         final Host to;
         final ChannelState sending;
         final ChannelState receiving;
-        final DeltaDecoder deltas = new DeltaDecoder();
+        final PresenceDeltaDecoder deltas = new PresenceDeltaDecoder();
         PresenceMessage last;
 
         Line(Host from, Host to) {

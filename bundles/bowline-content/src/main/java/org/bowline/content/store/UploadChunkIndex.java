@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * several uploads the first one is listed, until it ends or pauses. Safe for use by any thread; calls wait for the
  * disk.
  */
-public final class RunningUpload {
+public final class UploadChunkIndex {
     private static final long MIN_LENGTH = 16L << 20; // bytes; a smaller upload has ended before others can begin
     private static final long MAX_NUMBER = 1L << 48;
     private static final Duration MAX_PAUSE = Duration.ofSeconds(5);
@@ -40,7 +40,7 @@ public final class RunningUpload {
     private long count;
     private long addedAt; // nano time
 
-    RunningUpload(StoreLayout layout) {
+    UploadChunkIndex(StoreLayout layout) {
         this.layout = layout;
     }
 

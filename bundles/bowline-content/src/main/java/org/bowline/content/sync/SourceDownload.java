@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * The part of a {@link ChunkTransfer} that comes from one host: one {@link ChunkFetcher} for each channel, each on a
  * thread. If one of them fails, the download is over. Safe for use by any thread.
  */
-final class HostDownload {
+final class SourceDownload {
     private static final long WINDOW = 4L << 20; // bytes asked for and not yet here, on all channels together
     private static final int FAR_CHANNELS = 8; // one lost packet then slows only an eighth of the transfer
 
@@ -27,7 +27,7 @@ final class HostDownload {
     private final ChunkQueue.Visit visit;
     private final ContentSources sources;
     private final Executor threads;
-    private final BiFunction<HostDownload, ContentClient, ChunkFetcher> fetchers;
+    private final BiFunction<SourceDownload, ContentClient, ChunkFetcher> fetchers;
     private final AtomicLong received = new AtomicLong();
     private final AtomicLong worked = new AtomicLong();
     private volatile int channels = 1;
@@ -42,13 +42,13 @@ final class HostDownload {
     private ContentSources.@Nullable DiskException diskFailure;
 
     /** @param relayed whether the host is still fetching the content itself, and passes it on */
-    HostDownload(
+    SourceDownload(
             HostId host,
             boolean relayed,
             ChunkQueue queue,
             ContentSources sources,
             Executor threads,
-            BiFunction<HostDownload, ContentClient, ChunkFetcher> fetchers) {
+            BiFunction<SourceDownload, ContentClient, ChunkFetcher> fetchers) {
         this.host = host;
         this.relayed = relayed;
         this.queue = queue;

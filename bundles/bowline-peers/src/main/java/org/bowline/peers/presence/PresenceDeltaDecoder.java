@@ -12,7 +12,7 @@ import org.bowline.api.identity.HostId;
  * Completes the entries of one channel that carry only changed values. It remembers the last entry of each host on this
  * channel, because the table may have newer or older values from another one. For one thread.
  */
-final class DeltaDecoder {
+final class PresenceDeltaDecoder {
     private final Map<HostId, PresenceMessage.Entry> last = new HashMap<>();
 
     /**

@@ -10,13 +10,13 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.bowline.api.identity.HostId;
 import org.bowline.api.peers.Presence;
-import org.bowline.content.store.RunningUpload.Announcement;
+import org.bowline.content.store.UploadChunkIndex.Announcement;
 
 /**
  * What hosts tell each other in presence so that their transfers form a {@link Chain}. It changes only when a transfer
  * begins, ends or changes its source. Safe for use by any thread; no call waits.
  */
-final class TransferReports {
+final class ChainReports {
     /** The key of a large content, a blank, and the id of the host that it is fetched from. */
     private static final String SOURCE = "content-source";
     /** The number of a running upload, a blank, and its length. */
@@ -27,7 +27,7 @@ final class TransferReports {
     private final Presence presence;
     private String fetched = ""; // guarded by this
 
-    TransferReports(Presence presence) {
+    ChainReports(Presence presence) {
         this.presence = presence;
     }
 
