@@ -48,7 +48,7 @@ final class ContentSources {
     private static final Duration SLOW_PAUSE = Duration.ofSeconds(30);
     private static final Duration WRONG_BYTES_PAUSE = Duration.ofMinutes(5);
     private static final Duration FAR = Duration.ofMillis(12); // there and back; a LAN takes less than 1 ms
-    private static final Duration PINGING = Duration.ofMillis(150); // a busy host answers some pings late
+    private static final int PINGS = 10; // a busy host answers some of them late
     private static final Duration DISTANCE_VALID = Duration.ofMinutes(1);
     private static final Duration PROBE_VALID = Duration.ofMinutes(5);
     private static final Duration MAX_IDLE = Duration.ofSeconds(10);
@@ -173,8 +173,7 @@ final class ContentSources {
             return known.far();
         }
         boolean far = true;
-        long deadline = System.nanoTime() + PINGING.toNanos();
-        while (far && deadline - System.nanoTime() > 0) {
+        for (int i = 0; i < PINGS && far; i++) {
             far = client.ping().compareTo(FAR) >= 0;
         }
         distances.put(client.peer(), new Distance(far, System.nanoTime()));
