@@ -191,6 +191,7 @@ final class LocalUi {
     }
 
     void upload(Path file) {
+        page.bringToFront(); // Chromium cancels the choice of a folder in a tab that is behind another
         String kind = Files.isDirectory(file) ? "[webkitdirectory]" : ":not([webkitdirectory])";
         page.locator("input[type=file]" + kind).setInputFiles(file);
     }
