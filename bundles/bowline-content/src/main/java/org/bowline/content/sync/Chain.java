@@ -38,13 +38,15 @@ record Chain(HostId self, Set<HostId> hosts, Set<HostId> holders, Map<HostId, Ho
 
     /**
      * Where this host has to move because it shares its source; empty if it stays. The host stays that feeds the
-     * longest chain.
+     * longest chain. Of equals the one stays that is farthest from the source in the ring, because it may have passed
+     * over the others.
      */
     Optional<HostId> endOfOtherChain(HostId source) {
         List<HostId> sharing = new ArrayList<>(fedBy(source));
         sharing.add(self);
         sharing.sort(Comparator.comparingInt((HostId host) -> -chainFrom(host).size())
-                .thenComparing(Comparator.naturalOrder()));
+                .thenComparing(host -> host.compareTo(source) > 0)
+                .thenComparing(Comparator.reverseOrder()));
         int place = sharing.indexOf(self);
         if (place == 0) {
             return Optional.empty();
@@ -71,10 +73,13 @@ record Chain(HostId self, Set<HostId> hosts, Set<HostId> holders, Map<HostId, Ho
         return ring;
     }
 
+    /** A host that may not be asked counts only while it feeds another one: else it is dead, or about to move. */
     private List<HostId> fedBy(HostId source) {
         return sources.entrySet().stream()
-                .filter(fed -> fed.getValue().equals(source) && hosts.contains(fed.getKey()))
+                .filter(fed -> fed.getValue().equals(source) && !fed.getKey().equals(self))
                 .map(Map.Entry::getKey)
+                .filter(host ->
+                        hosts.contains(host) || hosts.stream().anyMatch(other -> host.equals(sources.get(other))))
                 .sorted()
                 .toList();
     }
@@ -89,14 +94,14 @@ record Chain(HostId self, Set<HostId> hosts, Set<HostId> holders, Map<HostId, Ho
         return List.copyOf(chain);
     }
 
-    /** Whether that host gets its chunks only through hosts that may be asked, and not in a circle. */
+    /** Whether that host may be asked, and gets its chunks neither from this one nor in a circle. */
     private boolean isUsable(HostId host) {
         Set<HostId> seen = new LinkedHashSet<>();
         for (HostId next = host; next != null; next = holders.contains(next) ? null : sources.get(next)) {
-            if (!hosts.contains(next) || !seen.add(next)) {
+            if (next.equals(self) || !seen.add(next)) {
                 return false;
             }
         }
-        return true;
+        return hosts.contains(host);
     }
 }

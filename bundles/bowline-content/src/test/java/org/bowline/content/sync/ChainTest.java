@@ -66,9 +66,17 @@ class ChainTest {
     void manyWithOneSourceFormAChainInOneStep() {
         String[] fetching = {"b<a", "c<a", "d<a"};
 
-        assertThat(chain('b', "acd", "a", fetching).endOfOtherChain(id('a'))).isEmpty();
-        assertThat(chain('c', "abd", "a", fetching).endOfOtherChain(id('a'))).contains(id('b'));
-        assertThat(chain('d', "abc", "a", fetching).endOfOtherChain(id('a'))).contains(id('c'));
+        assertThat(chain('d', "abc", "a", fetching).endOfOtherChain(id('a'))).isEmpty();
+        assertThat(chain('c', "abd", "a", fetching).endOfOtherChain(id('a'))).contains(id('d'));
+        assertThat(chain('b', "acd", "a", fetching).endOfOtherChain(id('a'))).contains(id('c'));
+    }
+
+    @Test
+    void aHostThatThisOneAvoidsDoesNotKeepItFromJoiningTheChain() {
+        String[] fetching = {"b<a", "c<a", "d<c", "e<d"};
+
+        assertThat(chain('b', "ace", "a", fetching).endOfOtherChain(id('a'))).contains(id('e'));
+        assertThat(chain('b', "ade", "a", fetching).endOfOtherChain(id('a'))).contains(id('e'));
     }
 
     @Test
