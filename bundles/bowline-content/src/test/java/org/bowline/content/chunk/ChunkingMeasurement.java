@@ -34,9 +34,8 @@ import org.bowline.api.content.Digest;
  *
  * <p>On the other side stands what a chunk costs as a file of its own: about 0.35 ms of CPU to write, rename and make
  * safe, so 1 GiB takes 5.7 s in chunks of 64 KiB and 1.4 s in chunks of 256 KiB; 100 GB are 1.5 million files or 380
- * thousand. Hence 256 KiB. What larger chunks move more in an update can be won back on the way, by sending a chunk as
- * the difference to the one that stood in its place: the frames of {@code content/1} have space for that encoding, and
- * it needs no other chunks on disk.
+ * thousand. Hence 256 KiB. What larger chunks would move more in an update is won back on the wire, where a chunk is
+ * sent as the difference to those that stood in its place.
  */
 public final class ChunkingMeasurement {
     private static final int SIZE = 512 << 20;
