@@ -86,6 +86,36 @@ class FolderTest extends ContentSiteFixture {
     }
 
     @Test
+    void filesThatCannotBeFetchedDoNotHoldUpTheOthers() throws Exception {
+        List<CatalogItem> items =
+                unpack(a, new Tar().files(20, i -> Site.random(2000, i)).end()).items();
+        a.damageManifest(items.get(3));
+        a.damageChunks(items.get(11));
+
+        b.follow(a);
+
+        for (CatalogItem lost : List.of(items.get(3), items.get(11))) {
+            await().until(() -> b.sync.status(lost).reason().equals("No host that answers has it"));
+        }
+        assertThat(b.store.held()).hasSize(18);
+        assertThat(b.bytes(items.get(19).digest())).isEqualTo(Site.random(2000, 19));
+    }
+
+    @Test
+    void aNearlyFullFollowerTakesTheFilesThatFit() throws Exception {
+        Site.Node small = site.host("small", 55_000);
+        List<CatalogItem> items = unpack(a, new Tar().files(8, i -> Site.random(10_000, i)).end()).items();
+
+        small.follow(a);
+
+        await().until(() -> items.stream()
+                        .filter(item -> small.sync.status(item).reason().startsWith("The store is full"))
+                        .count()
+                == 3);
+        assertThat(small.store.held()).hasSize(5);
+    }
+
+    @Test
     void eachFileBecomesWhatItWouldBeAlone() throws Exception {
         byte[] gzip = Site.random(3 << 20, 2);
         gzip[0] = 0x1f;

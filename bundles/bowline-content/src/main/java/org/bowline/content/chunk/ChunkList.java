@@ -19,7 +19,7 @@ import java.util.Optional;
  * {@link MalformedException}, so that no host can make others fetch and store millions of tiny chunks.
  */
 public final class ChunkList implements Closeable {
-    private static final int BUFFER = 64 << 10; // bytes
+    private static final int BUFFER = 4 << 10; // bytes; hundreds of lists may be open at once
 
     private final DataInputStream in;
     private final int shortest; // bytes of each chunk but the last

@@ -1,6 +1,7 @@
 package org.bowline.content.store;
 
 import java.io.BufferedOutputStream;
+import java.io.ByteArrayInputStream;
 import java.io.Closeable;
 import java.io.DataOutputStream;
 import java.io.IOException;
@@ -23,6 +24,7 @@ import org.bowline.content.chunk.Manifest;
 /** The manifests on disk. Safe for use by any thread; calls wait for the disk. */
 public final class ManifestFiles {
     private static final int BUFFER = 1 << 10; // bytes; an upload of a folder has thousands of drafts
+    private static final int SHORT = 1 << 10; // bytes; read at once, so that a fetch of tiny items keeps no files open
 
     private final StoreLayout layout;
     private final StoreCapacity capacity;
@@ -52,7 +54,11 @@ public final class ManifestFiles {
 
     /** Opens one that must be here. The caller closes it. */
     public ChunkList.Opened open(Digest digest) throws IOException {
-        return ChunkList.manifest(Files.newInputStream(layout.object(digest)));
+        Path file = layout.object(digest);
+        return ChunkList.manifest(
+                Files.size(file) <= SHORT
+                        ? new ByteArrayInputStream(Files.readAllBytes(file))
+                        : Files.newInputStream(file));
     }
 
     /** Begins a manifest; the caller closes the draft, kept or not. */

@@ -4,7 +4,11 @@ import java.time.Duration;
 import java.util.Comparator;
 import java.util.PriorityQueue;
 import java.util.Queue;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import org.bowline.api.content.CatalogItem;
+import org.bowline.api.content.Kind;
+import org.bowline.api.identity.HostId;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,7 +25,15 @@ final class BulkScheduler {
         /** Content that a follower brought. If that host is slow, it must not hold up the rest. */
         BROUGHT,
         /** An upload that is still running. */
-        UNFINISHED
+        UNFINISHED;
+
+        /** How urgent a listed item is in a group with these voters. */
+        static Urgency of(CatalogItem item, Set<HostId> voters) {
+            if (!voters.contains(item.addedOn())) {
+                return BROUGHT;
+            }
+            return item.kind() == Kind.AGENT || item.kind() == Kind.PROVIDER ? CODE : UPLOADED;
+        }
     }
 
     /**

@@ -21,8 +21,8 @@ import org.bowline.content.store.ChunkBatch;
 import org.bowline.content.store.DiskContentStore;
 
 /**
- * The chunks of one content that are still missing, for several {@link ChunkFetcher}s. It reads the manifest on the
- * way, so that a large one is never in memory. The list of a running upload comes in parts. Safe for use by any thread.
+ * The chunks of one fetch that are still missing, for several {@link ChunkFetcher}s. It reads the manifest on the way,
+ * so that a large one is never in memory. The list of a running upload comes in parts. Safe for use by any thread.
  */
 final class ChunkQueue implements Closeable {
     private static final int LOOK_AHEAD = 16; // chunks

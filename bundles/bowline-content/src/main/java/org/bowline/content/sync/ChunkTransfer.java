@@ -22,8 +22,10 @@ import org.slf4j.LoggerFactory;
  * has it. If no such host is left, all others are asked for what they have.
  */
 final class ChunkTransfer {
+    /** Bytes. For so few a chain takes longer to form than it saves: they wait for round trips, not for the link. */
+    static final long TINY = 1L << 20;
+
     private static final Logger LOG = LoggerFactory.getLogger(ChunkTransfer.class);
-    private static final long SMALL = 1L << 20; // bytes; for so few a chain takes longer to form than it saves
     private static final long LARGE = 8L << 20; // bytes; from here on more channels may be worth their handshakes
     private static final Duration TICK = Duration.ofMillis(200);
     private static final Duration MAX_SILENCE = Duration.ofMillis(4500); // an honest host gives up waiting after 4 s
@@ -63,7 +65,7 @@ final class ChunkTransfer {
         this.sources = sources;
         this.threads = threads;
         this.stopped = stopped;
-        this.chained = content.missing() > SMALL;
+        this.chained = content.missing() > TINY;
     }
 
     /**

@@ -1,47 +1,42 @@
 package org.bowline.content.sync;
 
 import java.io.IOException;
-import java.io.InputStream;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ExecutorService;
-import java.util.function.LongSupplier;
 import org.bowline.api.content.CatalogItem;
-import org.bowline.api.content.Kind;
+import org.bowline.api.content.Digest;
 import org.bowline.api.group.Entry;
 import org.bowline.api.identity.HostId;
 import org.bowline.content.catalog.WantedContent;
-import org.bowline.content.chunk.Chunk;
-import org.bowline.content.chunk.ChunkList;
-import org.bowline.content.chunk.Digests;
 import org.bowline.content.chunk.MalformedException;
-import org.bowline.content.chunk.Manifest;
 import org.bowline.content.store.ChunkBatch;
 import org.bowline.content.store.ContentReference;
 import org.bowline.content.store.DiskContentStore;
-import org.bowline.content.store.ManifestFiles;
-import org.bowline.content.wire.ContentClient;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Fetches one content: first its manifest, then the chunks that are missing, and last it writes the reference by which
- * the content counts as held. If it fails on the way, what was fetched stays on disk.
+ * Fetches one content, or many tiny ones: first the manifests, then the chunks that are missing, and last it writes the
+ * references by which they count as held. The items share each round trip and each wait for the disk. If one of them
+ * fails, the others go on, and what was fetched of it stays on disk. One thread.
  */
 final class ContentFetch {
     private static final Logger LOG = LoggerFactory.getLogger(ContentFetch.class);
     private static final int KEY = 12; // hex digits of the digest that name the content in presence
 
     private final WantedContent wanted;
-    private final CatalogItem item;
     private final DiskContentStore store;
     private final ContentSources sources;
     private final ExecutorService threads;
-    private final LongSupplier promised;
-    private final FetchProgress progress;
-    private volatile boolean stopped;
-    private volatile boolean registered;
-    private volatile boolean counted; // whether it is known which chunks are missing
+    private final List<ItemFetch> all;
+    private final CatalogItem last; // a host that reports it as Synced very likely has the others too
+
+    private boolean registered;
 
     /** Every byte is here, but together they do not have the digest of the content. */
     static final class WrongContentException extends IOException {
@@ -53,47 +48,27 @@ final class ContentFetch {
         private static final long serialVersionUID = 1L;
     }
 
+    /** What is done for each item alone. */
+    private interface Step {
+        void run(ItemFetch one) throws IOException;
+    }
+
     /**
+     * @param items at least one; all were added on the same host
      * @param threads for the channels
-     * @param promised bytes of the store that the other fetches still need
      */
     ContentFetch(
             WantedContent wanted,
-            CatalogItem item,
+            List<ItemFetch> items,
             DiskContentStore store,
             ContentSources sources,
-            ExecutorService threads,
-            LongSupplier promised) {
+            ExecutorService threads) {
         this.wanted = wanted;
-        this.item = item;
+        this.all = items;
+        this.last = items.get(items.size() - 1).item();
         this.store = store;
         this.sources = sources;
         this.threads = threads;
-        this.promised = promised;
-        this.progress = new FetchProgress(item.size());
-    }
-
-    CatalogItem item() {
-        return item;
-    }
-
-    FetchProgress progress() {
-        return progress;
-    }
-
-    /** Bytes that the store must have free for the next step. The first step is to fetch the manifest. */
-    long needed() {
-        return Math.max(1, counted ? progress.bytesLeft() : Manifest.longest(item.size()));
-    }
-
-    /** Bytes that it will still store; 0 while that is not known. */
-    long promised() {
-        return counted ? progress.bytesLeft() : 0;
-    }
-
-    /** Ends it soon; {@link #run} then throws {@link NoSourceException}. */
-    void stop() {
-        stopped = true;
     }
 
     /** Whether the store was told to keep what this fetch needs. */
@@ -102,177 +77,143 @@ final class ContentFetch {
     }
 
     /**
-     * Fetches all of it; waits for other hosts and for the disk.
-     *
-     * @throws org.bowline.api.RefusedException {@code STORE_FULL}
-     * @throws NoSourceException if it has to be tried again later
-     * @throws WrongContentException if its chunks are right and its digest is not
-     * @throws MalformedException if its manifest is one that no honest host writes
+     * Fetches all items; waits for other hosts and for the disk. Afterwards each item is held, or has a
+     * {@link ItemFetch#failure}; {@link FetchFailure#of} knows the kinds.
      */
-    void run() throws IOException {
+    void run() {
         try {
             register();
-            if (!store.manifests().hold(item.manifest()) || !store.checks().manifest(item.manifest())) {
-                fetchManifest();
-            }
+            fetchManifests();
             try (ChunkBatch found = store.batch()) {
                 fetchChunks(found);
-                verify();
+                if (!wanted.view().voters().contains(last.addedOn())) {
+                    forEach(active(), ItemFetch::verify); // a leader has hashed what was uploaded, but not this
+                }
                 found.force(found.chunks().size());
             }
             keep();
-            LOG.info("{} is Synced: {}", item.name(), item.digest());
-        } catch (MalformedException e) {
-            LOG.warn("{}, added by {}, has no valid manifest", item.name(), item.addedOn());
-            store.fetches().remove(item.digest()); // else the garbage collector would read the manifest
-            store.sweepSoon();
-            throw e;
+        } catch (IOException | RuntimeException e) {
+            active().forEach(one -> one.fail(e));
+        }
+    }
+
+    /** The items that have not failed. */
+    private List<ItemFetch> active() {
+        return all.stream().filter(one -> one.failure().isEmpty()).toList();
+    }
+
+    private boolean isStopped() {
+        return active().stream().allMatch(ItemFetch::isStopped);
+    }
+
+    private void forEach(List<ItemFetch> items, Step step) throws IOException {
+        for (ItemFetch one : items) {
+            try {
+                step.run(one);
+            } catch (MalformedException e) {
+                one.fail(e);
+                CatalogItem item = one.item();
+                LOG.warn("{}, added by {}, has no valid manifest", item.name(), item.addedOn());
+                store.fetches().remove(item.digest()); // else the garbage collector would read the manifest
+                store.sweepSoon();
+            } catch (IOException e) {
+                one.fail(e);
+            }
         }
     }
 
     /** Comes first: the garbage collector keeps what a registered fetch needs. */
     private void register() throws IOException {
-        if (!store.fetches().get(item.digest()).equals(Optional.of(item))) {
-            store.fetches().put(item.digest(), item);
+        Map<Digest, CatalogItem> unknown = new HashMap<>();
+        for (ItemFetch one : active()) {
+            if (!store.fetches().get(one.item().digest()).equals(Optional.of(one.item()))) {
+                unknown.put(one.item().digest(), one.item());
+            }
         }
+        store.fetches().putAll(unknown);
         registered = true;
     }
 
-    private void fetchManifest() throws IOException {
-        for (HostId host : sources.candidates(sources.holders(item), Set.of())) {
-            try (ManifestFiles.Draft draft = store.manifests().draft()) {
-                if (!stopped && sources.ask(host, client -> receiveManifest(client, draft))) {
-                    draft.keep(item.manifest(), () -> store.fetches().put(item.digest(), item));
-                    return;
+    private void fetchManifests() throws IOException {
+        List<CatalogItem> lacking = new ArrayList<>();
+        forEach(active(), one -> {
+            Digest manifest = one.item().manifest();
+            if (!store.manifests().hold(manifest) || !store.checks().manifest(manifest)) {
+                lacking.add(one.item());
+            }
+        });
+        try (ManifestFetch manifests = new ManifestFetch(store.manifests(), lacking)) {
+            for (HostId host : sources.candidates(sources.holders(last), Set.of())) {
+                if (lacking.isEmpty() || isStopped() || sources.ask(host, manifests::ask)) {
+                    break;
                 }
             }
+            manifests.keep(this::register);
+            List<CatalogItem> missing = manifests.missing();
+            active().stream()
+                    .filter(one -> missing.contains(one.item()))
+                    .forEach(one -> one.fail(new NoSourceException()));
         }
-        throw new NoSourceException();
-    }
-
-    private boolean receiveManifest(ContentClient client, ManifestFiles.Draft draft) throws IOException {
-        client.askManifest(item.manifest());
-        boolean complete = client.take((in, length) -> {
-            if (draft.length() + length > Manifest.longest(item.size())) {
-                throw new IOException("a manifest that is too long");
-            }
-            draft.raw(in.readNBytes(length));
-        });
-        if (complete && !draft.end().equals(item.manifest())) {
-            throw new ContentSources.WrongBytesException("a wrong manifest of " + item.name());
-        }
-        return complete;
     }
 
     /** @param found gets the chunks that are here already, but that a power cut could still take */
     private void fetchChunks(ChunkBatch found) throws IOException {
-        long missing = missing(found);
-        progress.restart(item.size() - missing);
-        counted = true;
-        store.require(missing, promised.getAsLong());
-        if (missing > 0) {
-            transfer(missing);
-            if (missing(found) > 0) {
-                throw new NoSourceException();
-            }
+        forEach(active(), one -> one.reserveSpace(found));
+        List<ItemFetch> incomplete =
+                active().stream().filter(one -> one.promised() > 0).toList();
+        if (!incomplete.isEmpty()) {
+            transfer(incomplete);
+            forEach(incomplete, one -> one.requireChunks(found));
         }
     }
 
-    private void transfer(long missing) throws IOException {
+    /** Tiny items that travel together show no progress until the transfer has ended. */
+    private void transfer(List<ItemFetch> items) throws IOException {
+        long missing = items.stream().mapToLong(ItemFetch::promised).sum();
+        FetchProgress progress = items.size() == 1 ? items.get(0).progress() : new FetchProgress(missing);
         var job = new BulkScheduler.Job(
-                urgency(), item.size(), item.digest().hex().substring(0, KEY));
-        var content = new ChunkTransfer.Content(job, missing, () -> sources.holders(item), progress);
+                BulkScheduler.Urgency.of(last, wanted.view().voters()),
+                last.size(),
+                last.digest().hex().substring(0, KEY));
+        var content = new ChunkTransfer.Content(job, missing, () -> sources.holders(last), progress);
         try (ChunkQueue queue = new ChunkQueue(store, progress)) {
-            queue.add(store.manifests().open(item.manifest()).chunks());
+            for (ItemFetch one : items) {
+                queue.add(store.manifests().open(one.item().manifest()).chunks());
+            }
             queue.complete();
-            new ChunkTransfer(content, queue, store, sources, threads, () -> stopped).run();
-        }
-    }
-
-    private BulkScheduler.Urgency urgency() {
-        if (!wanted.view().voters().contains(item.addedOn())) {
-            return BulkScheduler.Urgency.BROUGHT;
-        }
-        return isCode(item) ? BulkScheduler.Urgency.CODE : BulkScheduler.Urgency.UPLOADED;
-    }
-
-    /** Whether a rollout or a cluster may be waiting for it. */
-    static boolean isCode(CatalogItem item) {
-        return item.kind() == Kind.AGENT || item.kind() == Kind.PROVIDER;
-    }
-
-    /** Bytes that are not here; equal chunks in a row count once. */
-    private long missing(ChunkBatch found) throws IOException {
-        long missing = 0;
-        long size = 0;
-        try (ChunkList.Opened opened = store.manifests().open(item.manifest())) {
-            Manifest manifest = opened.manifest();
-            if (!manifest.content().equals(item.digest()) || manifest.size() != item.size()) {
-                throw new MalformedException("the manifest is that of " + manifest.content());
-            }
-            Optional<Chunk> before = Optional.empty();
-            for (var next = opened.chunks().next();
-                    next.isPresent();
-                    next = opened.chunks().next()) {
-                size += next.get().length();
-                if (!next.equals(before) && !store.chunks().hold(next.get(), found)) {
-                    missing += next.get().length();
-                }
-                before = next;
-            }
-        }
-        if (size != item.size()) {
-            throw new MalformedException("manifest of " + size + " bytes for " + item.size());
-        }
-        return missing;
-    }
-
-    /**
-     * Hashes the whole content, unless a leader did that when it was uploaded. Nobody has checked yet what a joining
-     * host brings.
-     */
-    private void verify() throws IOException {
-        if (wanted.view().voters().contains(item.addedOn())) {
-            return;
-        }
-        boolean right = false;
-        try (InputStream in = store.read(item.manifest(), 0)) {
-            right = Digests.digest(in).equals(item.digest());
-        } finally {
-            if (!right) {
-                requireUndamaged();
-            }
-        }
-        if (!right) {
-            LOG.warn("{}, added by {}, does not have its digest", item.name(), item.addedOn());
-            throw new WrongContentException();
-        }
-    }
-
-    /** Some chunks were here before, and the disk may have damaged them since. */
-    private void requireUndamaged() throws IOException {
-        boolean undamaged = true;
-        try (ChunkList.Opened opened = store.manifests().open(item.manifest())) {
-            ChunkList list = opened.chunks();
-            for (var next = list.next(); next.isPresent(); next = list.next()) {
-                undamaged &= store.checks().chunk(next.get().digest());
-            }
-        }
-        if (!undamaged) {
-            throw new IOException("the disk has damaged some of it, which is fetched again");
+            new ChunkTransfer(content, queue, store, sources, threads, this::isStopped).run();
         }
     }
 
     private void keep() throws IOException {
+        Map<Digest, ContentReference> references = new HashMap<>();
+        active().forEach(one -> references.put(one.item().digest(), reference(one.item())));
+        store.refs().putAll(references);
+        List<Digest> retired = new ArrayList<>(); // meanwhile, and perhaps some of it is deleted already
+        for (ItemFetch one : active()) {
+            if (store.fetches().get(one.item().digest()).isEmpty()) {
+                retired.add(one.item().digest());
+                one.fail(new NoSourceException());
+            }
+        }
+        store.refs().removeAll(retired);
+        store.fetches().removeAll(references.keySet());
+        logSynced(active());
+    }
+
+    private ContentReference reference(CatalogItem item) {
         long listed = Optional.ofNullable(wanted.entries().get(item.digest()))
                 .map(Entry::revision)
                 .orElse(0L);
-        store.refs()
-                .put(item.digest(), ContentReference.listed(item, wanted.view().id(), listed));
-        if (store.fetches().get(item.digest()).isEmpty()) {
-            store.refs().remove(item.digest()); // retired meanwhile, and perhaps some of it is deleted already
-            throw new NoSourceException();
+        return ContentReference.listed(item, wanted.view().id(), listed);
+    }
+
+    private static void logSynced(List<ItemFetch> items) {
+        if (items.size() == 1) {
+            CatalogItem item = items.get(0).item();
+            LOG.info("{} is Synced: {}", item.name(), item.digest());
+        } else if (!items.isEmpty()) {
+            LOG.info("{} and {} more are Synced", items.get(0).item().name(), items.size() - 1);
         }
-        store.fetches().remove(item.digest());
     }
 }

@@ -1,6 +1,5 @@
 package org.bowline.content.sync;
 
-import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -14,8 +13,10 @@ import org.bowline.api.content.CatalogItem;
 import org.bowline.api.content.Digest;
 import org.bowline.api.content.HostContentStatus;
 import org.bowline.api.group.Entry;
+import org.bowline.api.identity.HostId;
 import org.bowline.content.catalog.WantedContent;
 import org.bowline.content.store.DiskContentStore;
+import org.bowline.content.sync.BulkScheduler.Urgency;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -27,19 +28,20 @@ import org.slf4j.LoggerFactory;
 final class FetchQueue {
     private static final Logger LOG = LoggerFactory.getLogger(FetchQueue.class);
     private static final int MAX_RUNNING = 2; // and one more that is not bulk
-    private static final int MAX_TINY = 4; // besides these; each takes one channel
-    private static final long TINY = 1L << 20; // bytes; less waits for round trips and the disk, not for the link
+    private static final int MAX_TINY = 2; // besides these; one uses the link while the other waits for the disk
+    private static final int MAX_ITEMS = ChunkFetcher.MAX_ASKED; // of one fetch; a channel holds so many questions
     private static final long BULK = 16L << 20; // bytes; less takes seconds
 
     private final DiskContentStore store;
     private final ContentSources sources;
     private final ExecutorService threads;
     private final Runnable changed;
-    private final Map<Digest, ContentFetch> running = new ConcurrentHashMap<>();
+    private final Map<Digest, ItemFetch> running = new ConcurrentHashMap<>();
     private final Map<Digest, FetchFailure> failures = new ConcurrentHashMap<>();
 
     // The tiny contents that were due at the last run and are not started yet, in order; guarded by this.
     private final Deque<CatalogItem> tiny = new ArrayDeque<>();
+    private int tinyFetches; // that are running; guarded by this
     private @Nullable WantedContent queued; // what that run was given; guarded by this
 
     /** @param changed called after each fetch that no tiny one follows, whether it succeeded or not */
@@ -51,8 +53,8 @@ final class FetchQueue {
     }
 
     /**
-     * Starts to fetch what is missing, and stops what nobody wants any more. Tiny contents follow each other without
-     * another run: there may be thousands, and a run looks at all.
+     * Starts to fetch what is missing, and stops what nobody wants any more. Tiny contents are fetched many at once,
+     * and these fetches follow each other without another run: there may be thousands, and a run looks at all.
      */
     synchronized void run(WantedContent wanted) {
         running.forEach((digest, fetch) -> {
@@ -64,7 +66,7 @@ final class FetchQueue {
         failures.keySet().retainAll(wanted.entries().keySet());
         List<Entry<CatalogItem>> missing = new ArrayList<>(wanted.entries().values());
         missing.removeIf(entry -> store.refs().get(entry.value().digest()).isPresent());
-        missing.sort(order(Map.copyOf(failures)));
+        missing.sort(order(Map.copyOf(failures), wanted.view().voters()));
         Set<Digest> found = found(missing);
         tiny.clear();
         for (Entry<CatalogItem> entry : missing) {
@@ -74,12 +76,12 @@ final class FetchQueue {
             }
             if (isTiny(item)) {
                 tiny.add(item);
-            } else if (count(false) < (priority(item) == Priority.BULK ? MAX_RUNNING : MAX_RUNNING + 1)) {
-                start(wanted, item);
+            } else if (countLarger() < (isBulk(item, wanted) ? MAX_RUNNING : MAX_RUNNING + 1)) {
+                start(wanted, List.of(item));
             }
         }
-        while (!tiny.isEmpty() && count(true) < MAX_TINY) {
-            start(wanted, tiny.remove());
+        for (; !tiny.isEmpty() && tinyFetches < MAX_TINY; tinyFetches++) {
+            start(wanted, nextTiny());
         }
         queued = wanted;
         sources.closeIdle(running.isEmpty()); // also while something waits for a host that may never return
@@ -91,24 +93,51 @@ final class FetchQueue {
     }
 
     private static boolean isTiny(CatalogItem item) {
-        return item.size() < TINY;
+        return item.size() < ChunkTransfer.TINY;
     }
 
-    /** How many tiny fetches run, or how many others. */
-    private long count(boolean tinyOnes) {
-        return running.values().stream()
-                .filter(fetch -> isTiny(fetch.item()) == tinyOnes)
-                .count();
+    private static boolean isBulk(CatalogItem item, WantedContent wanted) {
+        return item.size() >= BULK && Urgency.of(item, wanted.view().voters()) != Urgency.CODE;
+    }
+
+    /** How many fetches run that are not tiny. */
+    private long countLarger() {
+        return running.values().stream().filter(one -> !isTiny(one.item())).count();
+    }
+
+    /** Takes the items of the next fetch from the queue. Together they are still tiny. */
+    private List<CatalogItem> nextTiny() {
+        CatalogItem first = tiny.remove();
+        List<CatalogItem> items = new ArrayList<>(List.of(first));
+        long bytes = first.size();
+        while (!tiny.isEmpty() && items.size() < MAX_ITEMS) {
+            bytes += tiny.element().size();
+            if (bytes > ChunkTransfer.TINY || !belongTogether(first, tiny.element())) {
+                break;
+            }
+            items.add(tiny.remove());
+        }
+        return items;
+    }
+
+    /** A fetch ends when all hosts were asked for what is hard to find, so new items do not go with failed ones. */
+    private boolean belongTogether(CatalogItem one, CatalogItem other) {
+        return one.addedOn().equals(other.addedOn())
+                && failures.containsKey(one.digest()) == failures.containsKey(other.digest());
     }
 
     /** Ends a fetch; answers whether the next tiny one has taken its place. */
-    private synchronized boolean replace(CatalogItem ended) {
-        running.remove(ended.digest());
-        WantedContent wanted = queued;
-        if (wanted == null || !isTiny(ended) || tiny.isEmpty()) {
+    private synchronized boolean replace(List<ItemFetch> ended) {
+        ended.forEach(one -> running.remove(one.item().digest()));
+        if (!isTiny(ended.get(0).item())) {
             return false;
         }
-        start(wanted, tiny.remove());
+        WantedContent wanted = queued;
+        if (wanted == null || tiny.isEmpty()) {
+            tinyFetches--;
+            return false;
+        }
+        start(wanted, nextTiny());
         return true;
     }
 
@@ -122,57 +151,45 @@ final class FetchQueue {
         return searched.isEmpty() ? Set.of() : sources.held(searched);
     }
 
-    /** A rollout or a cluster waits for code, so that comes first. */
-    private enum Priority {
-        CODE,
-        SMALL,
-        BULK
-    }
-
-    private static Priority priority(CatalogItem item) {
-        if (ContentFetch.isCode(item)) {
-            return Priority.CODE;
-        }
-        return item.size() < BULK ? Priority.SMALL : Priority.BULK;
-    }
-
     /**
-     * First what has not failed yet, by priority and size, then what has waited longest. Otherwise content that nobody
+     * First what has not failed yet, by urgency and size, then what has waited longest. Otherwise content that nobody
      * has any more could keep all else from being fetched.
      *
      * @param failed must not change while the order is in use
      */
-    static Comparator<Entry<CatalogItem>> order(Map<Digest, FetchFailure> failed) {
+    static Comparator<Entry<CatalogItem>> order(Map<Digest, FetchFailure> failed, Set<HostId> voters) {
         long now = System.nanoTime();
         return Comparator.comparingLong((Entry<CatalogItem> entry) -> {
                     FetchFailure failure = failed.get(entry.value().digest());
                     return failure == null ? Long.MIN_VALUE : failure.retryAt() - now;
                 })
-                .thenComparing(entry -> priority(entry.value()))
+                .thenComparing(entry -> Urgency.of(entry.value(), voters))
                 .thenComparingLong(
                         entry -> isTiny(entry.value()) ? 0 : entry.value().size())
                 .thenComparingLong(Entry::revision);
     }
 
-    private void start(WantedContent wanted, CatalogItem item) {
-        ContentFetch fetch =
-                new ContentFetch(wanted, item, store, sources, threads, () -> promisedToOthers(item.digest()));
-        running.put(item.digest(), fetch);
-        threads.execute(() -> attempt(fetch, item));
+    private void start(WantedContent wanted, List<CatalogItem> items) {
+        List<ItemFetch> started = items.stream()
+                .map(item -> new ItemFetch(item, store, () -> promisedToOthers(item.digest())))
+                .toList();
+        started.forEach(one -> running.put(one.item().digest(), one));
+        threads.execute(() -> attempt(new ContentFetch(wanted, started, store, sources, threads), started));
     }
 
-    private void attempt(ContentFetch fetch, CatalogItem item) {
+    private void attempt(ContentFetch fetch, List<ItemFetch> items) {
         try {
             fetch.run();
-            failures.remove(item.digest());
-        } catch (IOException | RuntimeException e) {
-            LOG.debug("Fetching {} failed", item.digest(), e);
-            failed(fetch, item, e);
+            for (ItemFetch one : items) {
+                one.failure()
+                        .ifPresentOrElse(
+                                cause -> failed(one, cause),
+                                () -> failures.remove(one.item().digest()));
+            }
         } finally {
-            boolean replaced = replace(item);
+            boolean replaced = replace(items);
             if (fetch.isRegistered()
-                    && store.fetches().get(item.digest()).isEmpty()
-                    && store.refs().get(item.digest()).isEmpty()) {
+                    && items.stream().anyMatch(one -> isForgotten(one.item().digest()))) {
                 store.sweepSoon(); // retired meanwhile, and the last sweep spared what was fetched
             }
             if (!replaced) {
@@ -181,7 +198,13 @@ final class FetchQueue {
         }
     }
 
-    private void failed(ContentFetch fetch, CatalogItem item, Exception cause) {
+    private boolean isForgotten(Digest digest) {
+        return store.fetches().get(digest).isEmpty() && store.refs().get(digest).isEmpty();
+    }
+
+    private void failed(ItemFetch fetch, Exception cause) {
+        CatalogItem item = fetch.item();
+        LOG.debug("Fetching {} failed", item.digest(), cause);
         FetchFailure failure = FetchFailure.of(cause, fetch.progress(), fetch.needed(), failures.get(item.digest()));
         if (cause instanceof ContentFetch.NoSourceException && sources.areBusy(item)) {
             failure = failure.with(fetch.progress().status()); // it only waits for its turn
@@ -198,10 +221,11 @@ final class FetchQueue {
     }
 
     private long promisedToOthers(Digest digest) {
-        return running.entrySet().stream()
-                .filter(other -> !other.getKey().equals(digest))
-                .mapToLong(other -> other.getValue().promised())
-                .sum();
+        long promised = 0;
+        for (ItemFetch one : running.values()) {
+            promised += one.item().digest().equals(digest) ? 0 : one.promised();
+        }
+        return promised;
     }
 
     /** Tries at once what waits for another attempt. */
@@ -225,7 +249,7 @@ final class FetchQueue {
             return HostContentStatus.SYNCED;
         }
         FetchFailure failure = failures.get(item.digest());
-        ContentFetch fetch = running.get(item.digest());
+        ItemFetch fetch = running.get(item.digest());
         if (failure != null && (fetch == null || !fetch.progress().isMoving())) {
             return failure.status(() -> free(item.digest()));
         }
@@ -236,7 +260,7 @@ final class FetchQueue {
 
     synchronized void stop() {
         tiny.clear();
-        running.values().forEach(ContentFetch::stop);
+        running.values().forEach(ItemFetch::stop);
         sources.closeAll();
     }
 }

@@ -6,7 +6,8 @@
  *   <li>{@link HeldContentReconciler} compares the content on this disk with the group's catalog.
  *   <li>{@link FetchQueue} decides which missing contents are fetched now; {@link FetchFailure} when one is tried
  *       again.
- *   <li>{@link ContentFetch} fetches one content: its manifest, then its chunks; then it checks the whole.
+ *   <li>{@link ContentFetch} fetches one content, or many tiny ones: the manifests, then the chunks; then
+ *       {@link ItemFetch} checks each whole.
  *   <li>Up to four {@link ChunkFetcher}s take chunks from the content's {@link ChunkQueue} and ask one host after
  *       another.
  *   <li>{@link ContentSources} chooses the host to ask, and keeps the channels ({@code org.bowline.content.wire}).

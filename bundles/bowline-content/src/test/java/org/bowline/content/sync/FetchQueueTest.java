@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -54,7 +55,7 @@ class FetchQueueTest {
     @TempDir
     Path base;
 
-    private final TestIdentity self = new TestIdentity();
+    private final TestIdentity self = Listed.IDENTITY;
     private final MemoryGroup group = new MemoryGroup(new MemoryGroup.World(), member(self));
     private final Silent peers = new Silent();
     private final ExecutorService threads = Executors.newCachedThreadPool();
@@ -161,7 +162,7 @@ class FetchQueueTest {
         long now = System.nanoTime();
         Map<Digest, FetchFailure> failed = Map.of(Listed.digest(1), due(now - 1000), Listed.digest(2), due(now - 2000));
 
-        missing.sort(FetchQueue.order(failed));
+        missing.sort(FetchQueue.order(failed, Set.of(Listed.LEADER)));
 
         assertThat(missing).containsExactly(Listed.entry(3), Listed.entry(4), Listed.entry(2), Listed.entry(1));
     }
@@ -178,7 +179,7 @@ class FetchQueueTest {
         missing.add(bulk(3, Kind.PROVIDER));
         missing.add(bulk(4, Kind.AGENT));
 
-        missing.sort(FetchQueue.order(Map.of()));
+        missing.sort(FetchQueue.order(Map.of(), Set.of(Listed.LEADER)));
 
         assertThat(missing).extracting(Entry::revision).containsExactly(30L, 40L, 20L, 10L);
     }
@@ -199,14 +200,29 @@ class FetchQueueTest {
     @Test
     void tinyContentsFollowEachOtherWithoutAnotherRunAndDoNotWaitForBulk() {
         List<Entry<CatalogItem>> listed = new ArrayList<>(List.of(bulk(1, Kind.IMAGE), bulk(2, Kind.IMAGE)));
-        IntStream.range(3, 23).forEach(number -> listed.add(Listed.entry(number)));
+        IntStream.range(3, 1003).forEach(number -> listed.add(Listed.entry(number)));
 
         run(listed);
-        await().until(() -> peers.dialled.get() == 2 + 4);
+        await().until(() -> peers.dialled.get() == 2 + 2);
         peers.end.countDown();
 
         await().until(() -> listed.stream()
                 .noneMatch(one -> fetches.status(one.value()).reason().isEmpty()));
+    }
+
+    @Test
+    void tinyContentsShareAFetchAsLongAsTheyAreTinyTogether() {
+        run(IntStream.range(0, 4)
+                .mapToObj(number -> Listed.entry(number, MIB / 4, Listed.digest(number)))
+                .toList());
+
+        await().during(Duration.ofMillis(200)).until(() -> peers.dialled.get() == 1);
+
+        run(IntStream.range(0, 9)
+                .mapToObj(number -> Listed.entry(number, MIB / 4, Listed.digest(number)))
+                .toList());
+
+        await().until(() -> peers.dialled.get() == 2);
     }
 
     @Test

@@ -17,7 +17,8 @@ import org.bowline.testkit.TestIdentity;
 final class Listed {
     static final Actor ADMIN = new Actor("admin", "rest");
 
-    private static final HostId LEADER = new TestIdentity().id();
+    static final TestIdentity IDENTITY = new TestIdentity(); // of the leader
+    static final HostId LEADER = IDENTITY.id();
 
     private Listed() {}
 
