@@ -391,6 +391,15 @@ paths:
       responses:
         '200': {description: All of it., content: {application/json: {schema: {$ref: '#/components/schemas/Contents'}}}}
         default: {$ref: '#/components/responses/Problem'}
+    delete:
+      summary: Retires a folder as one act. If a part of it is in use, all of it stays.
+      operationId: retireFolder
+      x-bowline-role: operator
+      parameters:
+        - {name: folder, in: query, required: true, schema: {type: string}, description: 'With maps, all names that begin with maps/ go.'}
+      responses:
+        '204': {description: Retired.}
+        default: {$ref: '#/components/responses/Problem'}
   /content/{digest}:
     parameters:
       - {name: digest, in: path, required: true, schema: {$ref: '#/components/schemas/Digest'}}

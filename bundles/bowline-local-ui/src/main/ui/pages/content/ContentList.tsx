@@ -6,12 +6,16 @@ import { refresh } from '../../live';
 import { Bar, Chip, Why } from '../../parts/Chip';
 import { Confirm } from '../../parts/Dialog';
 import { Icon } from '../../parts/Icon';
-import { Menu } from '../../parts/Menu';
+import { Menu, type Entry } from '../../parts/Menu';
 import { self, useStore, type State } from '../../store';
 import { cannotUpload } from './Content';
 
+/** What is to be removed: a bundle, or the folder of that name. */
+type Asked = ContentItem | string;
+
 export function ContentList({ content }: { content: ContentItem[] }) {
-  const [asked, ask] = useState<ContentItem | null>(null);
+  const [asked, ask] = useState<Asked | null>(null);
+  const close = () => ask(null);
   return (
     <div class="scroll" tabIndex={0} role="group" aria-label="Content bundles">
       <table class="stacked" aria-label="Content bundles">
@@ -33,16 +37,27 @@ export function ContentList({ content }: { content: ContentItem[] }) {
           ))}
         </tbody>
       </table>
-      {asked && <RemoveContent item={asked} onClose={() => ask(null)} />}
+      {typeof asked === 'string' ? (
+        <RemoveFolder folder={asked} onClose={close} />
+      ) : (
+        asked && <RemoveContent item={asked} onClose={close} />
+      )}
     </div>
   );
 }
 
-function Row({ item, ask }: { item: ContentItem; ask: (item: ContentItem) => void }) {
+function Row({ item, ask }: { item: ContentItem; ask: (asked: Asked) => void }) {
   const state = useStore();
   const on = state.hosts.find((host) => host.id === item.addedOn)?.name;
   const closed = cannotUpload(state);
   const missing = notHere(state, item);
+  const removal = (text: string, asked: Asked): Entry => ({
+    text,
+    icon: 'trash',
+    danger: true,
+    action: () => ask(asked),
+    reason: closed,
+  });
   return (
     <tr>
       <th scope="row">
@@ -73,7 +88,8 @@ function Row({ item, ask }: { item: ContentItem; ask: (item: ContentItem) => voi
               href: missing ? undefined : url(`/content/${item.digest}/data`),
               reason: missing,
             },
-            { text: 'Remove', icon: 'trash', danger: true, action: () => ask(item), reason: closed },
+            removal('Remove', item),
+            ...foldersOf(item.name).map((folder) => removal(`Remove folder ${folder}`, folder)),
           ]}
         >
           <Icon name="dots" />
@@ -81,6 +97,12 @@ function Row({ item, ask }: { item: ContentItem; ask: (item: ContentItem) => voi
       </td>
     </tr>
   );
+}
+
+/** The innermost and the outermost folder of a name, each with its slash. */
+function foldersOf(name: string): string[] {
+  const ends = new Set([name.lastIndexOf('/'), name.indexOf('/')]);
+  return [...ends].filter((end) => end > 0).map((end) => name.slice(0, end + 1));
 }
 
 /** Why this host cannot hand it out; null if it holds all of it. */
@@ -109,6 +131,29 @@ function Spread({ item }: { item: ContentItem }) {
   );
 }
 
+function RemoveFolder({ folder, onClose }: { folder: string; onClose: () => void }) {
+  const { hosts, content } = useStore();
+  const files = content.filter(({ name }) => name.startsWith(folder));
+  const size = files.reduce((sum, file) => sum + file.size, 0);
+  const action = async () => {
+    await remove(`/content?folder=${encodeURIComponent(folder)}`);
+    await refresh(['content', 'sync']);
+  };
+  return (
+    <Confirm title={`Remove folder ${folder}?`} danger action={action} onClose={onClose}>
+      <p>
+        <strong>{folder}</strong> with {many(files.length, 'file')} is removed from{' '}
+        {everywhere(hosts.length)}, and up to {bytes(size)} come free on each. A host that is away
+        removes it when it returns.
+      </p>
+      <p class="hint">This cannot be undone; to have it again, upload it again.</p>
+    </Confirm>
+  );
+}
+
+const everywhere = (hosts: number) =>
+  hosts === 1 ? 'this host' : `all ${hosts} hosts of the group`;
+
 function RemoveContent({ item, onClose }: { item: ContentItem; onClose: () => void }) {
   const { hosts, content } = useStore();
   const others = content.filter((one) => one.digest === item.digest && one.name !== item.name);
@@ -121,7 +166,7 @@ function RemoveContent({ item, onClose }: { item: ContentItem; onClose: () => vo
       <p>
         <strong>{item.name}</strong>
         {item.revision > 1 && ` (revision ${item.revision})`} is removed from{' '}
-        {hosts.length === 1 ? 'this host' : `all ${hosts.length} hosts of the group`}
+        {everywhere(hosts.length)}
         {others.length === 0
           ? `, and up to ${bytes(item.size)} come free on each. `
           : `. The same bytes stay as ${others.map(({ name }) => name).join(', ')}. `}

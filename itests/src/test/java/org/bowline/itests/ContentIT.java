@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.ByteArrayOutputStream;
+import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.http.HttpRequest.BodyPublishers;
@@ -240,6 +241,23 @@ class ContentIT {
         String last = items.get(999).path("digest").asText();
         assertThat(Site.digestOf(b, last)).isEqualTo(last);
         assertThat(b.rest().get("/content").path("items")).hasSize(before + 1000);
+    }
+
+    @Test
+    @Order(8)
+    void aFolderIsRemovedFromEveryHostInOneAct() throws Exception {
+        int before = a.rest().get("/content").path("items").size();
+        assertThat(code("DELETE", "/content")).isEqualTo("request-invalid");
+        assertThat(code("DELETE", "/content?folder=map")).isEqualTo("content-unknown");
+
+        a.rest().delete("/content?folder=maps");
+
+        assertThat(a.rest().get("/content").path("items")).hasSize(before - 1000);
+        assertThat(a.rest().get("/audit").findValuesAsText("subject")).containsOnlyOnce("maps/");
+        for (Agent agent : site.agents()) {
+            File references = agent.base().resolve("data/store/refs").toFile();
+            Site.await(agent.name() + " has removed it", SOON, () -> references.list().length == before - 1000);
+        }
     }
 
     private static Rest.Answer unpack(ByteArrayOutputStream tar) throws IOException {

@@ -34,6 +34,11 @@ final class EmptyCatalog implements Catalog {
     }
 
     @Override
+    public void retireFolder(String folder, Actor actor) {
+        throw new IllegalArgumentException("no folder " + folder);
+    }
+
+    @Override
     public List<Shortage> shortages(long bytes) {
         return List.of();
     }

@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import org.bowline.api.Actor;
+import org.bowline.api.DisplayName;
 import org.bowline.api.Subscription;
 import org.bowline.api.audit.Audit;
 import org.bowline.api.content.Catalog;
@@ -91,6 +92,14 @@ public final class GroupCatalog implements Catalog {
     public void retire(Digest digest, Optional<String> name, Actor actor) throws IOException {
         audit.during(
                 actor, "content.retire", digest.value(), () -> listing.remove(digest, name, actor), ContentSlice::text);
+    }
+
+    @Override
+    public void retireFolder(String folder, Actor actor) throws IOException {
+        String prefix = folder.endsWith("/") ? folder : folder + "/";
+        sync.compare(); // else files that were added a moment ago count as never listed, and are listed again
+        String subject = DisplayName.shown(prefix, ContentSlice.MAX_NAME_LENGTH);
+        audit.during(actor, "content.retire", subject, () -> listing.removeAll(prefix, actor), ContentSlice::text);
     }
 
     @Override

@@ -5,11 +5,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.tuple;
 import static org.awaitility.Awaitility.await;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.function.IntFunction;
 import org.bowline.api.Refusal;
 import org.bowline.api.RefusedException;
@@ -18,8 +20,10 @@ import org.bowline.api.content.CatalogItem;
 import org.bowline.api.content.HostContentStatus;
 import org.bowline.api.content.Kind;
 import org.bowline.api.content.Uploads;
+import org.bowline.api.group.Commit;
 import org.bowline.api.group.Entry;
 import org.bowline.base.archive.TarHeader;
+import org.bowline.content.store.ContentJson;
 import org.junit.jupiter.api.Test;
 
 /** Many files in one upload. */
@@ -104,7 +108,8 @@ class FolderTest extends ContentSiteFixture {
     @Test
     void aNearlyFullFollowerTakesTheFilesThatFit() throws Exception {
         Site.Node small = site.host("small", 55_000);
-        List<CatalogItem> items = unpack(a, new Tar().files(8, i -> Site.random(10_000, i)).end()).items();
+        List<CatalogItem> items =
+                unpack(a, new Tar().files(8, i -> Site.random(10_000, i)).end()).items();
 
         small.follow(a);
 
@@ -148,6 +153,76 @@ class FolderTest extends ContentSiteFixture {
                 .containsExactly(tuple("a", 2), tuple("K\u00fcste/b", 1));
         assertThat(again.added()).isEqualTo(5);
         assertThat(a.catalog.items()).hasSize(2);
+    }
+
+    @Test
+    void aFolderIsRemovedInFewCommitsWithOneAuditLineAndComesFreeOnAFollower() throws Exception {
+        b.follow(a);
+        unpack(a, new Tar().files(1500, i -> Site.random(100, i)).end());
+        await().until(() -> b.store.held().size() == 1500);
+        long before = a.group.view().revision();
+
+        a.catalog.retireFolder("maps", Site.ADMIN);
+
+        assertThat(a.catalog.items()).isEmpty();
+        assertThat(a.group.view().revision()).isEqualTo(before + 2);
+        assertThat(a.audit.acts())
+                .hasSize(2)
+                .last()
+                .isEqualTo(AuditEvent.done(
+                        Site.ADMIN, "content.retire", "maps/", "1500 files, 146.5 KiB, the first is maps/0"));
+        await().until(() -> b.store.held().isEmpty() && b.store.space().used() < 16 << 10);
+    }
+
+    @Test
+    void allRevisionsOfAFolderGoAndNamesOutsideItStay() throws Exception {
+        unpack(
+                a,
+                new Tar()
+                        .file("maps/a", SMALL)
+                        .file("maps2/a", SMALL)
+                        .file("maps.txt", new byte[1])
+                        .end());
+        unpack(
+                a,
+                new Tar()
+                        .file("maps/a", new byte[2])
+                        .file("maps/north/b", new byte[2])
+                        .end());
+
+        a.catalog.retireFolder("maps/", Site.ADMIN);
+
+        assertThat(a.catalog.items().stream().flatMap(item -> item.named().stream()))
+                .extracting(CatalogItem::name)
+                .containsExactly("maps.txt", "maps2/a");
+        assertThat(a.bytes(Site.digest(SMALL))).isEqualTo(SMALL);
+        for (String empty : List.of("maps", "map", "", "/")) {
+            assertStays(a, empty, Refusal.CONTENT_UNKNOWN, "No content in");
+        }
+    }
+
+    @Test
+    void aFolderStaysWholeIfOneFileIsInUseOrAFollowerIsAsked() throws Exception {
+        b.follow(a);
+        unpack(a, new Tar().files(1500, i -> Site.random(10, i)).end());
+        CatalogItem used = List.copyOf(a.listing.all().values()).get(1499).value(); // not in the first commit
+        JsonNode cluster = ContentJson.MAPPER.valueToTree(Map.of(
+                "name", "site", "provider", Map.of("content", used.digest().value())));
+        a.group.commit(
+                Commit.of(Site.ADMIN, a.group.slice("cluster", JsonNode.class).put("current", cluster)));
+
+        assertStays(a, "maps", Refusal.CONTENT_IN_USE, "site runs " + used.name());
+        assertStays(b, "maps", Refusal.USE_THE_LEADER, "");
+    }
+
+    private void assertStays(Site.Node host, String folder, Refusal refusal, String detail) {
+        List<CatalogItem> before = a.catalog.items();
+        assertThatThrownBy(() -> host.catalog.retireFolder(folder, Site.ADMIN))
+                .isInstanceOfSatisfying(RefusedException.class, e -> {
+                    assertThat(e.refusal()).isEqualTo(refusal);
+                    assertThat(e.detail()).contains(detail);
+                });
+        assertThat(a.catalog.items()).isEqualTo(before);
     }
 
     @Test

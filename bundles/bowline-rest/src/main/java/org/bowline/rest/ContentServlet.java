@@ -40,6 +40,7 @@ public final class ContentServlet extends ApiServlet {
     public List<Route> routes() {
         return List.of(
                 Route.of("GET", "/content", Role.VIEWER, this::list),
+                Route.of("DELETE", "/content", Role.OPERATOR, this::retireFolder),
                 Route.of("GET", "/content/{digest}", Role.VIEWER, this::show),
                 Route.of("DELETE", "/content/{digest}", Role.OPERATOR, this::retire),
                 Route.of("GET", "/content/{digest}/data", Role.VIEWER, this::download),
@@ -57,6 +58,12 @@ public final class ContentServlet extends ApiServlet {
 
     private void retire(Exchange exchange) throws IOException {
         catalog.retire(digest(exchange.value("digest")), exchange.query("name"), exchange.actor());
+        exchange.done();
+    }
+
+    private void retireFolder(Exchange exchange) throws IOException {
+        String folder = exchange.query("folder").orElseThrow(() -> Exchange.invalid("folder is missing"));
+        catalog.retireFolder(folder, exchange.actor());
         exchange.done();
     }
 

@@ -102,6 +102,13 @@ public final class FakeContent implements Catalog, ContentStore, Uploads {
     }
 
     @Override
+    public void retireFolder(String folder, Actor actor) throws IOException {
+        if (!listed.values().removeIf(item -> item.name().startsWith(folder + "/"))) {
+            throw new RefusedException(Refusal.CONTENT_UNKNOWN, "No content in " + folder);
+        }
+    }
+
+    @Override
     public List<Shortage> shortages(long bytes) {
         return shortages;
     }

@@ -78,6 +78,11 @@ public final class FakeContent implements Catalog, Uploads {
     }
 
     @Override
+    public void retireFolder(String folder, Actor actor) {
+        acts.add("retire " + folder + " by " + actor.name());
+    }
+
+    @Override
     public List<Shortage> shortages(long bytes) {
         return shortages;
     }

@@ -117,6 +117,11 @@ final class MemoryContent implements ContentStore, Catalog {
     }
 
     @Override
+    public void retireFolder(String folder, Actor actor) {
+        throw new IllegalArgumentException("no folder " + folder);
+    }
+
+    @Override
     public List<Shortage> shortages(long bytes) {
         return List.of();
     }

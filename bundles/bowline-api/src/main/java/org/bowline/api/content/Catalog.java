@@ -12,7 +12,7 @@ import org.osgi.annotation.versioning.ProviderType;
 /**
  * What content the group wants on every host, and how far each host is.
  *
- * <p>Safe for use by any thread. Reads never wait; {@link #retire} waits for the group's commit.
+ * <p>Safe for use by any thread. Reads never wait; retiring waits for the group's commit.
  */
 @ProviderType
 public interface Catalog {
@@ -37,6 +37,15 @@ public interface Catalog {
      *     which, {@code CONTENT_IN_USE}, {@code USE_THE_LEADER}, {@code SUPERSEDED}, or as the group's commit
      */
     void retire(Digest digest, Optional<String> name, Actor actor) throws IOException;
+
+    /**
+     * Takes a folder out of the group's content, as one act: each name that begins with the folder's name and a slash,
+     * in all its revisions. If a part of it is in use, all of it stays.
+     *
+     * @param folder such as {@code maps/north}; a slash at its end makes no difference
+     * @throws org.bowline.api.RefusedException {@code CONTENT_UNKNOWN} if nothing is in it, else as {@link #retire}
+     */
+    void retireFolder(String folder, Actor actor) throws IOException;
 
     /** Hosts that have reported less free space than that many bytes, by name. */
     List<Shortage> shortages(long bytes);

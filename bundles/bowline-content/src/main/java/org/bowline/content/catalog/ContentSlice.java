@@ -48,15 +48,16 @@ public final class ContentSlice {
     /** Names that the same bytes may have: they are one value in the log. */
     public static final int MAX_NAMES = 100;
 
+    /** Characters that a name may have. */
+    public static final int MAX_NAME_LENGTH = 200;
+
     private static final int ATTEMPTS = 5; // other leaders commit too
     private static final int MAX_COMMIT = 400 << 10; // bytes; an entry of the log has 512 KiB at most
     private static final int CHANGE_OVERHEAD = 300; // bytes of a change and its precondition, besides the value
     private static final Set<String> NO_NAMES = Set.of("", ".", "..");
-    private static final int MAX_NAME_LENGTH = 200; // characters
 
     private final Group group;
     private final Slice<CatalogItem> slice;
-    // Read as plain JSON, so that this module works with any release of the modules that write them.
     private final Slice<JsonNode> clusters;
     private final Slice<JsonNode> releases;
     private volatile Index index = new Index(Map.of(), Map.of(), List.of());
@@ -86,6 +87,13 @@ public final class ContentSlice {
     /** An item in a few words, such as {@code os.tar, revision 2, 1.2 GiB}. */
     public static String text(CatalogItem item) {
         return item.name() + ", revision " + item.revision() + ", " + ByteSizes.text(item.size());
+    }
+
+    /** One item or more, such as {@code 12 files, 1.2 MiB, the first is maps/north.png}. */
+    public static String text(List<CatalogItem> items) {
+        String size = ByteSizes.text(items.stream().mapToLong(CatalogItem::size).sum());
+        CatalogItem first = items.get(0);
+        return items.size() == 1 ? text(first) : items.size() + " files, " + size + ", the first is " + first.name();
     }
 
     /** All entries by digest. */
@@ -217,7 +225,7 @@ public final class ContentSlice {
             List<CatalogItem> after = withNames(before, drafts.get(count).named(), revisions);
             if (after.size() > before.size()) {
                 Change change = slice.put(digest.value(), CatalogItem.joined(after));
-                bytes += ((Change.Put) change).value().length * 4 / 3 + CHANGE_OVERHEAD; // base64 in the log
+                bytes += bytesInLog(change);
                 if (bytes > MAX_COMMIT && !changes.isEmpty()) {
                     return count;
                 }
@@ -226,6 +234,10 @@ public final class ContentSlice {
             }
         }
         return drafts.size();
+    }
+
+    private static int bytesInLog(Change change) {
+        return CHANGE_OVERHEAD + (change instanceof Change.Put put ? put.value().length * 4 / 3 : 0); // base64
     }
 
     private static List<CatalogItem> withNames(
@@ -250,7 +262,7 @@ public final class ContentSlice {
         return revisions;
     }
 
-    private static <T> Precondition unchanged(Slice<T> slice, String key, Optional<Entry<T>> entry) {
+    static <T> Precondition unchanged(Slice<T> slice, String key, Optional<Entry<T>> entry) {
         return entry.map(there -> slice.unchanged(key, there)).orElseGet(() -> slice.absent(key));
     }
 
@@ -272,11 +284,66 @@ public final class ContentSlice {
             rest.remove(removed);
             preconditions.add(slice.unchanged(key, entry));
             if (rest.isEmpty()) {
-                requireUnused(removed, preconditions);
+                ContentUse use = new ContentUse(clusters, releases);
+                use.requireUnused(removed);
+                preconditions.addAll(use.unchanged());
             }
-            changes.add(rest.isEmpty() ? slice.remove(key) : slice.put(key, CatalogItem.joined(rest)));
+            changes.add(leaving(key, rest));
             return removed;
         });
+    }
+
+    /** The change after which an item has only these names. */
+    private Change leaving(String key, List<CatalogItem> named) {
+        return named.isEmpty() ? slice.remove(key) : slice.put(key, CatalogItem.joined(named));
+    }
+
+    /**
+     * Removes all names that begin with a prefix, some 1300 items in one commit. Nothing is removed if one of the items
+     * is in use.
+     *
+     * @return what was removed, once for each name
+     * @throws RefusedException {@code CONTENT_UNKNOWN}, {@code CONTENT_IN_USE}, or as {@link GroupView#cannotChange}
+     */
+    public synchronized List<CatalogItem> removeAll(String prefix, Actor actor) throws IOException {
+        RefusedException.throwIf(group.view().cannotChange(Instant.now()));
+        List<CatalogItem> removed = new ArrayList<>();
+        List<CatalogItem> part;
+        do {
+            part = commit(actor, (changes, preconditions) -> removeFirst(prefix, changes, preconditions));
+        } while (removed.addAll(part));
+        if (removed.isEmpty()) {
+            throw unknown("in " + DisplayName.shown(prefix, MAX_NAME_LENGTH));
+        }
+        removed.sort(Comparator.comparing(CatalogItem::name));
+        return removed;
+    }
+
+    /** Checks all items with that prefix, and removes as many as fit into one commit. */
+    private List<CatalogItem> removeFirst(String prefix, List<Change> changes, List<Precondition> preconditions)
+            throws RefusedException {
+        ContentUse use = new ContentUse(clusters, releases);
+        preconditions.addAll(use.unchanged());
+        List<CatalogItem> removed = new ArrayList<>();
+        int bytes = 0;
+        for (Entry<CatalogItem> entry : all().values()) {
+            Map<Boolean, List<CatalogItem>> inside = entry.value().named().stream()
+                    .collect(Collectors.partitioningBy(item -> item.name().startsWith(prefix)));
+            if (inside.get(false).isEmpty()) {
+                use.requireUnused(entry.value());
+            }
+            if (!inside.get(true).isEmpty()) {
+                String key = entry.value().digest().value();
+                Change change = leaving(key, inside.get(false));
+                bytes += bytesInLog(change);
+                if (bytes <= MAX_COMMIT || changes.isEmpty()) {
+                    changes.add(change);
+                    preconditions.add(slice.unchanged(key, entry));
+                    removed.addAll(inside.get(true));
+                }
+            }
+        }
+        return removed;
     }
 
     private static CatalogItem find(Optional<String> name, List<CatalogItem> named) throws RefusedException {
@@ -293,41 +360,6 @@ public final class ContentSlice {
 
     private static RefusedException unknown(String content) {
         return new RefusedException(Refusal.CONTENT_UNKNOWN, "No content " + content);
-    }
-
-    /**
-     * Other modules need content too: the group's cluster runs some, and every host needs the wanted releases, also a
-     * host that is linked tomorrow.
-     */
-    private void requireUnused(CatalogItem item, List<Precondition> preconditions) throws RefusedException {
-        Optional<Entry<JsonNode>> cluster = clusters.get("current");
-        Optional<Entry<JsonNode>> wanted = releases.get("wanted");
-        Optional<Entry<JsonNode>> rollout = releases.get("rollout");
-        if (names(cluster.map(entry -> entry.value().path("provider")), item)) {
-            throw inUse(cluster.orElseThrow().value().path("name").asText() + " runs " + item.name());
-        }
-        if (names(wanted.map(Entry::value), item)) {
-            throw inUse("The hosts of this group run " + item.name() + ", and one that is linked later will");
-        }
-        if (names(rollout.map(Entry::value).filter(ContentSlice::isUnderWay), item)) {
-            throw inUse(rollout.orElseThrow().value().path("title").asText() + " is rolled out");
-        }
-        preconditions.add(unchanged(clusters, "current", cluster));
-        preconditions.add(unchanged(releases, "wanted", wanted));
-        preconditions.add(unchanged(releases, "rollout", rollout));
-    }
-
-    private static boolean isUnderWay(JsonNode rollout) {
-        return !List.of("done", "ended").contains(rollout.path("state").asText());
-    }
-
-    private static boolean names(Optional<JsonNode> value, CatalogItem item) {
-        return value.filter(json -> json.toString().contains('"' + item.digest().value() + '"'))
-                .isPresent();
-    }
-
-    private static RefusedException inUse(String detail) {
-        return new RefusedException(Refusal.CONTENT_IN_USE, detail);
     }
 
     /**

@@ -139,6 +139,14 @@ public final class ContentSync {
         }
         stale = false;
         comparedAt = System.nanoTime();
+        return compare();
+    }
+
+    /**
+     * Compares the content on this disk with the group's; waits for the disk. If that fails, it answers false, and the
+     * next round tries again.
+     */
+    public boolean compare() {
         try {
             reconciler.run();
             return true;

@@ -37,21 +37,21 @@ import org.slf4j.LoggerFactory;
  *       and listing it: a voter lists it, a follower keeps it.
  * </ul>
  *
- * One thread.
+ * Safe for use by any thread.
  */
 final class HeldContentReconciler {
     private static final Logger LOG = LoggerFactory.getLogger(HeldContentReconciler.class);
 
     private final DiskContentStore store;
     private final ContentSlice listing;
-    private long seenAlarms;
+    private volatile long seenAlarms;
 
     HeldContentReconciler(DiskContentStore store, ContentSlice listing) {
         this.store = store;
         this.listing = listing;
     }
 
-    void run() throws IOException {
+    synchronized void run() throws IOException {
         WantedContent wanted = listing.wanted();
         if (wanted.view().known()) {
             compare(wanted);
@@ -67,6 +67,7 @@ final class HeldContentReconciler {
     private void compare(WantedContent wanted) throws IOException {
         SetAsideContent aside = setAside(wanted);
         List<CatalogItem> unlisted = new ArrayList<>();
+        List<Digest> retired = new ArrayList<>();
         Map<Digest, ContentReference> changed = new HashMap<>();
         for (ContentReference ref : store.refs().all().values()) {
             Digest digest = ref.item().digest();
@@ -79,11 +80,14 @@ final class HeldContentReconciler {
                 changed.put(digest, ref.setAside(aside.items().get(digest).id()));
             } else if (!ref.aside().isEmpty() || isRetired(ref, wanted)) {
                 LOG.info("{} is not wanted any more: {}", ref.item().name(), digest);
-                store.refs().remove(digest);
-                store.sweepSoon();
+                retired.add(digest);
             } else if (isForeign(ref, wanted)) {
                 unlisted.add(ref.item());
             }
+        }
+        if (!retired.isEmpty()) {
+            store.refs().removeAll(retired);
+            store.sweepSoon();
         }
         store.refs().putAll(changed);
         forgetFetches(wanted, aside);

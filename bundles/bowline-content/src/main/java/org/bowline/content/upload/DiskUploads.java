@@ -29,7 +29,6 @@ import org.bowline.api.content.Uploads;
 import org.bowline.api.group.Group;
 import org.bowline.base.thread.NamedThreads;
 import org.bowline.content.catalog.ContentSlice;
-import org.bowline.content.store.ByteSizes;
 import org.bowline.content.store.DiskContentStore;
 import org.jspecify.annotations.Nullable;
 import org.osgi.service.component.annotations.Activate;
@@ -285,7 +284,7 @@ public final class DiskUploads implements Uploads {
 
     @Override
     public Unpacked unpack(InputStream archive, Actor actor) throws IOException {
-        return audit.during(actor, ADD, "", () -> unpackAll(archive, actor), DiskUploads::text);
+        return audit.during(actor, ADD, "", () -> unpackAll(archive, actor), done -> ContentSlice.text(done.items()));
     }
 
     private Unpacked unpackAll(InputStream archive, Actor actor) throws IOException {
@@ -298,7 +297,7 @@ public final class DiskUploads implements Uploads {
             FolderUpload folder = new FolderUpload(store, directory);
             long added = folder.read(sender);
             Unpacked unpacked = new Unpacked(publication.publish(folder.files(), directory, actor), added);
-            LOG.info("Added {}", text(unpacked));
+            LOG.info("Added {}", ContentSlice.text(unpacked.items()));
             done = true;
             return unpacked;
         } finally {
@@ -307,16 +306,6 @@ public final class DiskUploads implements Uploads {
                 store.sweepSoon();
             }
         }
-    }
-
-    /** Such as {@code 12 files, 1.2 MiB, the first is maps/north.png}. */
-    private static String text(Unpacked unpacked) {
-        List<CatalogItem> items = unpacked.items();
-        String size = ByteSizes.text(items.stream().mapToLong(CatalogItem::size).sum());
-        return items.size() == 1
-                ? ContentSlice.text(items.get(0))
-                : items.size() + " files, " + size + ", the first is "
-                        + items.get(0).name();
     }
 
     @Override

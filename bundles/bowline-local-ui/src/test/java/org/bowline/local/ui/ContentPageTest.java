@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -218,6 +219,28 @@ class ContentPageTest extends PageTest {
         browser.press("Confirm");
 
         browser.seeNo("longhorn-1.11.tgz");
+    }
+
+    @Test
+    void aFolderIsRemovedFromTheMenuOfAnyOfItsFiles() throws Exception {
+        agent.state.set("leader");
+        ObjectNode content = agent.state.get("content").deepCopy();
+        ObjectNode first = (ObjectNode) content.at("/items/0");
+        ArrayNode items = content.putArray("items");
+        for (String name : List.of("maps & more/north/1", "maps & more/south/1", "maps & more.txt")) {
+            items.add(first.deepCopy().put("name", name));
+        }
+        agent.state.put("content", content);
+        browser.open("/content");
+
+        browser.press("Actions for maps & more/north/1");
+        browser.see("Remove folder maps & more/north/");
+        browser.press("Remove folder maps & more/");
+        browser.see("Remove folder maps & more/?", "with 2 files is removed from all 4 hosts of the group");
+        browser.press("Confirm");
+
+        browser.seeNo("south");
+        browser.see("maps & more.txt");
     }
 
     @Test

@@ -13,6 +13,7 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
 import org.bowline.base.archive.TarReader;
 
 /** {@code /api/v1/*} with answers of the state; acts move the state on. */
@@ -115,8 +116,11 @@ final class FakeApi extends HttpServlet {
             throws IOException {
         if (call.startsWith("DELETE /content/")) {
             String digest = path.substring("/content/".length());
-            drop("content", digest);
-            drop("sync", digest);
+            drop("content", item -> item.path("digest").asText().equals(digest));
+            drop("sync", item -> item.path("digest").asText().equals(digest));
+            response.setStatus(204);
+        } else if (call.equals("DELETE /content")) {
+            drop("content", item -> item.path("name").asText().startsWith(request.getParameter("folder")));
             response.setStatus(204);
         } else if (call.startsWith("DELETE /hosts/")) {
             act(response, request.getParameter("forget") == null ? "leader-alone" : "forgotten");
@@ -324,9 +328,9 @@ final class FakeApi extends HttpServlet {
         state.put("sync", sync);
     }
 
-    private void drop(String subject, String digest) {
+    private void drop(String subject, Predicate<JsonNode> which) {
         ObjectNode items = state.get(subject).deepCopy();
-        items.withArray("items").removeIf(item -> item.path("digest").asText().equals(digest));
+        items.withArray("items").removeIf(which);
         state.put(subject, items);
     }
 

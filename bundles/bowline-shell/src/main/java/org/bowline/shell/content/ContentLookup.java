@@ -33,8 +33,28 @@ public final class ContentLookup {
                         .flatMap(item -> item.named().stream())
                         .filter(item -> item.name().equals(wanted))
                         .max(Comparator.comparing(CatalogItem::revision)))
-                .orElseThrow(() ->
-                        new RefusedException(Refusal.CONTENT_UNKNOWN, "There is no " + wanted + " in content:list."));
+                .orElseThrow(() -> unknown(catalog, wanted));
+    }
+
+    /** What is in that folder, once for each name and revision. The folder ends with a slash. */
+    static List<CatalogItem> folder(Catalog catalog, String folder) throws RefusedException {
+        List<CatalogItem> files = inside(catalog, folder);
+        if (files.isEmpty()) {
+            throw unknown(catalog, folder);
+        }
+        return files;
+    }
+
+    private static List<CatalogItem> inside(Catalog catalog, String folder) {
+        return catalog.items().stream()
+                .flatMap(item -> item.named().stream())
+                .filter(item -> item.name().startsWith(folder))
+                .toList();
+    }
+
+    private static RefusedException unknown(Catalog catalog, String wanted) {
+        String hint = inside(catalog, wanted + "/").isEmpty() ? "" : ", but a folder " + wanted + "/";
+        return new RefusedException(Refusal.CONTENT_UNKNOWN, "There is no " + wanted + " in content:list" + hint + ".");
     }
 
     /** Whether somebody typed that digest, or enough of its beginning. */

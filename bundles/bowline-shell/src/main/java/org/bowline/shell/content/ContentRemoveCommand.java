@@ -1,5 +1,6 @@
 package org.bowline.shell.content;
 
+import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -17,14 +18,18 @@ import org.bowline.shell.command.Completers;
 import org.bowline.shell.command.UsageException;
 import org.jspecify.annotations.Nullable;
 
-/** {@code content:remove}: retires a content bundle on every host. */
+/** {@code content:remove}: retires a content bundle or a folder on every host. */
 @Service
 @Command(
         scope = "content",
         name = "remove",
-        description = "Retires a content bundle; its bytes come free on every host.")
+        description = "Retires a content bundle or a folder; its bytes come free on every host.")
 public final class ContentRemoveCommand extends BowlineCommand {
-    @Argument(name = "content", description = "Its name or digest.", multiValued = true, valueToShowInHelp = "")
+    @Argument(
+            name = "content",
+            description = "Its name or digest; a folder ends with a slash.",
+            multiValued = true,
+            valueToShowInHelp = "")
     @Completion(Completers.Content.class)
     List<String> words = List.of();
 
@@ -38,10 +43,35 @@ public final class ContentRemoveCommand extends BowlineCommand {
     @Option(name = "--dry-run", description = "Only says what would happen.")
     boolean dry;
 
+    private interface Removal {
+        void run() throws IOException;
+    }
+
     @Override
     protected int run(CommandOutput out) throws Exception {
         Catalog catalog = service(Catalog.class);
-        CatalogItem item = one(catalog, required(words, "content bundle"));
+        String content = required(words, "content bundle");
+        return content.endsWith("/")
+                ? removeFolder(out, catalog, content)
+                : remove(out, catalog, one(catalog, content));
+    }
+
+    private int removeFolder(CommandOutput out, Catalog catalog, String folder) throws Exception {
+        if (name != null) {
+            throw new UsageException("--name does not go with a folder.");
+        }
+        List<CatalogItem> files = ContentLookup.folder(catalog, folder);
+        out.line(
+                "%s, %d %s, %s: it goes from %d hosts.",
+                folder,
+                files.size(),
+                files.size() == 1 ? "file" : "files",
+                ByteSizeText.text(files.stream().mapToLong(CatalogItem::size).sum()),
+                catalog.holdings().size());
+        return confirmed(out, folder, () -> catalog.retireFolder(folder, out.actor()));
+    }
+
+    private int remove(CommandOutput out, Catalog catalog, CatalogItem item) throws Exception {
         int names = catalog.item(item.digest()).map(all -> all.named().size()).orElse(1);
         out.line(
                 "%s, revision %d, %s, %s: it goes from %d hosts%s.",
@@ -51,15 +81,19 @@ public final class ContentRemoveCommand extends BowlineCommand {
                 item.digest(),
                 catalog.holdings().size(),
                 names > 1 ? ", and stays there under its other names" : "");
+        return confirmed(out, item.name(), () -> catalog.retire(item.digest(), Optional.of(item.name()), out.actor()));
+    }
+
+    private int confirmed(CommandOutput out, String what, Removal removal) throws Exception {
         if (dry) {
             return OK;
         }
-        if (!out.confirm(yes, "Remove " + item.name() + "?")) {
+        if (!out.confirm(yes, "Remove " + what + "?")) {
             out.line("Nothing was changed.");
             return CANCELLED;
         }
-        catalog.retire(item.digest(), Optional.of(item.name()), out.actor());
-        out.line("%s is removed.", item.name());
+        removal.run();
+        out.line("%s is removed.", what);
         return OK;
     }
 

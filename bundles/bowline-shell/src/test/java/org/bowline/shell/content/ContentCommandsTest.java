@@ -288,6 +288,24 @@ class ContentCommandsTest {
         assertThat(content.acts).containsExactly("retire a by local");
     }
 
+    @Test
+    void aFolderIsRemovedOnlyByItsNameWithASlash() throws Exception {
+        content.items = List.of(
+                FakeContent.item("maps.txt", 1, FakeContent.digest("a")),
+                FakeContent.item("maps/1", 1, FakeContent.digest("b")),
+                FakeContent.item("maps/north/2", 1, FakeContent.digest("c")));
+
+        assertThat(shell.run("", "content:remove", "maps", "-y").error()).contains("but a folder maps/");
+        assertThat(shell.run("", "content:remove", "map/", "-y").code()).isEqualTo(4);
+        assertThat(shell.run("", "content:remove", "maps/", "--dry-run").out())
+                .isEqualTo("maps/, 2 files, 8.0 KiB: it goes from 2 hosts.\n");
+        assertThat(content.acts).isEmpty();
+
+        assertThat(shell.run("", "content:remove", "maps/", "-y").out()).contains("maps/ is removed.");
+
+        assertThat(content.acts).containsExactly("retire maps/ by local");
+    }
+
     private static JsonNode json(Ran ran) throws Exception {
         assertThat(ran.code()).as(ran.error()).isZero();
         return new ObjectMapper().readTree(ran.out());
