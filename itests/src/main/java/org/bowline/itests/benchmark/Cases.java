@@ -4,18 +4,21 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import org.bowline.itests.ExternalProgram;
 
 /** Runs cases on one group. Each run ends with a check of the bytes on every host, and leaves the group empty. */
 final class Cases {
     private static final double MB = 1e6; // bytes
 
     private final MeasuredGroup group;
+    private final Path folder;
     private final Path random;
     private final PlainTools plain;
 
     /** @param folder for the files that the runs write */
     Cases(MeasuredGroup group, Path folder) {
         this.group = group;
+        this.folder = folder;
         random = folder.resolve("payload");
         plain = new PlainTools(folder);
     }
@@ -29,6 +32,9 @@ final class Cases {
     }
 
     Figures run(Options options) throws IOException {
+        if (options.name().equals("files")) {
+            return files(options);
+        }
         Optional<Path> file = options.file("file");
         Payload payload = file.isPresent() ? Payload.of(file.get()) : Payload.random(random, options.bytes("size"));
         group.shape(options);
@@ -62,6 +68,27 @@ final class Cases {
             figures.put("socat x", copy.seconds() / payload.secondsAt(mbits));
         }
         return figures.put("socat CPU s, all", copy.cpuSeconds());
+    }
+
+    private Figures files(Options options) throws IOException {
+        SmallFiles files = SmallFiles.random(folder, (int) options.number("count"));
+        group.shape(options);
+        Figures figures;
+        try (Transfer transfer = new Transfer(group, files)) {
+            figures = transfer.finish(options.number("rate"));
+            figures.put("shown Synced", transfer.awaitSynced());
+        }
+        group.unshape();
+        Path copy = folder.resolve("download");
+        for (Node node : group.nodes()) {
+            node.download(files.files(), copy);
+            files.check(copy);
+            ExternalProgram.run("rm", "-r", copy.toString());
+        }
+        figures.put("rsync --fsync seconds", plain.rsync(files, group.nodes().size()));
+        group.leader().agent().rest().delete("/content?folder=" + SmallFiles.NAME);
+        group.clear();
+        return figures.remark("digests right");
     }
 
     private Figures slow(Options options, Payload payload) throws IOException {

@@ -23,19 +23,46 @@ record Node(Agent agent, VirtualNetwork.Host link) {
     /** Starts an upload; the process prints the answer. */
     Process upload(Payload payload) throws IOException {
         String name = "payload-" + hex(payload).substring(0, 8);
-        return curl("/uploads/" + name, "-H", "Expect:", "-T", payload.file().toString());
+        return curl(List.of(
+                url("/uploads/" + name), "-H", "Expect:", "-T", payload.file().toString()));
+    }
+
+    /** Starts the upload of a folder. The answer goes into a file, because it is too long for a pipe. */
+    Process upload(SmallFiles files) throws IOException {
+        String archive = files.archive().file().toString();
+        return curl(List.of(url("/uploads?unpack=true"), "-H", "Expect:", "-T", archive, "-o", archive + ".json"));
+    }
+
+    /** Downloads these files into a new folder, over one connection. */
+    void download(List<Payload> files, Path folder) throws IOException {
+        List<String> arguments = new ArrayList<>(List.of("--create-dirs", "--output-dir", folder.toString()));
+        for (Payload file : files) {
+            arguments.addAll(
+                    List.of(url(data(file)), "-o", String.valueOf(file.file().getFileName())));
+        }
+        if (curl(arguments).onExit().join().exitValue() != 0) {
+            throw new IOException("the download from " + agent.name() + " failed");
+        }
     }
 
     /** Downloads the content, and fails if it has other bytes. */
     void check(Payload payload) throws IOException {
-        Process download = curl("/content/" + payload.digest() + "/data");
+        Process download = curl(List.of(url(data(payload))));
         payload.check(agent.name(), download.getInputStream());
     }
 
-    private Process curl(String path, String... more) throws IOException {
+    private static String data(Payload payload) {
+        return "/content/" + payload.digest() + "/data";
+    }
+
+    private String url(String path) {
+        return agent.url() + "/api/v1" + path;
+    }
+
+    private Process curl(List<String> arguments) throws IOException {
         List<String> command = new ArrayList<>(List.of("curl", "-sSk", "--fail-with-body", "--noproxy", "*"));
-        command.addAll(List.of("-H", "Authorization: Bearer " + agent.token(), agent.url() + "/api/v1" + path));
-        command.addAll(List.of(more));
+        command.addAll(List.of("-H", "Authorization: Bearer " + agent.token()));
+        command.addAll(arguments);
         return start(command);
     }
 

@@ -29,6 +29,8 @@ record Options(String name, Map<String, String> values) {
               resume          bytes that one follower receives if it is killed at half (100 Mbit/s, 200 MiB)
               cpu             CPU time for 1 GiB to one follower, unshaped, beside a plain TLS copy
 
+              files           uploads a folder of 10 KB files to two followers, unshaped, beside rsync --fsync
+              --count N       of these files (default 1000)
               --followers N   default 8; update, resume and cpu always have one
               --rate MBITS    of each link in each direction; 0 is unshaped (default 25)
               --size MIB      of new random bytes for each run (default 48)
@@ -49,6 +51,7 @@ record Options(String name, Map<String, String> values) {
             Map.entry("followers", "8"),
             Map.entry("rate", "25"),
             Map.entry("size", "48"),
+            Map.entry("count", "1000"),
             Map.entry("file", ""),
             Map.entry("which", "first"),
             Map.entry("runs", "3"),
@@ -67,7 +70,8 @@ record Options(String name, Map<String, String> values) {
             "join", Map.of(),
             "update", Map.of("rate", "0"),
             "resume", Map.of("rate", "100", "size", "200"),
-            "cpu", Map.of("rate", "0", "size", "1024"));
+            "cpu", Map.of("rate", "0", "size", "1024"),
+            "files", Map.of("rate", "0", "followers", "2"));
 
     private static final Set<String> ONE_TO_ONE = Set.of("update", "resume", "cpu");
     private static final Set<String> DISTURBED = Set.of("slow", "kill", "join");
@@ -106,7 +110,7 @@ record Options(String name, Map<String, String> values) {
     }
 
     private void check() {
-        for (String option : List.of("followers", "rate", "size", "runs", "rtt", "loss", "warm-up")) {
+        for (String option : List.of("followers", "rate", "size", "count", "runs", "rtt", "loss", "warm-up")) {
             require(text(option).matches("\\d+(\\.\\d+)?"), "--" + option + " " + text(option) + " is no number");
         }
         for (String option : List.of("old", "file")) {
@@ -114,7 +118,9 @@ record Options(String name, Map<String, String> values) {
         }
         require(Files.exists(Path.of(text("home"), "bin/bowline-agent")), "no product in --home " + text("home"));
         require(PLACES.contains(text("which")), "--which is one of " + PLACES);
-        require(number("runs") >= 1 && number("size") > 0, "--runs and --size must not be 0");
+        require(
+                number("runs") >= 1 && number("size") > 0 && number("count") >= 1,
+                "--runs, --size and --count must not be 0");
         require(followers() >= (isDisturbed() ? 2 : 1), name + " needs more followers");
         require(number("rate") > 0 || !(isImpaired() || name.equals("slow")), name + " needs a rate here");
     }
@@ -160,6 +166,10 @@ record Options(String name, Map<String, String> values) {
         return DISTURBED.contains(name);
     }
 
+    private String amount() {
+        return name.equals("files") ? text("count") + " files" : text("size") + " MiB";
+    }
+
     /** What cannot change while a group runs. */
     List<Object> group() {
         return List.of(followers(), text("warm-up"), text("home"), text("transport"), text("congestion"));
@@ -168,7 +178,7 @@ record Options(String name, Map<String, String> values) {
     @Override
     public String toString() {
         return name + (isDisturbed() ? " (" + text("which") + ")" : "") + ": 1 + " + followers() + " hosts, "
-                + file("file").map(Path::toString).orElse(text("size") + " MiB") + ", "
+                + file("file").map(Path::toString).orElse(amount()) + ", "
                 + (number("rate") > 0 ? text("rate") + " Mbit/s" : "unshaped")
                 + (isImpaired() ? ", RTT " + text("rtt") + " ms, " + text("loss") + " % loss" : "");
     }

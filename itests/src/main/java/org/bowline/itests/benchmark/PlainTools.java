@@ -9,10 +9,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import org.bowline.itests.ExternalProgram;
 import org.bowline.itests.Site;
 
-/** What Bowline is compared with: a chain of socat over TLS, and rsync. Neither waits for the disk. */
+/** What Bowline is compared with: a chain of socat over TLS, and rsync. */
 final class PlainTools {
     private static final int PORT = 7000;
     private static final String SOCAT = "socat -u -b 131072 ";
@@ -112,6 +113,27 @@ final class PlainTools {
             throw new IOException("rsync did not say what it sent: " + statistics);
         }
         return Long.parseLong(sent.group(1));
+    }
+
+    /** The seconds that {@code rsync --fsync} takes for so many copies of a folder at once, without a network. */
+    double rsync(SmallFiles files, int copies) throws IOException {
+        List<Path> targets = IntStream.range(0, copies)
+                .mapToObj(i -> folder.resolve("copy-" + i))
+                .toList();
+        List<Process> processes = new ArrayList<>();
+        long began = System.nanoTime();
+        for (Path target : targets) {
+            processes.add(new ProcessBuilder("rsync", "-r", "--fsync", files.folder() + "/", target.toString())
+                    .inheritIO()
+                    .start());
+        }
+        processes.forEach(process -> process.onExit().join());
+        double seconds = (System.nanoTime() - began) / 1e9;
+        for (Path target : targets) {
+            files.check(target);
+            ExternalProgram.run("rm", "-r", target.toString());
+        }
+        return seconds;
     }
 
     private static void checkAndDelete(Path copy, Payload payload) throws IOException {

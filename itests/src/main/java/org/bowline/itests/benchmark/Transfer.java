@@ -14,12 +14,17 @@ final class Transfer implements AutoCloseable {
     private static final Duration POLL = Duration.ofMillis(10);
     private static final Duration LIMIT = Duration.ofMinutes(30);
 
-    private final Payload payload;
+    private final Payload payload; // as it is uploaded
+    private final List<Payload> contents; // that the hosts make of it
     private final List<Node> measured;
     private final Map<Node, Counters> before = new HashMap<>();
     private final long began; // nanos
     private final Process upload;
     private final StatusWatch watch;
+
+    private interface Upload {
+        Process on(Node leader) throws IOException;
+    }
 
     private record Counters(long sent, long received, double cpuSeconds) {}
 
@@ -29,7 +34,18 @@ final class Transfer implements AutoCloseable {
      * @param measured the hosts that nothing is done to, the leader first
      */
     Transfer(MeasuredGroup group, List<Node> measured, Payload payload) throws IOException {
+        this(group, measured, payload, List.of(payload), leader -> leader.upload(payload));
+    }
+
+    /** Starts the upload of a folder. */
+    Transfer(MeasuredGroup group, SmallFiles files) throws IOException {
+        this(group, group.nodes(), files.archive(), files.files(), leader -> leader.upload(files));
+    }
+
+    private Transfer(MeasuredGroup group, List<Node> measured, Payload payload, List<Payload> contents, Upload start)
+            throws IOException {
         this.payload = payload;
+        this.contents = contents;
         this.measured = measured;
         for (Node node : group.nodes()) {
             before.put(
@@ -40,7 +56,7 @@ final class Transfer implements AutoCloseable {
                             node.agent().cpuSeconds()));
         }
         began = System.nanoTime();
-        upload = group.leader().upload(payload);
+        upload = start.on(group.leader());
         watch = new StatusWatch(measured);
     }
 
@@ -62,7 +78,15 @@ final class Transfer implements AutoCloseable {
 
     /** Waits until these hosts hold the content; returns the seconds since the start. */
     double awaitHeld(List<Node> nodes) throws IOException {
-        await("all hold the content", () -> nodes.stream().allMatch(node -> node.holds(payload)));
+        for (Payload content : contents) {
+            await("all hold the content", () -> nodes.stream().allMatch(node -> node.holds(content)));
+        }
+        return (System.nanoTime() - began) / 1e9;
+    }
+
+    /** Once all hold the content: waits until the leader shows them Synced; returns the seconds since the start. */
+    double awaitSynced() throws IOException {
+        Site.awaitHosts(measured.get(0).agent(), measured.size(), Site::synced, "all are Synced", Site.SOON);
         return (System.nanoTime() - began) / 1e9;
     }
 
