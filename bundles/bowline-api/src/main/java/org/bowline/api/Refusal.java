@@ -108,6 +108,11 @@ public enum Refusal {
             "Delete the cluster that runs it, or order a newer release in its place, and try" + " again."),
     CONTENT_HAS_NAMES(
             409, 2, "This content has several names", "Say which one goes: ?name=NAME, or content:remove --name NAME."),
+    CONTENT_TOO_MUCH(
+            413,
+            5,
+            "This host holds more content than a link can carry",
+            "Remove folders here, link, and upload them on the leader."),
     CONTENT_NAME_INVALID(
             400,
             2,

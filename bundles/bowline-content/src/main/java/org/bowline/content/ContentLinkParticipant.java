@@ -15,6 +15,8 @@ import java.util.stream.Stream;
 import java.util.zip.GZIPInputStream;
 import java.util.zip.GZIPOutputStream;
 import org.bowline.api.Actor;
+import org.bowline.api.Refusal;
+import org.bowline.api.RefusedException;
 import org.bowline.api.content.CatalogItem;
 import org.bowline.api.content.Digest;
 import org.bowline.api.identity.HostId;
@@ -33,10 +35,11 @@ import org.osgi.service.component.annotations.Reference;
  */
 @Component
 public final class ContentLinkParticipant implements LinkParticipant {
-    private static final int MAX_OFFER = 256 << 10; // bytes, as LinkParticipant says
-    private static final int MAX_JSON = 4 << 20; // bytes; a gzipped offer could expand to far more
+    private static final int MAX_OFFER = 1 << 20; // bytes, as LinkParticipant says; some 12 000 items
+    private static final int MAX_JSON = 8 << 20; // bytes; a gzipped offer could expand to far more
     private static final long MAX_SIZE = 1L << 50; // bytes of one content
     private static final int MAX_REVISION = 1 << 20; // so that there is always a next one
+    private static final int MAX_LINES = 20; // of a preview
     private static final int MAX_VIA = 32; // characters
     private static final Instant MAX_TIME = Instant.parse("9999-12-31T23:59:59Z");
 
@@ -60,19 +63,27 @@ public final class ContentLinkParticipant implements LinkParticipant {
         if (held.isEmpty()) {
             return new byte[0]; // which needs no content part on the leader
         }
+        byte[] json = ContentJson.MAPPER.writeValueAsBytes(held);
         ByteArrayOutputStream offer = new ByteArrayOutputStream();
         try (GZIPOutputStream gzip = new GZIPOutputStream(offer)) {
-            gzip.write(ContentJson.MAPPER.writeValueAsBytes(held));
+            gzip.write(json);
         }
-        if (offer.size() > MAX_OFFER) {
-            throw new IOException("more content bundles than a link can carry: " + held.size());
+        if (offer.size() > MAX_OFFER || json.length > MAX_JSON) {
+            throw new RefusedException(Refusal.CONTENT_TOO_MUCH, "It holds " + held.size() + " content bundles");
         }
         return offer.toByteArray();
     }
 
     @Override
     public List<String> brings() {
-        return held().stream().map(ContentSlice::text).toList();
+        List<CatalogItem> held = held();
+        int single = held.size() <= MAX_LINES ? held.size() : MAX_LINES - 1;
+        List<String> lines = new ArrayList<>();
+        held.subList(0, single).forEach(item -> lines.add(ContentSlice.text(item)));
+        if (single < held.size()) {
+            lines.add(ContentSlice.text(held.subList(single, held.size())));
+        }
+        return lines;
     }
 
     /** All content except what was set aside: people can see that, but it is never merged. */

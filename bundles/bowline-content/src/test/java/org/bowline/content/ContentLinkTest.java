@@ -1,12 +1,26 @@
 package org.bowline.content;
 
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
 import java.io.ByteArrayOutputStream;
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
 import java.util.zip.GZIPOutputStream;
 import org.bowline.api.Actor;
+import org.bowline.api.Refusal;
+import org.bowline.api.RefusedException;
+import org.bowline.api.content.CatalogItem;
+import org.bowline.api.content.Digest;
+import org.bowline.api.content.Kind;
 import org.bowline.api.group.Member;
 import org.bowline.content.catalog.ContentSlice;
+import org.bowline.content.store.ContentJson;
+import org.bowline.content.store.ContentReference;
 import org.bowline.content.store.DiskContentStore;
 import org.bowline.testkit.Fuzz;
 import org.bowline.testkit.MemoryGroup;
@@ -32,6 +46,57 @@ class ContentLinkTest {
         return offer.toByteArray();
     }
 
+    private ContentSlice newCatalog() {
+        return new ContentSlice(new MemoryGroup(
+                new MemoryGroup.World(), new Member(self.id(), self.key(), TestHost.linkableFacts("a"), 0)));
+    }
+
+    /** A store with that many references; an offer needs nothing else. */
+    private DiskContentStore holding(int count, Path data) throws IOException {
+        Path references = Files.createDirectories(data.resolve("refs"));
+        for (int i = 0; i < count; i++) {
+            Digest digest = Site.digest(Site.random(8, i));
+            CatalogItem item = new CatalogItem(
+                    digest,
+                    "maps/north/" + i + ".png",
+                    1,
+                    10_000 + i,
+                    Kind.FILE,
+                    Site.digest(Site.random(9, i)),
+                    Site.ADMIN,
+                    self.id(),
+                    Instant.EPOCH.plusNanos(i * 7_919L),
+                    List.of());
+            Files.write(
+                    references.resolve(digest.hex()),
+                    ContentJson.MAPPER.writeValueAsBytes(ContentReference.unlisted(item)));
+        }
+        return DiskContentStore.at(data, 0);
+    }
+
+    @Test
+    void aHostBringsTenThousandFilesAndThePreviewSumsThemUp(@TempDir Path data) throws Exception {
+        DiskContentStore store = holding(10_000, data);
+        ContentLinkParticipant joining = new ContentLinkParticipant(store, newCatalog());
+        ContentSlice leaders = newCatalog();
+
+        new ContentLinkParticipant(store, leaders).accept(self.id(), joining.offer(), Actor.SYSTEM);
+
+        assertThat(leaders.items()).hasSize(10_000);
+        assertThat(joining.brings()).hasSize(20).last().asString().startsWith("9981 files, ");
+        store.close();
+    }
+
+    @Test
+    void aHostWithMoreThanAnOfferCarriesIsToldWhatToDo(@TempDir Path data) throws Exception {
+        DiskContentStore store = holding(14_000, data);
+
+        assertThatThrownBy(new ContentLinkParticipant(store, newCatalog())::offer)
+                .isInstanceOfSatisfying(
+                        RefusedException.class, e -> assertThat(e.refusal()).isEqualTo(Refusal.CONTENT_TOO_MUCH));
+        store.close();
+    }
+
     @Test
     void anyOffer(@TempDir Path data) throws Exception {
         DiskContentStore store = DiskContentStore.at(data, 0);
@@ -39,9 +104,7 @@ class ContentLinkTest {
 
         Fuzz.feed(
                 json -> {
-                    ContentSlice listing = new ContentSlice(new MemoryGroup(
-                            new MemoryGroup.World(),
-                            new Member(self.id(), self.key(), TestHost.linkableFacts("a"), 0)));
+                    ContentSlice listing = newCatalog();
                     byte[] offer;
                     try {
                         offer = gzip(json);

@@ -43,7 +43,7 @@ final class LinkClient implements Closeable {
 
     private static final String JOIN = "link.join";
     private static final int MOST_RUNS = 20;
-    private static final int MOST_OFFER = 256 << 10; // bytes
+    private static final int MOST_OFFER = 1 << 20; // bytes
 
     /** Where this host was admitted, and what to. */
     private record Admitted(Invitation invitation, Endpoint leader) {}

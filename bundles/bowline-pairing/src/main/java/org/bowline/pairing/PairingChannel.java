@@ -21,7 +21,7 @@ import org.bowline.base.json.Json;
  * the bodies of messages under a MAC, which form the transcript. One thread at a time.
  */
 final class PairingChannel implements Closeable {
-    /** Bytes a message may have: an offer of 256 KiB from each of a few modules, in base64. */
+    /** Bytes a message may have: an offer of 1 MiB and a few small ones, in base64. */
     static final int MAX_MESSAGE = 2 << 20;
 
     private static final int MAX_FIRST = 64 << 10;

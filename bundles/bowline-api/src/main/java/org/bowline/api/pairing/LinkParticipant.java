@@ -15,7 +15,7 @@ public interface LinkParticipant {
     /** The module's name; the same on both hosts. */
     String module();
 
-    /** On the joining host: what it brings, in a form of the module's own, at most 256 KiB; no call to other hosts. */
+    /** On the joining host: what it brings, in a form of the module's own, at most 1 MiB; no call to other hosts. */
     byte[] offer() throws IOException;
 
     /** On the joining host: what it brings, a line each, for people. */
