@@ -56,11 +56,15 @@ final class JsonSlice<T> implements Slice<T> {
     public Map<String, Entry<T>> all() {
         ImmutableSortedMap<StoredValue> now = state.get().slice(name);
         Copy<T> known = copy;
-        if (known.of() != now) {
-            known = read(now, known.decoded());
-            copy = known;
+        return (known.of() == now ? known : refresh(now)).all();
+    }
+
+    /** A commit wakes many threads. One of them reads its values, and the others wait for that. */
+    private synchronized Copy<T> refresh(ImmutableSortedMap<StoredValue> now) {
+        if (copy.of() != now) {
+            copy = read(now, copy.decoded());
         }
-        return known.all();
+        return copy;
     }
 
     private Copy<T> read(ImmutableSortedMap<StoredValue> now, Map<String, Decoded<T>> before) {
