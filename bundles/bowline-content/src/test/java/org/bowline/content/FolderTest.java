@@ -9,9 +9,11 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.IntFunction;
 import org.bowline.api.Refusal;
 import org.bowline.api.RefusedException;
@@ -103,6 +105,32 @@ class FolderTest extends ContentSiteFixture {
         }
         assertThat(b.store.held()).hasSize(18);
         assertThat(b.bytes(items.get(19).digest())).isEqualTo(Site.random(2000, 19));
+    }
+
+    @Test
+    void aHolderThatSendsFileAfterFileSlowlyIsLeft() throws Exception {
+        b.follow(a);
+        List<CatalogItem> items =
+                unpack(a, new Tar().files(100, i -> Site.random(2000, i)).end()).items();
+        await().until(() -> a.catalog.holdings().getOrDefault(b.identity.id(), Map.of()).values().stream()
+                        .filter(HostContentStatus.SYNCED::equals)
+                        .count()
+                == 100);
+        AtomicBoolean slowed = new AtomicBoolean();
+        for (Site.Node holder : List.of(a, b)) {
+            Uplink link = new Uplink(holder, 1 << 20);
+            link.tamper(frame -> {
+                if (!slowed.getAndSet(true)) {
+                    link.limit(2000); // the one that is asked first would take 100 s
+                }
+                return frame;
+            });
+        }
+        Site.Node late = site.host("late");
+
+        late.follow(a);
+
+        await().atMost(Duration.ofSeconds(40)).until(() -> late.store.held().size() == items.size());
     }
 
     @Test

@@ -25,6 +25,9 @@ final class ChunkTransfer {
     /** Bytes. For so few a chain takes longer to form than it saves: they wait for round trips, not for the link. */
     static final long TINY = 1L << 20;
 
+    /** How long a host may take for a tiny transfer, or its manifests, before another one is asked. */
+    static final Duration MAX_TINY_TIME = Duration.ofSeconds(5);
+
     private static final Logger LOG = LoggerFactory.getLogger(ChunkTransfer.class);
     private static final long LARGE = 8L << 20; // bytes; from here on more channels may be worth their handshakes
     private static final Duration TICK = Duration.ofMillis(200);
@@ -159,6 +162,9 @@ final class ChunkTransfer {
                     || chain.isPresent() && leaves(download.host(), detector, chain.get(), mayMove)) {
                 return;
             }
+            if (!chained && now - began > MAX_TINY_TIME.toNanos() && leavesOnce(download.host())) {
+                return;
+            }
             if (download.received() == 0) {
                 queue.lookAhead(batch);
             }
@@ -181,6 +187,19 @@ final class ChunkTransfer {
         }
         next = mayMove ? chain.endOfOtherChain(source).orElse(null) : null;
         return next != null;
+    }
+
+    /** Turns to another holder, if there is one. It does so only once, because this host's own link may be slow. */
+    private boolean leavesOnce(HostId source) {
+        if (!passedOver.isEmpty()) {
+            return false;
+        }
+        Set<HostId> holders = content.holders().get();
+        next = sources.candidates(holders, Set.of(source)).stream()
+                .filter(holders::contains)
+                .findFirst()
+                .orElse(null);
+        return next != null && passedOver.add(source);
     }
 
     /** Waits until the stored chunks are on the disk, if there are that many. */

@@ -2,6 +2,7 @@ package org.bowline.content.sync;
 
 import java.io.Closeable;
 import java.io.IOException;
+import java.net.SocketTimeoutException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -34,11 +35,15 @@ final class ManifestFetch implements Closeable {
 
     /** Asks one host for all that are missing; answers false if it lacks some. */
     boolean ask(ContentClient client) throws IOException {
+        long began = System.nanoTime();
         List<CatalogItem> asked = missing();
         for (CatalogItem item : asked) {
             client.askManifest(item.manifest());
         }
         for (CatalogItem item : asked) {
+            if (System.nanoTime() - began > ChunkTransfer.MAX_TINY_TIME.toNanos()) {
+                throw new SocketTimeoutException("the manifests come too slowly");
+            }
             ManifestFiles.Draft draft = draft();
             boolean added = false;
             try {
