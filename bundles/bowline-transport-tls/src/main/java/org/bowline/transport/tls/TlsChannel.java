@@ -3,7 +3,6 @@ package org.bowline.transport.tls;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
-import java.net.Socket;
 import java.security.PublicKey;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -27,7 +26,7 @@ final class TlsChannel implements Channel {
     /** Bytes per call into TLS: much more in one call makes the platform's cipher slow. */
     private static final int LARGEST_CALL = 64 << 10;
 
-    final Socket raw;
+    final BufferedSocket raw;
     private final HostId peer;
     private final byte[] peerKey;
     private final String protocol;
@@ -43,7 +42,7 @@ final class TlsChannel implements Channel {
      * @param whenClosed called once, by whoever closes
      * @throws IOException if the connection has ended meanwhile
      */
-    TlsChannel(Socket raw, SSLSocket tls, Consumer<TlsChannel> whenClosed) throws IOException {
+    TlsChannel(BufferedSocket raw, SSLSocket tls, Consumer<TlsChannel> whenClosed) throws IOException {
         PublicKey key = tls.getSession().getPeerCertificates()[0].getPublicKey();
         this.raw = raw;
         this.whenClosed = whenClosed;
@@ -165,7 +164,7 @@ final class TlsChannel implements Channel {
         public void write(byte[] from, int offset, int length) throws IOException {
             for (int done = 0; done < length; done += LARGEST_CALL) {
                 requireOpen();
-                tls.write(from, offset + done, Math.min(LARGEST_CALL, length - done));
+                raw.writeThrough(tls, from, offset + done, Math.min(LARGEST_CALL, length - done));
             }
         }
 

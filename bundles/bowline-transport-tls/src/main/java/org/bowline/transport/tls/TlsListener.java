@@ -4,7 +4,6 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.ServerSocket;
 import java.net.Socket;
 import java.net.UnknownHostException;
 import java.time.Duration;
@@ -37,7 +36,7 @@ final class TlsListener implements Closeable {
     private static final long PAUSE_MS = 200; // after accept failed, as when no file descriptor is free
     private static final long CLOSE_TIMEOUT_MS = 1000;
 
-    private final ServerSocket port;
+    private final BufferedSocket.Port port;
     private final SSLContext context;
     private final Trust trust;
     private final ConnectionDeadlines deadlines;
@@ -74,7 +73,7 @@ final class TlsListener implements Closeable {
                 trust::hasMemberAt,
                 TlsTransport::close);
         handshakes = ThreadPools.direct("bowline-tls-handshake", config.half_open());
-        port = new ServerSocket();
+        port = new BufferedSocket.Port();
         try {
             port.setReuseAddress(true);
             InetAddress bind =
@@ -138,7 +137,7 @@ final class TlsListener implements Closeable {
         }
     }
 
-    private void admit(Socket socket) {
+    private void admit(BufferedSocket socket) {
         if (!admission.enter(socket)) {
             if (warnings.allows()) {
                 LOG.warn("Too many TLS connections; one more is closed: {}", socket.getInetAddress());
@@ -159,7 +158,7 @@ final class TlsListener implements Closeable {
         }
     }
 
-    private void receive(Socket socket) {
+    private void receive(BufferedSocket socket) {
         try {
             TlsChannel channel = handshake(socket);
             admission.proven(socket);
@@ -177,7 +176,7 @@ final class TlsListener implements Closeable {
         }
     }
 
-    private TlsChannel handshake(Socket raw) throws IOException {
+    private TlsChannel handshake(BufferedSocket raw) throws IOException {
         try (var deadline = deadlines.closeAfter(handshakeTimeout, () -> TlsTransport.close(raw))) {
             TlsProfile.applyTo(raw);
             SSLSocket tls = (SSLSocket) context.getSocketFactory().createSocket(raw, null, true);

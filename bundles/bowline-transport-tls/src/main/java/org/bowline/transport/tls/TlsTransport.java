@@ -122,7 +122,7 @@ public final class TlsTransport implements Transport {
         }
         InetSocketAddress address =
                 new InetSocketAddress(IpLiteral.parse(endpoint.ip()).orElseThrow(), endpoint.port());
-        Socket raw = new Socket();
+        BufferedSocket raw = new BufferedSocket();
         dialled.add(raw);
         boolean open = false;
         try (var deadline = deadlines.closeAfter(timeout, () -> close(raw))) {
@@ -142,7 +142,8 @@ public final class TlsTransport implements Transport {
         }
     }
 
-    private Channel dial(Socket raw, InetSocketAddress address, ExpectedPeer peer, String protocol, Duration timeout)
+    private Channel dial(
+            BufferedSocket raw, InetSocketAddress address, ExpectedPeer peer, String protocol, Duration timeout)
             throws IOException {
         TlsProfile.applyTo(raw);
         raw.connect(address, (int) Math.min(Integer.MAX_VALUE, Math.max(1, timeout.toMillis())));

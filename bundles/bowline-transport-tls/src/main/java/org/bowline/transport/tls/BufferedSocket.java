@@ -1,0 +1,153 @@
+package org.bowline.transport.tls;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.net.ServerSocket;
+import java.net.Socket;
+
+/**
+ * The TCP socket under TLS. JSSE makes one system call to write each record of 16 KiB, and two to read it; this socket
+ * makes one for four records. The buffers are made at the first large message, so that idle channels have none.
+ */
+final class BufferedSocket extends Socket {
+
+    private static final int BUFFER = 68 << 10; // bytes; 64 KiB and what TLS adds
+    private static final int LARGE = 8 << 10; // bytes
+    private static final byte[] NONE = {};
+
+    /** Accepts sockets of this class. */
+    static final class Port extends ServerSocket {
+
+        Port() throws IOException {}
+
+        @Override
+        public BufferedSocket accept() throws IOException {
+            BufferedSocket socket = new BufferedSocket();
+            implAccept(socket);
+            return socket;
+        }
+    }
+
+    private final Input input = new Input();
+    private final Output output = new Output();
+
+    @Override
+    public InputStream getInputStream() {
+        return input;
+    }
+
+    @Override
+    public OutputStream getOutputStream() {
+        return output;
+    }
+
+    /** Writes to the TLS stream on this socket, and sends the records together. */
+    void writeThrough(OutputStream tls, byte[] from, int offset, int length) throws IOException {
+        if (length < 2 * LARGE) {
+            tls.write(from, offset, length);
+            return;
+        }
+        output.hold();
+        try {
+            tls.write(from, offset, length);
+        } finally {
+            output.release();
+        }
+    }
+
+    /** JSSE lets one thread read at a time. */
+    private final class Input extends InputStream {
+
+        private byte[] buffer = NONE;
+        private int start;
+        private int end;
+
+        @Override
+        public int read() throws IOException {
+            byte[] one = new byte[1];
+            return read(one, 0, 1) < 0 ? -1 : one[0] & 0xff;
+        }
+
+        @Override
+        public int read(byte[] into, int offset, int length) throws IOException {
+            if (start == end) {
+                InputStream tcp = BufferedSocket.super.getInputStream();
+                if (buffer.length == 0 && length < LARGE || length == 0) {
+                    return tcp.read(into, offset, length);
+                }
+                buffer = buffer.length == 0 ? new byte[BUFFER] : buffer;
+                int count = tcp.read(buffer);
+                if (count < 0) {
+                    return count;
+                }
+                start = 0;
+                end = count;
+            }
+            int count = Math.min(length, end - start);
+            System.arraycopy(buffer, start, into, offset, count);
+            start += count;
+            return count;
+        }
+
+        @Override
+        public int available() throws IOException {
+            return start < end
+                    ? end - start
+                    : BufferedSocket.super.getInputStream().available();
+        }
+
+        @Override
+        public void close() throws IOException {
+            BufferedSocket.this.close();
+        }
+    }
+
+    /** Does nothing on a flush, which JSSE calls after each record. */
+    private final class Output extends OutputStream {
+
+        // Guarded by this.
+        private byte[] buffer = NONE;
+        private int filled;
+        private boolean holding;
+
+        synchronized void hold() {
+            buffer = buffer.length == 0 ? new byte[BUFFER] : buffer;
+            holding = true;
+        }
+
+        synchronized void release() throws IOException {
+            holding = false;
+            send();
+        }
+
+        private void send() throws IOException {
+            int length = filled;
+            filled = 0;
+            if (length > 0) {
+                BufferedSocket.super.getOutputStream().write(buffer, 0, length);
+            }
+        }
+
+        @Override
+        public void write(int one) throws IOException {
+            write(new byte[] {(byte) one}, 0, 1);
+        }
+
+        @Override
+        public synchronized void write(byte[] from, int offset, int length) throws IOException {
+            if (holding && length <= buffer.length - filled) {
+                System.arraycopy(from, offset, buffer, filled, length);
+                filled += length;
+            } else {
+                send();
+                BufferedSocket.super.getOutputStream().write(from, offset, length);
+            }
+        }
+
+        @Override
+        public void close() throws IOException {
+            BufferedSocket.this.close();
+        }
+    }
+}
