@@ -8,10 +8,12 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
-import java.nio.file.attribute.BasicFileAttributes;
 import java.util.Arrays;
+import java.util.LinkedHashMap;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.zip.CRC32C;
 import org.bowline.api.content.Digest;
 import org.bowline.content.chunk.Chunk;
 import org.slf4j.Logger;
@@ -21,10 +23,13 @@ import org.slf4j.LoggerFactory;
 public final class ChunkFiles {
     private static final Logger LOG = LoggerFactory.getLogger(ChunkFiles.class);
 
+    private static final int MAX_CHECKSUMS = 4096; // chunks; 1 GiB of content in less than 1 MB of heap
+
     private final StoreLayout layout;
     private final StoreCapacity capacity;
     private final SweepLock gate;
     private final Set<Digest> unforced;
+    private final Map<Digest, Long> checksums = new LinkedHashMap<>(); // of the newest chunks; guarded by itself
 
     /** @param unforced chunks that a power cut may still take; safe for use by any thread */
     ChunkFiles(StoreLayout layout, StoreCapacity capacity, SweepLock gate, Set<Digest> unforced) {
@@ -35,13 +40,13 @@ public final class ChunkFiles {
     }
 
     /** Whether the chunk is here now with all of its bytes; a sweep may delete it right after. */
-    public boolean has(Chunk chunk) throws IOException {
+    public boolean has(Chunk chunk) {
         return sizeOf(layout.chunk(chunk.digest())) == chunk.length();
     }
 
     /** Whether there is a file for that chunk. */
     public boolean exists(Digest digest) {
-        return Files.exists(layout.chunk(digest));
+        return sizeOf(layout.chunk(digest)) > 0;
     }
 
     /**
@@ -61,12 +66,9 @@ public final class ChunkFiles {
         });
     }
 
-    private static long sizeOf(Path file) throws IOException {
-        try {
-            return Files.readAttributes(file, BasicFileAttributes.class).size();
-        } catch (NoSuchFileException e) {
-            return -1;
-        }
+    /** 0 if there is no such file; {@link Files#size} would spend an exception on each new chunk. */
+    private static long sizeOf(Path file) {
+        return file.toFile().length();
     }
 
     /**
@@ -78,6 +80,7 @@ public final class ChunkFiles {
      * @throws org.bowline.api.RefusedException {@code STORE_FULL}
      */
     public boolean put(Chunk chunk, byte[] bytes, ChunkBatch batch) throws IOException {
+        remember(chunk, bytes);
         return gate.store(chunk.digest(), () -> {
             boolean lacking = !has(chunk) || !isRight(chunk, bytes);
             if (lacking) {
@@ -86,6 +89,25 @@ public final class ChunkFiles {
             batch.add(chunk);
             return lacking;
         });
+    }
+
+    private void remember(Chunk chunk, byte[] bytes) {
+        CRC32C crc = new CRC32C();
+        crc.update(bytes, 0, chunk.length());
+        synchronized (checksums) {
+            checksums.put(chunk.digest(), crc.getValue());
+            if (checksums.size() > MAX_CHECKSUMS) {
+                checksums.remove(checksums.keySet().iterator().next());
+            }
+        }
+    }
+
+    /** A check for one reading of that chunk. One that was stored lately is not hashed a second time. */
+    public ChunkCheck check(Digest digest) {
+        synchronized (checksums) {
+            Long checksum = checksums.get(digest);
+            return checksum == null ? ChunkCheck.digest(digest) : ChunkCheck.checksum(checksum);
+        }
     }
 
     private boolean isRight(Chunk chunk, byte[] bytes) {
@@ -104,7 +126,7 @@ public final class ChunkFiles {
         Path written = layout.newTemporary();
         try {
             Path file = layout.chunk(chunk.digest());
-            long before = Math.max(0, sizeOf(file)); // a power cut may have left it short
+            long before = sizeOf(file); // a power cut may have left it short
             try (OutputStream out = Files.newOutputStream(written, StandardOpenOption.CREATE_NEW)) {
                 out.write(bytes, 0, chunk.length());
             }

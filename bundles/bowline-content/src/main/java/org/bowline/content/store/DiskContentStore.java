@@ -26,7 +26,6 @@ import org.bowline.api.identity.Host;
 import org.bowline.base.thread.NamedThreads;
 import org.bowline.content.chunk.Chunk;
 import org.bowline.content.chunk.ChunkList;
-import org.bowline.content.chunk.Digests;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.ConfigurationPolicy;
@@ -172,17 +171,18 @@ public final class DiskContentStore implements ContentStore {
 
     /** Reads a whole chunk and verifies it; empty if it is not here, or damaged. */
     public Optional<byte[]> readChunk(Digest digest) throws IOException {
-        Optional<byte[]> bytes = Optional.empty();
         try {
-            bytes = Optional.of(Files.readAllBytes(layout.chunk(digest)))
-                    .filter(read -> Digests.digest(read, 0, read.length).equals(digest));
+            byte[] bytes = Files.readAllBytes(layout.chunk(digest));
+            ChunkCheck check = chunks.check(digest);
+            check.update(bytes, 0, bytes.length);
+            if (check.isRight()) {
+                return Optional.of(bytes);
+            }
         } catch (IOException e) {
             LOG.debug("{} cannot be read", digest, e);
         }
-        if (bytes.isEmpty()) {
-            checks.chunk(digest);
-        }
-        return bytes;
+        checks.chunk(digest);
+        return Optional.empty();
     }
 
     @Override

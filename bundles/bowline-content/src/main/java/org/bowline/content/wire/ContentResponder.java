@@ -5,7 +5,6 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.ByteBuffer;
-import java.security.MessageDigest;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,6 +15,7 @@ import org.bowline.content.chunk.Chunk;
 import org.bowline.content.chunk.ChunkEncoding;
 import org.bowline.content.chunk.Digests;
 import org.bowline.content.store.ArrivingChunk;
+import org.bowline.content.store.ChunkCheck;
 import org.bowline.content.store.DiskContentStore;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -95,7 +95,7 @@ final class ContentResponder {
 
     private boolean manifest(Digest digest) throws IOException {
         Optional<InputStream> file = store.manifests().bytes(digest);
-        boolean sent = file.isPresent() && stream(file.get(), digest);
+        boolean sent = file.isPresent() && stream(file.get(), ChunkCheck.digest(digest));
         if (file.isPresent() && !sent) {
             store.checks().manifest(digest);
         }
@@ -163,7 +163,7 @@ final class ContentResponder {
             }
         }
         Optional<InputStream> file = store.chunks().open(digest);
-        boolean sent = file.isPresent() && stream(file.get(), digest);
+        boolean sent = file.isPresent() && stream(file.get(), store.chunks().check(digest));
         if (file.isPresent() && !sent) {
             store.checks().chunk(digest);
         }
@@ -180,15 +180,14 @@ final class ContentResponder {
         return true;
     }
 
-    /** Sends a file and closes it. Answers false, and sends no last frame, if the bytes do not have that digest. */
-    private boolean stream(InputStream file, Digest digest) throws IOException {
+    /** Sends a file and closes it. Answers false, and sends no last frame, if the bytes are not the right ones. */
+    private boolean stream(InputStream file, ChunkCheck check) throws IOException {
         try (file) {
-            MessageDigest sha = Digests.start();
-            int length = read(file, sha);
-            for (; length == PAYLOAD; length = read(file, sha)) {
+            int length = read(file, check);
+            for (; length == PAYLOAD; length = read(file, check)) {
                 write(ContentFrame.DATA, 0, length);
             }
-            boolean right = Digests.named(sha.digest()).equals(digest);
+            boolean right = check.isRight();
             if (right) {
                 write(ContentFrame.DATA, ContentFrame.LAST, length);
             }
@@ -196,10 +195,10 @@ final class ContentResponder {
         }
     }
 
-    private int read(InputStream file, MessageDigest sha) {
+    private int read(InputStream file, ChunkCheck check) {
         try {
             int length = file.readNBytes(frame, ContentFrame.HEAD, PAYLOAD);
-            sha.update(frame, ContentFrame.HEAD, length);
+            check.update(frame, ContentFrame.HEAD, length);
             return length;
         } catch (IOException e) {
             LOG.debug("The disk cannot read what another host asked for", e);
