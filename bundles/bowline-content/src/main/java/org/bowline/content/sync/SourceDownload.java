@@ -20,6 +20,7 @@ import org.jspecify.annotations.Nullable;
 final class SourceDownload {
     private static final long WINDOW = 4L << 20; // bytes asked for and not yet here, on all channels together
     private static final int FAR_CHANNELS = 8; // one lost packet then slows only an eighth of the transfer
+    private static final Duration FAR_AHEAD = Duration.ofMillis(200);
 
     private final HostId host;
     private final boolean relayed;
@@ -30,6 +31,7 @@ final class SourceDownload {
     private final BiFunction<SourceDownload, ContentClient, ChunkFetcher> fetchers;
     private final AtomicLong received = new AtomicLong();
     private final AtomicLong worked = new AtomicLong();
+    private final long began = System.nanoTime();
     private volatile int channels = 1;
     private volatile boolean ending;
 
@@ -173,9 +175,16 @@ final class SourceDownload {
         return visit;
     }
 
-    /** Bytes that one channel asks for ahead. */
+    /**
+     * Bytes that one channel asks for ahead. Several channels ask only for what arrives within a moment. Otherwise
+     * chunks wait behind one that lost packets, and each host of a chain falls a whole window behind its source.
+     */
     long window() {
-        return WINDOW / channels;
+        if (channels == 1) {
+            return WINDOW;
+        }
+        double moments = (double) (System.nanoTime() - began) / FAR_AHEAD.toNanos();
+        return 1 + (long) Math.min(WINDOW, received() / Math.max(1, moments)) / channels;
     }
 
     void received(int bytes) {
