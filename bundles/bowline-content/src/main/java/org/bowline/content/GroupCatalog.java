@@ -90,6 +90,7 @@ public final class GroupCatalog implements Catalog {
 
     @Override
     public void retire(Digest digest, Optional<String> name, Actor actor) throws IOException {
+        sync.compare(); // else what was added a moment ago counts as never listed, and is listed again
         audit.during(
                 actor, "content.retire", digest.value(), () -> listing.remove(digest, name, actor), ContentSlice::text);
     }
@@ -97,7 +98,7 @@ public final class GroupCatalog implements Catalog {
     @Override
     public void retireFolder(String folder, Actor actor) throws IOException {
         String prefix = folder.endsWith("/") ? folder : folder + "/";
-        sync.compare(); // else files that were added a moment ago count as never listed, and are listed again
+        sync.compare(); // as for one item
         String subject = DisplayName.shown(prefix, ContentSlice.MAX_NAME_LENGTH);
         audit.during(actor, "content.retire", subject, () -> listing.removeAll(prefix, actor), ContentSlice::text);
     }
