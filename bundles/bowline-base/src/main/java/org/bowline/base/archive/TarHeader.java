@@ -107,7 +107,7 @@ public final class TarHeader {
     }
 
     /** Whether it is of a form that is known, and undamaged. */
-    boolean isValid() {
+    public boolean isValid() {
         String magic = text(MAGIC_AT, 8);
         return (magic.equals(USTAR) || magic.equals(GNU)) && number(CHECKSUM_AT, 8) == checksum(bytes);
     }

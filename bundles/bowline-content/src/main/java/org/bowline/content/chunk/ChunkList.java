@@ -22,18 +22,20 @@ public final class ChunkList implements Closeable {
     private static final int BUFFER = 4 << 10; // bytes; hundreds of lists may be open at once
 
     private final DataInputStream in;
-    private final int shortest; // bytes of each chunk but the last
+    private final int shortest; // bytes
     private final int longest;
     private final boolean own;
     private long left;
+    private long shortLeft; // how many more chunks may be shorter, besides the last
 
     /** @param own whether this host wrote it, and a power cut may have left anything at its end */
-    private ChunkList(DataInputStream in, int shortest, int longest, boolean own, long left) {
+    private ChunkList(DataInputStream in, int shortest, int longest, boolean own, long left, long shortLeft) {
         this.own = own;
         this.in = in;
         this.shortest = shortest;
         this.longest = longest;
         this.left = left;
+        this.shortLeft = shortLeft;
     }
 
     /** A manifest behind its opened head. */
@@ -50,7 +52,9 @@ public final class ChunkList implements Closeable {
         try {
             Manifest manifest = Manifest.read(in);
             ChunkingParameters cutting = manifest.cutting();
-            return new Opened(manifest, new ChunkList(in, cutting.min(), cutting.max(), false, manifest.chunks()));
+            long shortChunks = cutting.maxShortChunks(manifest.size()) - 1;
+            return new Opened(
+                    manifest, new ChunkList(in, cutting.min(), cutting.max(), false, manifest.chunks(), shortChunks));
         } catch (IOException e) {
             in.close();
             throw e;
@@ -73,7 +77,7 @@ public final class ChunkList implements Closeable {
     }
 
     private static ChunkList bare(InputStream stream, long chunks) {
-        return new ChunkList(new DataInputStream(stream), 1, ChunkingParameters.MAX_CHUNK, true, chunks);
+        return new ChunkList(new DataInputStream(stream), 1, ChunkingParameters.MAX_CHUNK, true, chunks, 0);
     }
 
     /** The next chunk; empty at the end. */
@@ -90,7 +94,7 @@ public final class ChunkList implements Closeable {
         } catch (EOFException e) {
             throw new MalformedException("list that ends early", e);
         }
-        boolean possible = length >= 1 && length <= longest && (left == 0 || length >= shortest);
+        boolean possible = length >= 1 && length <= longest && (left == 0 || length >= shortest || shortLeft-- > 0);
         if (!possible && own) {
             left = 0;
             return Optional.empty();

@@ -3,8 +3,6 @@ package org.bowline.content.chunk;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.Arrays;
-import java.util.Optional;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Cuts a stream that may come in several parts. Holds at most 4 MiB; whatever the parts, the cuts are the same. Not
@@ -24,32 +22,23 @@ public final class Chunker {
     }
 
     private final byte[] buffer = new byte[BUFFER];
-    private @Nullable ChunkingParameters cutting; // chosen at the first cut
+    private Cutter cutter;
     private int start;
     private int end;
 
     /** Begins a content; its first bytes decide how it is cut. */
-    public Chunker() {}
-
-    /** Goes on with a content that is cut already. */
-    public Chunker(ChunkingParameters cutting) {
-        this.cutting = cutting;
+    public Chunker() {
+        this(new Cutter());
     }
 
-    /** How it cuts. */
+    /** Goes on with a content where that cutter stands. If a sink fails to take a chunk, the cutter has passed it. */
+    public Chunker(Cutter cutter) {
+        this.cutter = cutter;
+    }
+
+    /** How the content was cut; after {@link #finish}. */
     public ChunkingParameters cutting() {
-        ChunkingParameters known = cutting;
-        if (known == null) {
-            int length = Math.min(end - start, ChunkingParameters.MAGIC_LENGTH);
-            known = ChunkingParameters.of(Arrays.copyOfRange(buffer, start, start + length));
-            cutting = known;
-        }
-        return known;
-    }
-
-    /** How it cuts, if it has cut yet. */
-    public Optional<ChunkingParameters> chosen() {
-        return Optional.ofNullable(cutting);
+        return cutter.cutting();
     }
 
     /** Takes in the bytes after the last cut, without telling a sink that they were read. */
@@ -87,7 +76,7 @@ public final class Chunker {
 
     /** Begins another content, without the cost of another buffer. */
     public void reset() {
-        cutting = null;
+        cutter = new Cutter();
         start = 0;
         end = 0;
     }
@@ -98,7 +87,7 @@ public final class Chunker {
     }
 
     private void cut(Sink sink) throws IOException {
-        int length = cutting().cutter().cut(buffer, start, end);
+        int length = cutter.cut(buffer, start, end);
         sink.chunk(buffer, start, length);
         start += length;
     }

@@ -1,13 +1,14 @@
 package org.bowline.content.chunk;
 
 import java.util.Arrays;
+import org.bowline.base.archive.TarHeader;
 
 /**
  * How a content is cut into chunks; its manifest says so. Two contents share chunks only if they were cut in the same
- * way, so there are just two ways.
+ * way, so there are just three ways.
  *
- * @param way {@link #FIXED} or {@link #CONTENT_DEFINED}
- * @param min bytes of the shortest chunk, but the last
+ * @param way {@link #FIXED}, {@link #CONTENT_DEFINED} or {@link #BY_MEMBERS}
+ * @param min bytes of the shortest chunk, but see {@link #maxShortChunks}
  * @param average bytes aimed at
  * @param max bytes of the longest chunk
  */
@@ -18,18 +19,28 @@ public record ChunkingParameters(int way, int min, int average, int max) {
     /** Chunks that end where the content says so. */
     public static final int CONTENT_DEFINED = 1;
 
+    /**
+     * As {@link #CONTENT_DEFINED}, but the data of each large member of a tar archive begins and ends with a chunk. So
+     * an image layer has the same chunks in every archive. A compressed member is cut as {@link #COMPRESSED}.
+     */
+    public static final int BY_MEMBERS = 2;
+
     /** Bytes that a chunk may have, in whichever way. */
     public static final int MAX_CHUNK = 1 << 20;
 
     /** Bytes at the beginning that tell how to cut. */
-    public static final int MAGIC_LENGTH = 6;
+    public static final int MAGIC_LENGTH = TarHeader.BLOCK;
 
     /** For content that is compressed: an update shares nothing with it wherever it is cut. */
     public static final ChunkingParameters COMPRESSED = new ChunkingParameters(FIXED, MAX_CHUNK, MAX_CHUNK, MAX_CHUNK);
 
-    /** For everything else; see ChunkingMeasurement for the figures behind the sizes. */
+    /** For everything else; {@code docs/measurements.md} has the figures behind the sizes. */
     public static final ChunkingParameters PLAIN =
             new ChunkingParameters(CONTENT_DEFINED, 64 << 10, 256 << 10, MAX_CHUNK);
+
+    /** For tar archives. */
+    public static final ChunkingParameters TAR =
+            new ChunkingParameters(BY_MEMBERS, PLAIN.min, PLAIN.average, PLAIN.max);
 
     private static final byte[][] MAGICS = {
         {0x1f, (byte) 0x8b}, // gzip
@@ -39,7 +50,7 @@ public record ChunkingParameters(int way, int min, int average, int max) {
     };
 
     public ChunkingParameters {
-        if (way != FIXED && way != CONTENT_DEFINED) {
+        if (way != FIXED && way != CONTENT_DEFINED && way != BY_MEMBERS) {
             throw new IllegalArgumentException("chunks cut in way " + way);
         }
         if (min < 1 || min > average || average > max || max > MAX_CHUNK) {
@@ -53,12 +64,28 @@ public record ChunkingParameters(int way, int min, int average, int max) {
      * @param bytes begin with its first bytes: {@link #MAGIC_LENGTH} of them, or all there are
      */
     public static ChunkingParameters of(byte[] bytes) {
+        if (bytes.length >= TarHeader.BLOCK && new TarHeader(bytes).isValid()) {
+            return TAR;
+        }
         for (byte[] magic : MAGICS) {
             if (bytes.length >= magic.length && Arrays.equals(bytes, 0, magic.length, magic, 0, magic.length)) {
                 return COMPRESSED;
             }
         }
         return PLAIN;
+    }
+
+    /**
+     * How many chunks of a content of that size may be shorter than {@link #min}: the last one, and two for each large
+     * member. A truncated archive may have one more, before the member that it lacks.
+     */
+    public long maxShortChunks(long size) {
+        return way == BY_MEMBERS ? 2 + 2 * Math.min(size / TarPosition.LARGE, TarPosition.MAX_MEMBERS) : 1;
+    }
+
+    /** How many chunks a content of that size can have. */
+    public long maxChunks(long size) {
+        return size / min + maxShortChunks(size);
     }
 
     /** Where the shortest chunk is as long as the longest, it cuts chunks of one size. */

@@ -30,7 +30,7 @@ public record Manifest(Digest content, long size, ChunkingParameters cutting, lo
         if (size < 0 || chunks < 0 || chunks > size) {
             throw new IllegalArgumentException(size + " bytes in " + chunks + " chunks");
         }
-        if (cutting.min() < ChunkingParameters.PLAIN.min() || chunks > size / cutting.min() + 1) {
+        if (cutting.min() < ChunkingParameters.PLAIN.min() || chunks > cutting.maxChunks(size)) {
             throw new IllegalArgumentException(chunks + " chunks of " + cutting.min() + " bytes and more in " + size);
         }
     }
@@ -42,7 +42,7 @@ public record Manifest(Digest content, long size, ChunkingParameters cutting, lo
 
     /** Bytes that a manifest of a content of that size can have, whichever way it was cut. */
     public static long longest(long size) {
-        return HEAD + (size / ChunkingParameters.PLAIN.min() + 1) * Chunk.ENCODED;
+        return HEAD + ChunkingParameters.TAR.maxChunks(size) * Chunk.ENCODED;
     }
 
     public void write(DataOutputStream out) throws IOException {

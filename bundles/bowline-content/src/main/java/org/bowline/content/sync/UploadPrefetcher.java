@@ -139,7 +139,7 @@ final class UploadPrefetcher {
                         return true;
                     }
                     known += entries.get().length / Chunk.ENCODED;
-                    if (known > upload.length() / ChunkingParameters.PLAIN.min() + 1) {
+                    if (known > ChunkingParameters.TAR.maxChunks(upload.length())) {
                         throw new IOException(known + " chunks in an upload of " + upload.length() + " bytes");
                     }
                     queue.add(ChunkList.bare(entries.get()));

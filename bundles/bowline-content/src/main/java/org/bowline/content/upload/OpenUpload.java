@@ -22,6 +22,7 @@ import org.bowline.content.chunk.Chunk;
 import org.bowline.content.chunk.ChunkList;
 import org.bowline.content.chunk.Chunker;
 import org.bowline.content.chunk.ChunkingParameters;
+import org.bowline.content.chunk.Cutter;
 import org.bowline.content.chunk.Digests;
 import org.bowline.content.chunk.Manifest;
 import org.bowline.content.store.DiskContentStore;
@@ -43,8 +44,8 @@ final class OpenUpload {
         void close();
     }
 
-    /** The digest of all bytes so far, and how they are cut; null before the first chunk. */
-    private record Known(MessageDigest sha, @Nullable ChunkingParameters cutting) {}
+    /** The digest of all bytes so far, and the cutter that has passed their chunks. */
+    private record Known(MessageDigest sha, Cutter cutter) {}
 
     private final String id;
     private final UploadDescription description;
@@ -197,7 +198,7 @@ final class OpenUpload {
         write(before, chunker, sink -> chunker.feed(in, sink));
     }
 
-    /** How many more bytes may follow; none after the last chunk, because only the last may be short. */
+    /** How many more bytes may follow; none after the last chunk, because that one may be short. */
     private long bytesLeft() {
         if (ended) {
             return 0;
@@ -226,10 +227,9 @@ final class OpenUpload {
         }
         Known before = restored();
         Chunker chunker = chunker(before);
-        ChunkingParameters cutting = chunker.cutting();
         write(before, chunker, chunker::finish);
         ended = true;
-        return new Whole(Digests.named(copy(before.sha()).digest()), cutting);
+        return new Whole(Digests.named(copy(before.sha()).digest()), chunker.cutting());
     }
 
     /** After {@link #end}: how many of its bytes this host did not have before. */
@@ -274,14 +274,14 @@ final class OpenUpload {
             try {
                 feeding.into(new Storing(before.sha(), writer, bytesLeft()));
             } finally {
-                settle(before.sha(), chunker, writer);
+                settle(chunker, writer);
             }
         } finally {
             thread.shutdown();
         }
     }
 
-    private void settle(MessageDigest sha, Chunker chunker, ChunkWriter writer) throws IOException {
+    private void settle(Chunker chunker, ChunkWriter writer) throws IOException {
         boolean settled = false;
         try {
             cut = writer.settle();
@@ -291,7 +291,6 @@ final class OpenUpload {
                 files.tail(cut, tail);
             }
             offset = cut + tail.length;
-            known = new Known(sha, chunker.chosen().orElse(null));
             settled = true;
         } finally {
             if (!settled) {
@@ -337,27 +336,24 @@ final class OpenUpload {
     }
 
     private Chunker chunker(Known before) throws IOException {
-        Chunker chunker = before.cutting() == null ? new Chunker() : new Chunker(before.cutting());
+        Chunker chunker = new Chunker(before.cutter());
         chunker.restore(files.tail(cut));
         return chunker;
     }
 
     private Known restore() throws IOException {
         MessageDigest sha = Digests.start();
-        ChunkingParameters cutting = null;
-        ended = false;
+        Cutter cutter = new Cutter();
         try (ChunkList list = files.chunks()) {
             for (var chunk = list.next(); chunk.isPresent(); chunk = list.next()) {
                 byte[] bytes = bytes(chunk.get());
                 sha.update(bytes);
-                if (cutting == null) {
-                    cutting = ChunkingParameters.of(bytes);
-                }
-                ended = bytes.length < cutting.min();
+                cutter.replay(bytes);
             }
         }
         sha.update(files.tail(cut));
-        return new Known(sha, cutting);
+        ended = cutter.hasEnded();
+        return new Known(sha, cutter);
     }
 
     private byte[] bytes(Chunk chunk) throws IOException {

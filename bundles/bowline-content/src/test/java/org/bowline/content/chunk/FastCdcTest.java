@@ -22,7 +22,7 @@ class FastCdcTest {
     }
 
     /** Cuts what comes in parts of that size, each part an own stream. */
-    private static List<Chunk> cut(byte[] bytes, int part) throws IOException {
+    static List<Chunk> cut(byte[] bytes, int part) throws IOException {
         List<Chunk> chunks = new ArrayList<>();
         Chunker.Sink sink = new Chunker.Sink() {
             @Override

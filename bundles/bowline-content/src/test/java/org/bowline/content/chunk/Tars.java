@@ -1,0 +1,37 @@
+package org.bowline.content.chunk;
+
+import java.io.ByteArrayOutputStream;
+import java.util.Random;
+import org.bowline.base.archive.TarHeader;
+
+/** Makes tar archives for tests. */
+public final class Tars {
+    private Tars() {}
+
+    /** An archive of these members; each is named after its length. */
+    public static byte[] of(byte[]... members) {
+        ByteArrayOutputStream tar = new ByteArrayOutputStream();
+        for (byte[] member : members) {
+            tar.writeBytes(TarHeader.of("blobs/" + member.length, member.length));
+            tar.writeBytes(member);
+            tar.writeBytes(new byte[TarHeader.padding(member.length)]);
+        }
+        tar.writeBytes(new byte[2 * TarHeader.BLOCK]);
+        return tar.toByteArray();
+    }
+
+    /** Random bytes, the same for the same length. */
+    public static byte[] member(int length) {
+        byte[] bytes = new byte[length];
+        new Random(length).nextBytes(bytes);
+        return bytes;
+    }
+
+    /** As {@link #member}, but it begins as gzip does. */
+    public static byte[] gzipMember(int length) {
+        byte[] bytes = member(length);
+        bytes[0] = 0x1f;
+        bytes[1] = (byte) 0x8b;
+        return bytes;
+    }
+}
