@@ -64,6 +64,19 @@ class UpdateSyncTest {
     }
 
     @Test
+    void aVersionThatSharesNoChunkIsFoundByItsSize() throws IOException {
+        byte[] before = Site.random(3 * MIB, 1);
+        sync("app-1.jar", before);
+        sync("other.jar", Site.random(3 * MIB + 200_000, 2));
+        byte[] after = Arrays.copyOf(before, before.length + 1000);
+        for (int at = 0; at < after.length; at += 50_000) {
+            after[at] ^= 1;
+        }
+
+        assertThat(sync("app-2.jar", after)).isLessThan(50_000);
+    }
+
+    @Test
     void anArchiveIsCutInTheSameWayIfItsUploadIsResumedAfterRestarts() throws Exception {
         byte[] archive = Tars.of(Tars.gzipMember(2 * MIB + 1), Tars.member(900), Tars.member(2 * MIB + 2));
         String id =

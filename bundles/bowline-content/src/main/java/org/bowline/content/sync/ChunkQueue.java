@@ -41,7 +41,7 @@ final class ChunkQueue implements Closeable {
     ChunkQueue(DiskContentStore store, FetchProgress progress) {
         this.store = store;
         this.progress = progress;
-        this.earlier = new EarlierVersion(store);
+        this.earlier = new EarlierVersion(store, progress.size());
     }
 
     /** The next chunks of the content; this queue closes the list. */

@@ -5,7 +5,11 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
+import java.util.function.ToLongFunction;
+import java.util.stream.Stream;
 import org.bowline.api.content.CatalogItem;
 import org.bowline.api.content.Digest;
 import org.bowline.content.chunk.Chunk;
@@ -21,38 +25,49 @@ import org.slf4j.LoggerFactory;
 /**
  * Finds the chunks that stood in the place of a missing one in an earlier version of a content, so that only the
  * difference has to travel. Names do not matter: the earlier version is the content that has the last chunk which was
- * not missing. It is told all chunks of the new content in their order. One thread at a time; calls wait for the disk.
+ * not missing. Until there is such a chunk, it is the content with the nearest size. It is told all chunks of the new
+ * content in their order. One thread at a time; calls wait for the disk.
  */
 final class EarlierVersion {
     private static final Logger LOG = LoggerFactory.getLogger(EarlierVersion.class);
     private static final int MAX_SEARCHES = 8; // each reads all manifests
     private static final int WINDOW = 16_384; // chunks of the earlier version in memory: 4 GiB in 2 MiB of heap
     private static final int MARGIN = 128 << 10; // bytes that an insertion or a deletion may shift the rest by
+    private static final double MAX_SIZE_CHANGE = 0.25; // of the new size, for a version that is found by its size
 
     private final DiskContentStore store;
-    private List<Chunk> chunks = List.of(); // of the earlier version, from a chunk on that both have
+    private final long size;
+    private List<Chunk> chunks = List.of(); // of the earlier version
     private int searches;
+    private boolean guessed;
     private @Nullable Chunk lastPresent; // null once a missing chunk has followed it
-    private int gap = -1; // index in chunks at which the missing chunks began; -1 if that is not known
-    private long offset; // bytes of the missing chunks since then
+    private int gap; // index in chunks behind the last chunk that both versions are known to have
+    private long offset; // bytes of the new content since that chunk
 
-    EarlierVersion(DiskContentStore store) {
+    /** @param size bytes of the new content */
+    EarlierVersion(DiskContentStore store, long size) {
         this.store = store;
+        this.size = size;
     }
 
     /** The next chunk of the new content is here already. */
     void present(Chunk chunk) {
         lastPresent = chunk;
+        offset += chunk.length();
     }
 
     /** The next chunk of the new content is missing. */
     MissingChunk missing(Chunk chunk) {
-        if (lastPresent != null) {
-            gap = after(lastPresent);
+        int behind = lastPresent == null ? -1 : after(lastPresent);
+        lastPresent = null;
+        if (behind >= 0) {
+            gap = behind;
             offset = 0;
-            lastPresent = null;
+        } else if (chunks.isEmpty() && !guessed) {
+            guessed = true;
+            chunks = nearestInSize().map(item -> readFrom(first -> true, item)).orElse(List.of());
         }
-        List<Digest> bases = gap < 0 ? List.of() : bases(chunk.length());
+        List<Digest> bases = bases(chunk.length());
         offset += chunk.length();
         return new MissingChunk(chunk, bases);
     }
@@ -75,26 +90,33 @@ final class EarlierVersion {
 
     /** The index behind that chunk in the earlier version; -1 if no content has it. */
     private int after(Chunk chunk) {
-        int from = Math.max(0, gap);
-        int found = chunks.subList(from, chunks.size()).indexOf(chunk);
-        found = found < 0 ? chunks.indexOf(chunk) : from + found;
+        int found = chunks.subList(gap, chunks.size()).indexOf(chunk);
+        found = found < 0 ? chunks.indexOf(chunk) : gap + found;
         return found >= 0 ? found + 1 : search(chunk) ? 1 : -1;
     }
 
+    private Optional<CatalogItem> nearestInSize() {
+        ToLongFunction<CatalogItem> change = item -> Math.abs(item.size() - size);
+        return held().filter(item -> change.applyAsLong(item) < size * MAX_SIZE_CHANGE)
+                .min(Comparator.comparingLong(change));
+    }
+
     /** The newest content first, so that all hosts find the same one and can pass on what they receive. */
-    private boolean search(Chunk chunk) {
-        if (++searches > MAX_SEARCHES) {
-            return false;
-        }
-        List<CatalogItem> held = store.refs().all().values().stream()
+    private Stream<CatalogItem> held() {
+        return store.refs().all().values().stream()
                 .map(ContentReference::item)
                 .filter(item -> item.size() > ChunkingParameters.PLAIN.average())
                 .sorted(Comparator.comparing(CatalogItem::addedAt)
                         .reversed()
-                        .thenComparing(item -> item.digest().value()))
-                .toList();
-        for (CatalogItem item : held) {
-            List<Chunk> found = readFrom(chunk, item);
+                        .thenComparing(item -> item.digest().value()));
+    }
+
+    private boolean search(Chunk chunk) {
+        if (++searches > MAX_SEARCHES) {
+            return false;
+        }
+        for (CatalogItem item : held().toList()) {
+            List<Chunk> found = readFrom(chunk::equals, item);
             if (!found.isEmpty()) {
                 chunks = found;
                 searches -= found.size() == WINDOW ? 1 : 0; // a large content needs a search for each window
@@ -104,12 +126,12 @@ final class EarlierVersion {
         return false;
     }
 
-    /** That chunk and those behind it; empty if the content does not have it. */
-    private List<Chunk> readFrom(Chunk first, CatalogItem item) {
+    /** The first such chunk and those behind it; empty if the content has none. */
+    private List<Chunk> readFrom(Predicate<Chunk> first, CatalogItem item) {
         List<Chunk> found = new ArrayList<>();
         try (ChunkList list = store.manifests().open(item.manifest()).chunks()) {
             for (var next = list.next(); next.isPresent() && found.size() < WINDOW; next = list.next()) {
-                if (!found.isEmpty() || next.get().equals(first)) {
+                if (!found.isEmpty() || first.test(next.get())) {
                     found.add(next.get());
                 }
             }

@@ -23,6 +23,11 @@ final class FetchProgress {
         this.size = size;
     }
 
+    /** Bytes of the whole content. */
+    long size() {
+        return size;
+    }
+
     /** Starts to count again from that many bytes. */
     void restart(long here) {
         done.set(here);

@@ -1,6 +1,7 @@
 package org.bowline.content.wire;
 
 import java.io.IOException;
+import java.util.List;
 import java.util.Optional;
 import org.bowline.api.content.Digest;
 import org.bowline.content.chunk.ChunkEncoding;
@@ -23,6 +24,7 @@ final class ChunkEncoder {
     private int sinceCompressed; // chunks
     private int sinceDifference;
     private Optional<Digest> firstBase = Optional.empty(); // the same for all chunks of one changed part
+    private Optional<Digest> secondBase = Optional.empty(); // of the first chunks of that part
 
     ChunkEncoder(DiskContentStore store) {
         this.store = store;
@@ -30,19 +32,34 @@ final class ChunkEncoder {
 
     /** The next chunk is asked for; answers what is worth trying with it. */
     ChunkEncoding next(ChunkEncoding readable) {
-        Optional<Digest> first = readable.bases().stream().findFirst();
-        if (!first.equals(firstBase)) {
-            firstBase = first;
+        if (beginsPart(readable.bases())) {
             sinceDifference = 0;
         }
-        if (first.isPresent() && isDue(sinceDifference++)) {
+        if (!readable.bases().isEmpty() && isDifferenceDue(sinceDifference++)) {
             return readable;
         }
         return readable.compressed() && isDue(sinceCompressed++) ? ChunkEncoding.COMPRESSED : ChunkEncoding.RAW;
     }
 
+    /** A channel outlives a content, and the next content may have the same bases: they then begin anew. */
+    private boolean beginsPart(List<Digest> bases) {
+        Optional<Digest> first = bases.stream().findFirst();
+        Optional<Digest> second = bases.stream().skip(1).findFirst();
+        boolean other = !first.equals(firstBase);
+        firstBase = first;
+        if (other || secondBase.isEmpty()) {
+            secondBase = second;
+        }
+        return other || second.isPresent() && second.equals(secondBase);
+    }
+
     private static boolean isDue(int failures) {
         return failures < TRIES || failures % TRIES == 0;
+    }
+
+    /** A difference takes milliseconds, and the bases may be those of another content: the tries get rarer. */
+    private static boolean isDifferenceDue(int failures) {
+        return isDue(failures) && failures % Math.max(1, Integer.highestOneBit(failures) / TRIES) == 0;
     }
 
     /** The shortest form of the chunk; waits for the disk if there are bases. */
