@@ -11,6 +11,7 @@ const TITLES: Record<string, string> = {
   'content.add': 'Content added',
   'content.cancel': 'Upload dropped',
   'content.chunk-refused': 'Chunk refused',
+  'content.source-stalled': 'Source stalled',
   'content.retire': 'Content removed',
   'group.drop-aside': 'What was set aside deleted',
   'group.follow': 'Takeover followed',

@@ -1,6 +1,7 @@
 package org.bowline.content;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
 import static org.awaitility.Awaitility.await;
 
 import java.io.ByteArrayInputStream;
@@ -8,6 +9,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
@@ -16,18 +18,21 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Random;
-import java.util.function.UnaryOperator;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
+import org.bowline.api.audit.AuditEvent;
 import org.bowline.api.content.CatalogItem;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Named;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInfo;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** A leader and three followers, each behind a link of its own. Bytes are counted; times are left to the benchmarks. */
+/** A leader and three followers, each behind a link of its own. Bytes are counted; speed is left to the benchmarks. */
 class ChainSyncTest {
     private static final int MIB = 1 << 20;
     private static final long RATE = 32 * MIB;
@@ -122,14 +127,18 @@ class ChainSyncTest {
         assertThat(leadersLink.sent()).isLessThan(14L * MIB);
     }
 
-    static Stream<Named<UnaryOperator<byte[]>>> lies() {
+    static Stream<Named<Consumer<Uplink>>> attacks() {
         return Stream.of(
-                Named.of("wrong bytes", frame -> {
-                    frame[frame.length - 1] ^= 1;
-                    return frame;
-                }),
-                Named.of("too many bytes", frame -> withLength(frame, frame.length - HEAD + 1)),
-                Named.of("too few bytes", frame -> withLength(frame, frame.length - HEAD - 1)));
+                Named.of(
+                        "wrong bytes",
+                        link -> link.tamper(frame -> {
+                            frame[frame.length - 1] ^= 1;
+                            return frame;
+                        })),
+                Named.of("too many bytes", link -> link.tamper(frame -> withLength(frame, frame.length - HEAD + 1))),
+                Named.of("too few bytes", link -> link.tamper(frame -> withLength(frame, frame.length - HEAD - 1))),
+                Named.of("no bytes", Uplink::fallSilent),
+                Named.of("a byte now and then", link -> link.trickleIf(() -> true)));
     }
 
     private static byte[] withLength(byte[] frame, int length) {
@@ -139,28 +148,48 @@ class ChainSyncTest {
     }
 
     @ParameterizedTest
-    @MethodSource("lies")
-    void aHostThatPassesOnSomethingElseIsNamedAndNobodyElseIs(UnaryOperator<byte[]> lie) throws IOException {
-        links.get(0).tamper(lie);
+    @MethodSource("attacks")
+    void aHostileRelayIsNamedAndHoldsNobodyUpForFiveSeconds(Consumer<Uplink> attack, TestInfo test) throws IOException {
+        attack.accept(links.get(0));
         byte[] bytes = Site.random(3 * MIB, 5);
 
         CatalogItem item = leader.upload("bundle", bytes);
+        long began = System.nanoTime();
 
         assertReaches(followers, item, bytes);
+        Duration taken = Duration.ofNanos(System.nanoTime() - began);
+        System.out.println(test.getDisplayName() + ": all hosts have the content after " + taken.toMillis() + " ms");
+        assertThat(taken).isLessThan(Duration.ofSeconds(5));
         assertThat(followers.stream().flatMap(host -> host.audit.acts().stream()))
                 .isNotEmpty()
-                .allMatch(refused ->
-                        refused.subject().equals(followers.get(0).identity.id().value()));
+                .allMatch(act ->
+                        act.subject().equals(followers.get(0).identity.id().value()));
     }
 
     @Test
-    void aHostThatPassesOnNothingIsLeftOut() throws IOException {
-        links.get(0).tamper(frame -> new byte[0]);
-        byte[] bytes = Site.random(3 * MIB, 6);
-
+    void aHostThatHasSmallContentAndTricklesIsNamedAndLeft() throws IOException {
+        byte[] bytes = Site.random(MIB / 2, 6);
         CatalogItem item = leader.upload("bundle", bytes);
-
         assertReaches(followers, item, bytes);
+        AtomicReference<Site.Node> hostile = new AtomicReference<>(); // whoever is asked first
+        for (Site.Node host : followers) {
+            links.get(followers.indexOf(host)).trickleIf(() -> isFirst(hostile, host));
+        }
+        leadersLink.trickleIf(() -> isFirst(hostile, leader));
+        Site.Node late = site.host("late");
+
+        late.follow(leader);
+
+        assertReaches(List.of(late), item, bytes);
+        assertThat(late.audit.acts())
+                .extracting(AuditEvent::action, AuditEvent::subject)
+                .containsExactly(tuple(
+                        "content.source-stalled", hostile.get().identity.id().value()));
+    }
+
+    private static boolean isFirst(AtomicReference<Site.Node> first, Site.Node host) {
+        first.compareAndSet(null, host);
+        return first.get() == host;
     }
 
     @Test

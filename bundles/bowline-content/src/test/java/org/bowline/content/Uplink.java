@@ -2,10 +2,14 @@ package org.bowline.content;
 
 import java.io.FilterOutputStream;
 import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.ByteBuffer;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
 import java.util.function.UnaryOperator;
 import org.bowline.api.peers.ProtocolHandler;
 import org.bowline.api.transport.Channel;
@@ -15,12 +19,16 @@ import org.bowline.content.wire.ContentServer;
 /** Serves a host's content over a link with a limited rate, counts the bytes, and may change them. */
 final class Uplink implements ProtocolHandler {
     private static final int LARGE = 1000; // bytes; smaller frames carry no chunks here
+    private static final int HEAD = 12; // bytes of a frame before its payload
+    private static final Duration DRIP = Duration.ofMillis(100);
 
     private final ContentServer server;
     private final AtomicLong sent = new AtomicLong();
     private final AtomicLong free = new AtomicLong(System.nanoTime()); // from when on the link is free
     private volatile long bytesPerSecond;
     private volatile UnaryOperator<byte[]> change = frame -> frame;
+    private volatile boolean silent;
+    private volatile BooleanSupplier trickles = () -> false;
 
     /** From now on that host serves through this link. */
     Uplink(Site.Node host, long bytesPerSecond) {
@@ -42,6 +50,16 @@ final class Uplink implements ProtocolHandler {
         change = with;
     }
 
+    /** From its first large frame on, a channel stays open and sends nothing. */
+    void fallSilent() {
+        silent = true;
+    }
+
+    /** If that holds at a large frame, the channel only sends a valid frame of one byte now and then. */
+    void trickleIf(BooleanSupplier condition) {
+        trickles = condition;
+    }
+
     @Override
     public String protocol() {
         return server.protocol();
@@ -50,9 +68,18 @@ final class Uplink implements ProtocolHandler {
     @Override
     public void handle(Channel channel) throws IOException {
         server.handle(new ForwardingChannel(channel, new FilterOutputStream(channel.output()) {
+            private boolean muted;
+
             @Override
             public void write(byte[] bytes, int off, int len) throws IOException {
                 byte[] frame = Arrays.copyOfRange(bytes, off, off + len);
+                muted |= silent && len > LARGE;
+                if (muted) {
+                    return;
+                }
+                if (len > LARGE && trickles.getAsBoolean()) {
+                    drip(frame, out);
+                }
                 if (len > LARGE) {
                     pace(len);
                 }
@@ -60,6 +87,18 @@ final class Uplink implements ProtocolHandler {
                 sent.addAndGet(len);
             }
         }));
+    }
+
+    /** Ends only when the channel is closed. */
+    private static void drip(byte[] frame, OutputStream out) throws IOException {
+        byte[] one = ByteBuffer.wrap(Arrays.copyOf(frame, HEAD + 1))
+                .put(1, (byte) (frame[1] & ~1)) // not the last of its answer
+                .putInt(HEAD - Integer.BYTES, 1)
+                .array();
+        while (true) {
+            out.write(one);
+            LockSupport.parkNanos(DRIP.toNanos());
+        }
     }
 
     private void pace(int length) {

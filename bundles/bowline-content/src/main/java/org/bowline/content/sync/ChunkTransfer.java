@@ -26,12 +26,13 @@ final class ChunkTransfer {
     static final long TINY = 1L << 20;
 
     /** How long a host may take for a tiny transfer, or its manifests, before another one is asked. */
-    static final Duration MAX_TINY_TIME = Duration.ofSeconds(5);
+    static final Duration MAX_TINY_TIME = Duration.ofMillis(4500);
 
     private static final Logger LOG = LoggerFactory.getLogger(ChunkTransfer.class);
     private static final long LARGE = 8L << 20; // bytes; from here on more channels may be worth their handshakes
     private static final Duration TICK = Duration.ofMillis(200);
     private static final Duration MAX_SILENCE = Duration.ofMillis(4500); // an honest host gives up waiting after 4 s
+    private static final Duration STALL = Duration.ofSeconds(1); // of silence, while another host has the bytes
     private static final Duration MIN_STAY = Duration.ofSeconds(1); // until the reports of others show the last move
     private static final Duration MAX_FINISH = Duration.ofSeconds(2); // before it gives way to a more urgent transfer
     private static final int MIN_FORCED = 4; // chunks
@@ -162,7 +163,7 @@ final class ChunkTransfer {
                     || chain.isPresent() && leaves(download.host(), detector, chain.get(), mayMove)) {
                 return;
             }
-            if (!chained && now - began > MAX_TINY_TIME.toNanos() && leavesOnce(download.host())) {
+            if (!chained && now - began > MAX_TINY_TIME.toNanos() && leavesOnce(download.host(), detector.silence())) {
                 return;
             }
             if (download.received() == 0) {
@@ -176,8 +177,13 @@ final class ChunkTransfer {
     private boolean leaves(HostId source, SlowSourceDetector detector, Chain chain, boolean mayMove) {
         Optional<HostId> alternative = chain.alternativeTo(source);
         Optional<HostId> faster = alternative.flatMap(detector::check);
-        if (faster.isPresent() || detector.silence().compareTo(MAX_SILENCE) > 0 && alternative.isPresent()) {
-            LOG.info("{} sends content too slowly or not at all; fetching from another host", sources.name(source));
+        Duration silence = detector.silence();
+        if (faster.isPresent() || silence.compareTo(MAX_SILENCE) > 0 && alternative.isPresent()) {
+            if (silence.compareTo(STALL) > 0) {
+                sources.stalled(source, silence);
+            } else {
+                LOG.info("{} sends content too slowly; fetching from another host", sources.name(source));
+            }
             passedOver.add(source);
             if (faster.isPresent()) {
                 sources.avoidSlow(source);
@@ -190,7 +196,7 @@ final class ChunkTransfer {
     }
 
     /** Turns to another holder, if there is one. It does so only once, because this host's own link may be slow. */
-    private boolean leavesOnce(HostId source) {
+    private boolean leavesOnce(HostId source, Duration silence) {
         if (!passedOver.isEmpty()) {
             return false;
         }
@@ -199,6 +205,9 @@ final class ChunkTransfer {
                 .filter(holders::contains)
                 .findFirst()
                 .orElse(null);
+        if (next != null && silence.compareTo(STALL) > 0) {
+            sources.stalled(source, silence);
+        }
         return next != null && passedOver.add(source);
     }
 

@@ -256,6 +256,19 @@ final class ContentSources {
         avoid(host, SLOW_PAUSE);
     }
 
+    /** Names a host that is left because it sent nothing, or only a trickle, for that long. */
+    void stalled(HostId host, Duration time) {
+        String what = "nothing or next to nothing for " + time.toSeconds() + " s";
+        LOG.warn("{} ({}) sent {}; fetching from another host", name(host), host, what);
+        audit.record(new AuditEvent(
+                Actor.SYSTEM,
+                "content.source-stalled",
+                host.value(),
+                AuditEvent.Outcome.FAILED,
+                "",
+                "It sent " + what));
+    }
+
     /** Whether a reachable host has all of it, but serves too many others now. */
     boolean areBusy(CatalogItem item) {
         return reports.holders(item).stream().anyMatch(busy::contains);
@@ -268,7 +281,8 @@ final class ContentSources {
         if (before.compareTo(SLOW_PAUSE) > 0) {
             return; // another channel to it has found that out already
         }
-        LOG.warn("{} sent {}; not asking it for {} minutes", host, what, WRONG_BYTES_PAUSE.toMinutes());
+        LOG.warn(
+                "{} ({}) sent {}; not asking it for {} minutes", name(host), host, what, WRONG_BYTES_PAUSE.toMinutes());
         audit.record(AuditEvent.refused(
                 Actor.SYSTEM,
                 "content.chunk-refused",

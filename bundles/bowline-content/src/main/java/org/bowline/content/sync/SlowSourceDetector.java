@@ -23,6 +23,7 @@ final class SlowSourceDetector {
     private static final Duration INTERVAL = Duration.ofMillis(750);
     private static final int FASTER = 2; // times
     private static final int WINS = 2; // in a row
+    private static final long TRICKLE = 16 << 10; // bytes; fewer are no progress, unless they complete a chunk
 
     /** What the download had done at one nano time. */
     private record Sample(long at, long received, long worked) {
@@ -59,10 +60,11 @@ final class SlowSourceDetector {
         return new Sample(System.nanoTime(), download.received(), download.worked());
     }
 
-    /** For how long no byte has come though some were due. */
+    /** For how long nothing or only a trickle has come though bytes were due. */
     Duration silence() {
         Sample now = sample();
-        if (now.received() > lastProgress.received() || queue.waitsForUpload() && !queue.isFetching()) {
+        boolean moved = now.received() - lastProgress.received() >= TRICKLE || now.worked() > lastProgress.worked();
+        if (moved || queue.waitsForUpload() && !queue.isFetching()) {
             lastProgress = now;
         }
         return Duration.ofNanos(now.at() - lastProgress.at());
