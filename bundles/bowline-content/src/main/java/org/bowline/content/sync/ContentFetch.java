@@ -1,5 +1,6 @@
 package org.bowline.content.sync;
 
+import java.util.Comparator;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -143,7 +144,10 @@ final class ContentFetch {
             }
         });
         try (ManifestFetch manifests = new ManifestFetch(store.manifests(), lacking)) {
-            for (HostId host : sources.candidates(sources.holders(last), Set.of())) {
+            // Leaders first: a manifest is short, and a hostile follower could delay it for long.
+            List<HostId> hosts = new ArrayList<>(sources.candidates(sources.holders(last), Set.of()));
+            hosts.sort(Comparator.comparing(host -> !wanted.view().voters().contains(host)));
+            for (HostId host : hosts) {
                 if (lacking.isEmpty() || isStopped() || sources.ask(host, manifests::ask)) {
                     break;
                 }
