@@ -11,8 +11,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.ScheduledThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import org.bowline.api.Subscription;
 import org.bowline.api.audit.Audit;
@@ -42,7 +40,7 @@ import org.bowline.audit.wire.PageFanOut;
 import org.bowline.audit.wire.PageMerge;
 import org.bowline.audit.wire.PagePosition;
 import org.bowline.base.thread.IdleDetector;
-import org.bowline.base.thread.NamedThreads;
+import org.bowline.base.thread.ReconcileLoop;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Deactivate;
@@ -72,7 +70,8 @@ public final class ChainedAudit implements Audit, HealthCheck, ProtocolHandler {
     private static final int MOST = 1000; // lines of a page
     private static final long SMALLEST_FILE = 64 << 10; // bytes
     private static final int SAVE_EVERY = 5; // beats
-    private static final int IDLE_TICKS = 10; // from one beat to the next
+    private static final Duration BEAT = Duration.ofSeconds(1);
+    private static final Duration IDLE_BEAT = Duration.ofSeconds(10);
     private static final String FIX =
             "Free space on the disk of the data directory, and check that the agent's user may write there.";
 
@@ -87,10 +86,9 @@ public final class ChainedAudit implements Audit, HealthCheck, ProtocolHandler {
     private final AuditResponder responder;
     private final AuditRequester requester;
     private final PageFanOut groupPages;
-    private final ScheduledThreadPoolExecutor timer;
+    private final ReconcileLoop timer = new ReconcileLoop("bowline-audit", this::round);
     private final IdleDetector activity = new IdleDetector(Duration.ofSeconds(15), System::nanoTime);
     private Subscription presenceWatch = () -> {};
-    private int ticks; // the timer's
     private long said; // number of the head that was said last; the timer's
     private int beats; // the timer's
 
@@ -124,7 +122,6 @@ public final class ChainedAudit implements Audit, HealthCheck, ProtocolHandler {
         responder = new AuditResponder(reader);
         requester = new AuditRequester(peers);
         groupPages = new PageFanOut(requester);
-        timer = new ScheduledThreadPoolExecutor(1, new NamedThreads("bowline-audit"));
     }
 
     private static ChainLog.Limits limits(AuditSettings settings) {
@@ -134,8 +131,8 @@ public final class ChainedAudit implements Audit, HealthCheck, ProtocolHandler {
     @Activate
     void start() {
         open();
-        presenceWatch = presence.watch(activity::touch);
-        timer.scheduleWithFixedDelay(this::tick, 0, 1, TimeUnit.SECONDS);
+        presenceWatch = presence.watch(this::endIdling);
+        timer.start();
     }
 
     /** All of the start but the timer: a test beats when its story says so. */
@@ -152,7 +149,7 @@ public final class ChainedAudit implements Audit, HealthCheck, ProtocolHandler {
     @Deactivate
     void stop() {
         presenceWatch.close();
-        timer.shutdownNow();
+        timer.close();
         responder.stop();
         groupPages.stop();
         requester.stop();
@@ -187,11 +184,11 @@ public final class ChainedAudit implements Audit, HealthCheck, ProtocolHandler {
 
     @Override
     public void record(AuditEvent event) {
-        activity.touch();
         repeats.due().forEach(log::append);
         if (repeats.admit(event)) {
             log.append(event);
         }
+        endIdling();
     }
 
     @Override
@@ -259,10 +256,15 @@ public final class ChainedAudit implements Audit, HealthCheck, ProtocolHandler {
         return trust.all().stream().map(TrustedHost::id).collect(Collectors.toSet());
     }
 
-    private void tick() {
-        if (!activity.isIdle() || ++ticks % IDLE_TICKS == 0) {
-            beat();
+    private void endIdling() {
+        if (activity.touch()) {
+            timer.wake();
         }
+    }
+
+    private Duration round() {
+        beat();
+        return activity.isIdle() ? IDLE_BEAT : BEAT;
     }
 
     /** What is done once a second. */
