@@ -37,6 +37,7 @@ public final class Installer implements Runnable {
     private static final Duration STOP = Duration.ofSeconds(5);
     private static final Duration AFTER_TROUBLE = Duration.ofSeconds(5);
     private static final Duration IDLE = Duration.ofSeconds(10);
+    private static final int IDLE_ROUNDS = 12; // from one look at all components to the next; a look takes 5 ms
 
     private final BundleContext context;
     private final FeaturesService service;
@@ -127,9 +128,11 @@ public final class Installer implements Runnable {
 
     private void watch() {
         try {
-            while (!Thread.interrupted()) {
+            for (long round = 0; !Thread.interrupted(); round++) {
                 Duration pause = step();
-                problems.set(machine.updates(), machine.updates() ? "" : retryFailed());
+                if (!activity.isIdle() || !machine.rests() || round % IDLE_ROUNDS == 0) {
+                    problems.set(machine.updates(), machine.updates() ? "" : retryFailed());
+                }
                 jvm.endWithoutLauncher();
                 if (!machine.rests() || !trouble.isEmpty() || problems.any()) {
                     activity.touch();

@@ -179,7 +179,7 @@ public final class GroupUpdates implements Updates, HealthCheck {
         verifyRounds = new ReconcileLoop("bowline-update-verify", this::verifyAll);
     }
 
-    /** Without the service the installer finds the file within a second all the same. */
+    /** Without the service the installer finds the file within ten seconds all the same. */
     private void wakeInstaller() {
         Runnable there = installer;
         if (there != null) {
