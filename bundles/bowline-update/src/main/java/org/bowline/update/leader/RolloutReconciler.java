@@ -18,6 +18,7 @@ import org.bowline.api.group.GroupView;
 import org.bowline.api.group.Slice;
 import org.bowline.api.peers.Presence;
 import org.bowline.api.update.RolloutView;
+import org.bowline.base.thread.ReconcileLoop;
 import org.bowline.update.plan.RolloutTiming;
 import org.bowline.update.state.HostRolloutValue;
 import org.bowline.update.state.ReleaseSlice;
@@ -72,6 +73,9 @@ public final class RolloutReconciler {
         ReleaseSlice.Snapshot now = slice.snapshot();
         Optional<Entry<Rollout>> entry =
                 now.rollout().filter(run -> !run.value().over());
+        if (entry.isEmpty() && now.known()) {
+            return ReconcileLoop.IDLE; // a new rollout is a change of the group, which wakes this
+        }
         if (entry.isEmpty() || !now.known() || !now.view().leads()) {
             return RolloutTiming.AT_REST;
         }
