@@ -55,6 +55,7 @@ public final class KnownAddresses {
     private final Map<HostId, Endpoint> workedLast = new ConcurrentHashMap<>();
     private final Map<HostId, Integer> turns = new ConcurrentHashMap<>();
     private final Map<HostId, Long> missedAt = new ConcurrentHashMap<>(); // nanoTime
+    private volatile Runnable missedListener = () -> {};
     private Subscription trustWatch = () -> {};
 
     @Activate // wiring only
@@ -89,6 +90,12 @@ public final class KnownAddresses {
     void missed(HostId host) {
         missedAt.put(host, System.nanoTime());
         forgetIfStranger(host);
+        missedListener.run();
+    }
+
+    /** Sets the one listener that is called whenever a host is missed. It must not block. */
+    void onMissed(Runnable listener) {
+        missedListener = listener;
     }
 
     /** Members that were dialled lately, and have neither answered nor come by since. */

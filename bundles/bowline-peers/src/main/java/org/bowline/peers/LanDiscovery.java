@@ -12,6 +12,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Collectors;
 import org.bowline.api.identity.Endpoint;
 import org.bowline.api.identity.Host;
@@ -37,7 +38,7 @@ import org.slf4j.LoggerFactory;
  * Finds members again that no known address leads to, as when a whole group was moved to another subnet. While this
  * host misses one, it announces its own addresses on its networks, less and less often, and listens for announcements
  * of others. A missed member is dialled at the address that it announces, and has to prove its key. While nobody is
- * missed, nothing is sent, and no port is open.
+ * missed, nothing runs, and no port is open.
  *
  * <p>Owns the threads {@code bowline-discovery}, one for each member that is being dialled.
  */
@@ -87,6 +88,8 @@ public final class LanDiscovery {
     private final Map<LanAnnouncement, Long> failed = new ConcurrentHashMap<>(); // when, nanoTime
     final ThreadPoolExecutor threads = ThreadPools.queued("bowline-discovery", DIALLED_AT_ONCE);
 
+    final AtomicBoolean resting = new AtomicBoolean(true); // no round is scheduled
+
     // Used by the rounds alone.
     private Set<HostId> missed = Set.of();
     private List<Card> cards = List.of();
@@ -113,6 +116,13 @@ public final class LanDiscovery {
     @Activate
     void start(Config config) {
         if (config.enabled()) {
+            knownAddresses.onMissed(this::wake);
+            wake();
+        }
+    }
+
+    private void wake() {
+        if (resting.compareAndSet(true, false)) {
             registry.later(this::round, ROUND);
         }
     }
@@ -139,7 +149,10 @@ public final class LanDiscovery {
         } catch (RuntimeException e) {
             LOG.warn("Looking for members on the LAN failed; tried again", e);
         } finally {
-            registry.later(this::round, ROUND);
+            resting.set(true); // first, so that no host that is missed meanwhile is overlooked
+            if (!missed.isEmpty() || !knownAddresses.missed().isEmpty()) {
+                wake();
+            }
         }
     }
 

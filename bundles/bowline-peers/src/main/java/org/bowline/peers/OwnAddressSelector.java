@@ -3,8 +3,10 @@ package org.bowline.peers;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
 import org.bowline.api.identity.Endpoint;
 import org.bowline.api.identity.Host;
+import org.bowline.base.thread.IdleDetector;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Deactivate;
@@ -21,10 +23,14 @@ import org.slf4j.LoggerFactory;
 public final class OwnAddressSelector {
     private static final Logger LOG = LoggerFactory.getLogger(OwnAddressSelector.class);
     private static final Duration PAUSE = Duration.ofSeconds(2);
+    private static final Duration IDLE_PAUSE = Duration.ofSeconds(10);
 
     private final Host self;
     private final ChannelRegistry registry;
+    private final IdleDetector activity = new IdleDetector(Duration.ofMinutes(1), System::nanoTime);
+    private long reviewedAt; // nanoTime; used by the rounds alone
     private String first = ""; // of this host's addresses at the last round; used by the rounds alone
+    private Set<String> peers = Set.of(); // their addresses at the last round; used by the rounds alone
     private volatile boolean stopped;
 
     @Activate // wiring only
@@ -38,13 +44,26 @@ public final class OwnAddressSelector {
         if (stopped) {
             return;
         }
+        Set<String> now = registry.addresses();
+        if (!now.equals(peers)) { // as when a lost address has let the connections time out
+            peers = now;
+            activity.touch();
+        }
+        if (!activity.isIdle() || System.nanoTime() - reviewedAt >= IDLE_PAUSE.toNanos()) {
+            review();
+        }
+        registry.later(this::round, PAUSE);
+    }
+
+    /** Asks the kernel for the machine's addresses, which is too costly for each round of an idle host. */
+    private void review() {
+        reviewedAt = System.nanoTime();
         closeIfMoved();
         try {
-            self.talksWith(registry.addresses());
+            self.talksWith(peers);
         } catch (IOException | RuntimeException e) {
             LOG.debug("Which address comes first cannot be kept now", e);
         }
-        registry.later(this::round, PAUSE);
     }
 
     private void closeIfMoved() {

@@ -61,6 +61,28 @@ class LanDiscoveryTest {
     }
 
     @Test
+    void roundsRunOnlyWhileAMemberIsMissed() {
+        discovery.start(new LanDiscovery.Config() {
+            @Override
+            public boolean enabled() {
+                return true;
+            }
+
+            @Override
+            public Class<LanDiscovery.Config> annotationType() {
+                return LanDiscovery.Config.class;
+            }
+        });
+        await().untilTrue(discovery.resting);
+
+        assertThatThrownBy(() -> here.peers().open(moved.id(), "feed/1")).isInstanceOf(IOException.class);
+        assertThat(discovery.resting).isFalse();
+
+        discovery.heard(said(NEW_IP));
+        await().untilTrue(discovery.resting);
+    }
+
+    @Test
     void anOldWordThatIsSentAgainMakesOneDialInVain() {
         discovery.heard(said(OLD_IP));
         await().until(() -> discovery.threads.getCompletedTaskCount() == 1);

@@ -51,7 +51,8 @@ public final class DamagedFilesHealth implements HealthCheck {
 
     private List<String> damaged(Path folder) {
         List<String> found = new ArrayList<>();
-        try (DirectoryStream<Path> files = Files.newDirectoryStream(folder, "*" + StateFile.DAMAGED)) {
+        try (DirectoryStream<Path> files =
+                Files.newDirectoryStream(folder, file -> file.toString().endsWith(StateFile.DAMAGED))) {
             files.forEach(file -> found.add(data.relativize(file).toString()));
         } catch (IOException e) {
             found.add(folder + " cannot be listed");

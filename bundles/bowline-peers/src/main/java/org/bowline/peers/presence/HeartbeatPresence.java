@@ -60,6 +60,8 @@ public final class HeartbeatPresence implements Presence, ProtocolHandler {
     private final AtomicBoolean progressWaits = new AtomicBoolean(); // for the next heartbeat
     private final PresenceDiallers diallers;
     private volatile long flushedAt = System.nanoTime() - TimeUnit.SECONDS.toNanos(1);
+    private volatile boolean onlyMember;
+    private boolean wasAlone; // at the last heartbeat; the ticker alone
     private ClockDifference clock = new ClockDifference(0); // the ticker alone
     private Subscription trustWatch = () -> {};
 
@@ -98,7 +100,7 @@ public final class HeartbeatPresence implements Presence, ProtocolHandler {
         trustWatch = trust.watch(this::trustChanged);
         trustChanged();
         long beat = timing.beat().toMillis();
-        ticker.scheduleWithFixedDelay(this::beat, beat, beat, TimeUnit.MILLISECONDS);
+        ticker.scheduleWithFixedDelay(this::beatUnlessAlone, beat, beat, TimeUnit.MILLISECONDS);
     }
 
     @Deactivate
@@ -210,6 +212,7 @@ public final class HeartbeatPresence implements Presence, ProtocolHandler {
 
     private void trustChanged() {
         Set<HostId> members = trust.all().stream().map(TrustedHost::id).collect(Collectors.toUnmodifiableSet());
+        onlyMember = members.stream().allMatch(self::equals);
         if (table.members(members)) {
             changed();
         }
@@ -242,6 +245,15 @@ public final class HeartbeatPresence implements Presence, ProtocolHandler {
         } catch (RuntimeException e) {
             LOG.warn("Presence could not be sent; tried again at the next change", e);
         }
+    }
+
+    /** A host that is alone beats once more, to take back what it has said about others. */
+    private void beatUnlessAlone() {
+        boolean alone = onlyMember && links.open().isEmpty();
+        if (!alone || !wasAlone) {
+            beat();
+        }
+        wasAlone = alone;
     }
 
     private void beat() {
