@@ -4,7 +4,9 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.Comparator;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -12,11 +14,13 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.bowline.itests.Agent;
 import org.bowline.itests.AgentFiles;
+import org.bowline.itests.ClusterCalls;
 import org.bowline.itests.Site;
 
 /**
- * Measures the CPU that a lone host, a leader and its follower use while nothing happens, thread by thread. All three
- * are packed agents.
+ * Measures the CPU that packed agents use while nothing happens, thread by thread: a lone host, a leader with two
+ * followers, and three control-plane nodes. It also counts how often the threads wake up, which depends little on the
+ * machine.
  *
  * <p>Run on demand: {@code java -Dbowline.home=… -cp … org.bowline.itests.scale.IdleCpu [settle seconds] [seconds]}.
  */
@@ -25,56 +29,103 @@ public final class IdleCpu {
 
     private record Task(String id, String name) {}
 
+    /** How long and how often a thread has run, as the scheduler of Linux counts it. */
+    private record Usage(long nanos, long runs) {
+        static final Usage NONE = new Usage(0, 0);
+
+        Usage plus(Usage other) {
+            return new Usage(nanos + other.nanos, runs + other.runs);
+        }
+
+        Usage minus(Usage other) {
+            return new Usage(nanos - other.nanos, runs - other.runs);
+        }
+
+        double percent(int seconds) {
+            return nanos / 1e7 / seconds;
+        }
+
+        String format(int seconds) {
+            return String.format(
+                    Locale.ROOT, "%.3f %% of a core, %4.1f wake-ups/s", percent(seconds), (double) runs / seconds);
+        }
+    }
+
     private IdleCpu() {}
 
     public static void main(String[] args) throws Exception {
         int settle = args.length > 0 ? Integer.parseInt(args[0]) : 300;
         int seconds = args.length > 1 ? Integer.parseInt(args[1]) : 120;
+        Path home = Path.of(System.getProperty("bowline.home"));
         Path folder = Files.createTempDirectory("bowline-idle-");
-        try (Site site = new Site(Path.of(System.getProperty("bowline.home")), folder)) {
-            for (String name : List.of("leader", "follower", "lone")) {
-                site.start(AgentFiles.on(name, "127.0.0." + (111 + site.agents().size()), ""))
-                        .awaitReady();
-            }
-            site.link(site.agent("follower"));
+        try (Site lone = new Site(home, folder);
+                Site group = new Site(home, folder);
+                Site cluster = new Site(home, folder)) {
+            start(lone, 111, "lone");
+            start(group, 121, "leader", "follower-1", "follower-2");
+            start(cluster, 131, "control-plane-1", "control-plane-2", "control-plane-3");
+            ClusterCalls.create(cluster.agents().get(0), "", cluster.agents(), List.of());
+            System.out.println("All agents run; measuring in " + settle + " s");
             TimeUnit.SECONDS.sleep(settle);
-            Map<Agent, Map<Task, Long>> before = new HashMap<>();
-            for (Agent agent : site.agents()) {
-                before.put(agent, nanos(agent));
-            }
-            TimeUnit.SECONDS.sleep(seconds);
-            for (Agent agent : site.agents()) {
-                print(agent.name(), before.get(agent), nanos(agent), seconds);
-            }
+            measure(
+                    Stream.of(lone, group, cluster)
+                            .flatMap(site -> site.agents().stream())
+                            .toList(),
+                    seconds);
         }
     }
 
-    /** How long each thread has run, as the scheduler of Linux counts it. */
-    private static Map<Task, Long> nanos(Agent agent) throws IOException {
-        Map<Task, Long> nanos = new HashMap<>();
+    /** Starts hosts from that loopback address on, and links them to the first. */
+    private static void start(Site site, int address, String... names) throws IOException {
+        for (String name : names) {
+            site.start(AgentFiles.on(name, "127.0.0." + (address + site.agents().size()), ""))
+                    .awaitReady();
+        }
+        if (names.length > 1) {
+            site.linkAll();
+        }
+    }
+
+    private static void measure(List<Agent> agents, int seconds) throws IOException, InterruptedException {
+        Map<Agent, Map<Task, Usage>> before = new LinkedHashMap<>();
+        for (Agent agent : agents) {
+            before.put(agent, usage(agent));
+        }
+        TimeUnit.SECONDS.sleep(seconds);
+        for (Agent agent : agents) {
+            print(agent.name(), before.get(agent), usage(agent), seconds);
+        }
+    }
+
+    private static Map<Task, Usage> usage(Agent agent) throws IOException {
+        Map<Task, Usage> usage = new HashMap<>();
         try (Stream<Path> tasks = Files.list(Path.of("/proc/" + agent.pid() + "/task"))) {
             for (Path task : tasks.toList()) {
                 try {
                     String name = Files.readString(task.resolve("comm")).strip();
-                    String ran = Files.readString(task.resolve("schedstat")).split(" ")[0];
-                    nanos.put(new Task(task.toString(), name), Long.parseLong(ran));
+                    String[] counts =
+                            Files.readString(task.resolve("schedstat")).strip().split(" ");
+                    usage.put(
+                            new Task(task.toString(), name),
+                            new Usage(Long.parseLong(counts[0]), Long.parseLong(counts[2])));
                 } catch (NoSuchFileException e) {
                     continue; // it ended meanwhile
                 }
             }
         }
-        return nanos;
+        return usage;
     }
 
-    private static void print(String host, Map<Task, Long> before, Map<Task, Long> after, int seconds) {
-        Map<String, Double> shares = new HashMap<>();
-        after.forEach((task, ran) ->
-                shares.merge(task.name(), (ran - before.getOrDefault(task, 0L)) / 1e7 / seconds, Double::sum));
-        double sum = shares.values().stream().mapToDouble(Double::doubleValue).sum();
-        System.out.printf(Locale.ROOT, "%s: %.3f %% of a core%n", host, sum);
-        shares.entrySet().stream()
-                .filter(share -> share.getValue() >= SHOWN)
-                .sorted(Map.Entry.<String, Double>comparingByValue().reversed())
-                .forEach(share -> System.out.printf(Locale.ROOT, "  %.3f %s%n", share.getValue(), share.getKey()));
+    private static void print(String host, Map<Task, Usage> before, Map<Task, Usage> after, int seconds) {
+        Map<String, Usage> byName = new HashMap<>();
+        after.forEach((task, now) ->
+                byName.merge(task.name(), now.minus(before.getOrDefault(task, Usage.NONE)), Usage::plus));
+        Usage sum = byName.values().stream().reduce(Usage.NONE, Usage::plus);
+        System.out.println(host + ": " + sum.format(seconds));
+        byName.entrySet().stream()
+                .filter(thread -> thread.getValue().percent(seconds) >= SHOWN)
+                .sorted(Comparator.comparingLong(thread -> -thread.getValue().nanos()))
+                .forEach(thread ->
+                        System.out.println("  " + thread.getValue().format(seconds) + "  " + thread.getKey()));
     }
 }
