@@ -45,6 +45,7 @@ final class Cases {
             case "join" -> join(options, payload);
             case "update" -> update(options, payload);
             case "resume" -> resume(payload);
+            case "presence" -> presence(payload);
             default -> throw new IllegalArgumentException("unknown case " + options.name());
         };
         group.unshape(); // a host that is behind catches up sooner
@@ -144,6 +145,16 @@ final class Cases {
                     .put("received MB", transfer.received(group.followers().get(0)) / MB);
         }
         return figures.put("rsync -z MB", plain.rsync(old, next) / MB).put("size MB", next.size() / MB);
+    }
+
+    private Figures presence(Payload payload) throws IOException {
+        Figures figures = new Figures();
+        ControlTraffic traffic = ControlTraffic.atRest(group.followers(), figures);
+        try (Transfer transfer = new Transfer(group, group.nodes(), payload)) {
+            double seconds = transfer.awaitHeld(group.nodes());
+            traffic.putSinceRest(figures);
+            return figures.put("seconds", seconds).remark(transfer.status());
+        }
     }
 
     private Figures resume(Payload payload) throws IOException {

@@ -28,6 +28,8 @@ record Options(String name, Map<String, String> values) {
               update OLD NEW  bytes that one follower receives for NEW when it has OLD, beside rsync -z
               resume          bytes that one follower receives if it is killed at half (100 Mbit/s, 200 MiB)
               cpu             CPU time for 1 GiB to one follower, unshaped, beside a plain TLS copy
+              presence        bytes a second that a follower sends and receives on its control connections,
+                              at rest and while content syncs (10 Mbit/s, 24 MiB)
 
               files           uploads a folder of 10 KB files to two followers, unshaped, beside rsync --fsync
               --count N       of these files (default 1000)
@@ -71,7 +73,8 @@ record Options(String name, Map<String, String> values) {
             "update", Map.of("rate", "0"),
             "resume", Map.of("rate", "100", "size", "200"),
             "cpu", Map.of("rate", "0", "size", "1024"),
-            "files", Map.of("rate", "0", "followers", "2"));
+            "files", Map.of("rate", "0", "followers", "2"),
+            "presence", Map.of("rate", "10", "size", "24"));
 
     private static final Set<String> ONE_TO_ONE = Set.of("update", "resume", "cpu");
     private static final Set<String> DISTURBED = Set.of("slow", "kill", "join");

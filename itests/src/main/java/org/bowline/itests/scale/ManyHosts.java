@@ -47,6 +47,7 @@ final class ManyHosts implements AutoCloseable {
     private final Path folder;
     private final int leaders;
     private final StallableTransport line = new StallableTransport();
+    private final StallableTransport followersLines = new StallableTransport();
     private final InProcessAgent leader;
     private final List<InProcessAgent> followers = new ArrayList<>();
     private final List<InProcessAgent> hosts = new ArrayList<>();
@@ -75,13 +76,18 @@ final class ManyHosts implements AutoCloseable {
         return line;
     }
 
+    /** The lines of all other hosts. */
+    StallableTransport followersLines() {
+        return followersLines;
+    }
+
     /** Starts fresh hosts, which are not linked. */
     List<InProcessAgent> started(int count) throws IOException {
         ExecutorService starters = Executors.newFixedThreadPool(STARTERS);
         try {
             List<Future<InProcessAgent>> starting = new ArrayList<>();
             for (int i = 0; i < count; i++) {
-                InProcessAgent host = host(UnaryOperator.identity());
+                InProcessAgent host = host(followersLines::around);
                 starting.add(starters.submit(host::start));
             }
             List<InProcessAgent> started = new ArrayList<>();

@@ -14,16 +14,24 @@ import org.bowline.api.content.HostContentStatus;
 import org.bowline.api.content.Uploads;
 
 /**
- * Measures the bytes of presence that a leader sends, at rest and while content syncs to all its followers. All hosts
+ * Measures the bytes of presence that a follower sends and receives, at rest and while content syncs to all. All hosts
  * are whole agents in this JVM. The leader sends content slowly, so that the sync lasts and leaves the CPU free.
  *
- * <p>Run on demand: {@code java -Xss256k -cp … org.bowline.itests.scale.PresenceTraffic 8 20 100}.
+ * <p>Run on demand: {@code java -Xss256k -cp … org.bowline.itests.scale.PresenceTraffic 100 300}.
  */
 public final class PresenceTraffic {
     private static final int SECONDS = Integer.getInteger("seconds", 15);
     private static final int SETTLE_SECONDS = 5;
     private static final int SIZE = 48 << 20; // bytes
-    private static final int RATE = 64 << 10; // bytes a second on each channel
+    private static final int RATE = 128 << 10; // bytes a second; each report of a large group then has news
+
+    /** Bytes of one follower in a second, on average. */
+    private record Traffic(double sent, double received) {
+        @Override
+        public String toString() {
+            return String.format(Locale.ROOT, "sends %.0f and receives %.0f", sent, received);
+        }
+    }
 
     private PresenceTraffic() {}
 
@@ -35,16 +43,16 @@ public final class PresenceTraffic {
             for (String arg : args) {
                 int followers = Integer.parseInt(arg);
                 hosts.growTo(followers);
-                double rest = bytesPerSecond(hosts) / followers;
+                Traffic rest = measure(hosts);
                 CatalogItem item = upload(hosts.leader(), followers);
-                double busy = bytesPerSecond(hosts) / followers;
+                Traffic busy = measure(hosts);
                 long moving = catalog.holdings().values().stream()
                         .map(items -> items.get(item.digest()))
                         .filter(status -> status.state() == HostContentStatus.State.SYNCING && status.percent() > 0)
                         .count();
                 System.out.printf(
                         Locale.ROOT,
-                        "%d followers: %.0f bytes a follower and second at rest, %.0f while %d make progress%n",
+                        "%d followers, bytes a second: each %s at rest, and %s while %d make progress%n",
                         followers,
                         rest,
                         busy,
@@ -54,12 +62,16 @@ public final class PresenceTraffic {
         }
     }
 
-    private static double bytesPerSecond(ManyHosts hosts) throws InterruptedException {
+    private static Traffic measure(ManyHosts hosts) throws InterruptedException {
         TimeUnit.SECONDS.sleep(SETTLE_SECONDS);
-        long before = hosts.line().presenceBytes();
+        long sent = hosts.followersLines().presenceBytes();
+        long received = hosts.line().presenceBytes();
         long began = System.nanoTime();
         TimeUnit.SECONDS.sleep(SECONDS);
-        return (hosts.line().presenceBytes() - before) * 1e9 / (System.nanoTime() - began);
+        double hostSeconds = hosts.followers().size() * (System.nanoTime() - began) / 1e9;
+        return new Traffic(
+                (hosts.followersLines().presenceBytes() - sent) / hostSeconds,
+                (hosts.line().presenceBytes() - received) / hostSeconds);
     }
 
     private static CatalogItem upload(InProcessAgent leader, long seed) throws IOException {
