@@ -47,7 +47,7 @@ import org.slf4j.LoggerFactory;
 @Component(service = EventHub.class)
 public final class EventHub {
     private static final Logger LOG = LoggerFactory.getLogger(EventHub.class);
-    private static final Duration PACE = Duration.ofMillis(500);
+    static final Duration PACE = Duration.ofMillis(500);
 
     /** Events of one topic that are sent without a pause once it was calm for two seconds. */
     private static final int BURST = 4;

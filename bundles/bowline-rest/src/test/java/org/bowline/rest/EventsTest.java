@@ -137,6 +137,22 @@ class EventsTest {
         assertThat(page.newest("leader").path("leading").asBoolean()).isFalse();
     }
 
+    @Test
+    void aTopicThatChangesAllTheTimeIsToldTwiceASecond() throws Exception {
+        api.close();
+        api = new TestApi(data, TestRestSettings.provisioned(TestApi.ROLES), EventHub.PACE);
+        Page page = new Page("operator");
+        await().until(() -> !api.pairing.watchers.isEmpty());
+        long began = System.nanoTime();
+
+        await().pollInterval(Duration.ofMillis(10)).until(() -> {
+            lead(!api.pairing.leading);
+            return page.events("leader") >= 4 + 4; // the first four do not wait
+        });
+
+        assertThat(Duration.ofNanos(System.nanoTime() - began)).isGreaterThanOrEqualTo(Duration.ofSeconds(2));
+    }
+
     private void lead(boolean leading) {
         api.pairing.leading = leading;
         api.pairing.changed();
