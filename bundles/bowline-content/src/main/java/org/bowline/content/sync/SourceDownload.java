@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class SourceDownload {
     private static final long WINDOW = 4L << 20; // bytes asked for and not yet here, on all channels together
-    private static final int FAR_CHANNELS = 8; // one lost packet then slows only an eighth of the transfer
+    private static final int FAR_CHANNELS = 16; // a lost packet then slows only one of them
     private static final Duration FAR_AHEAD = Duration.ofMillis(200);
 
     private final HostId host;

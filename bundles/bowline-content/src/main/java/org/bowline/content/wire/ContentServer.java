@@ -17,8 +17,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Gives other hosts the manifests and chunks that this one has or is receiving, whether or not the content is whole
- * here. Holds one frame in memory per channel, and 16 chunks for all channels together. Serves at most 256 channels at
- * once, 16 of one host, and closes others: who asked goes to another host, or comes again.
+ * here. Holds one frame in memory per channel, and 20 chunks for all channels together. Serves at most 256 channels at
+ * once, 24 of one host, and closes others: who asked goes to another host, or comes again.
  */
 @Component
 public final class ContentServer implements ProtocolHandler {
@@ -27,10 +27,10 @@ public final class ContentServer implements ProtocolHandler {
 
     private static final Logger LOG = LoggerFactory.getLogger(ContentServer.class);
     private static final int QUESTIONS = 8 << 10; // bytes read ahead
-    private static final int MAX_IN_MEMORY = 16; // chunks
+    private static final int MAX_IN_MEMORY = 20; // chunks
     private static final Duration MAX_WAIT = Duration.ofSeconds(4); // for the next bytes of an arriving chunk
     private static final int MOST = 256; // of the 1024 that all protocols share
-    private static final int MOST_PER_HOST = 16; // one that fetches has 12 at the most
+    private static final int MOST_PER_HOST = 24; // one that fetches has 21 at the most
 
     private final DiskContentStore store;
     private final Duration maxWait;
