@@ -64,6 +64,13 @@ record Chain(HostId self, Set<HostId> hosts, Set<HostId> holders, Map<HostId, Ho
                         .findFirst());
     }
 
+    /** How many hosts stand between this one and the nearest one before it that has the content. */
+    int relaysBefore() {
+        return (int) hostsBefore().stream()
+                .takeWhile(host -> !holders.contains(host))
+                .count();
+    }
+
     /** The others, backwards round the ring. */
     private List<HostId> hostsBefore() {
         List<HostId> ring = new ArrayList<>(hosts);

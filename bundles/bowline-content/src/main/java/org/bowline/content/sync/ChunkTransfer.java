@@ -33,6 +33,8 @@ final class ChunkTransfer {
     private static final Duration TICK = Duration.ofMillis(200);
     private static final Duration MAX_SILENCE = Duration.ofMillis(4500); // an honest host gives up waiting after 4 s
     private static final Duration STALL = Duration.ofSeconds(1); // of silence, while another host has the bytes
+    private static final Duration MIN_WAIT = Duration.ofSeconds(3); // of a relay that gives up waiting, not at once
+    private static final Duration PER_RELAY = Duration.ofMillis(250); // a frame takes so long at 2 Mbit/s
     private static final Duration MIN_STAY = Duration.ofSeconds(1); // until the reports of others show the last move
     private static final Duration MAX_FINISH = Duration.ofSeconds(2); // before it gives way to a more urgent transfer
     private static final int MIN_FORCED = 4; // chunks
@@ -55,6 +57,7 @@ final class ChunkTransfer {
     private final Set<HostId> passedOver = new HashSet<>(); // in the chain
     private final Set<HostId> lacking = new HashSet<>();
     private @Nullable HostId next; // the source that the last download ended for
+    private Duration waited = Duration.ZERO; // in vain, in the downloads before
 
     ChunkTransfer(
             Content content,
@@ -131,12 +134,14 @@ final class ChunkTransfer {
                 (it, client) -> new ChunkFetcher(it, queue, store, batch, client));
         String name = sources.name(host);
         content.progress().from(name);
+        SlowSourceDetector detector = new SlowSourceDetector(download, queue, sources, threads);
         try {
             download.start(content.missing() >= LARGE);
-            supervise(download, batch);
+            supervise(download, detector, batch);
         } finally {
             content.progress().noLongerFrom(name);
-            if (!download.abort()) {
+            waited = (download.received() == 0 ? waited : Duration.ZERO).plus(detector.silence());
+            if (!download.abort() && !waitsLonger(download, detector.silence())) {
                 passedOver.add(host);
                 if (!relayed) {
                     lacking.add(host);
@@ -145,9 +150,26 @@ final class ChunkTransfer {
         }
     }
 
+    /**
+     * Asks a relay again that has waited in vain, since bytes take long to the end of a long chain. So the hosts behind
+     * a failure do not all change their source at once, but the nearest one first.
+     */
+    private boolean waitsLonger(SourceDownload download, Duration silence) {
+        int relays = chain(content.holders().get()).map(Chain::relaysBefore).orElse(0);
+        boolean waits = download.isRelayed()
+                && next == null
+                && !download.visit().hadAll()
+                && silence.compareTo(MIN_WAIT) > 0
+                && waited.compareTo(MIN_WAIT.plus(PER_RELAY.multipliedBy(relays))) < 0;
+        if (waits) {
+            next = download.host();
+        }
+        return waits;
+    }
+
     /** Returns when the download is over, or has to be ended. */
-    private void supervise(SourceDownload download, ChunkBatch batch) throws IOException, InterruptedException {
-        SlowSourceDetector detector = new SlowSourceDetector(download, queue, sources, threads);
+    private void supervise(SourceDownload download, SlowSourceDetector detector, ChunkBatch batch)
+            throws IOException, InterruptedException {
         long began = System.nanoTime();
         long lastFirst = began; // when no other transfer was more urgent
         while (!download.await(TICK) && !stopped.getAsBoolean()) {

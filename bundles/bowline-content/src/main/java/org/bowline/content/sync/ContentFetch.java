@@ -1,8 +1,8 @@
 package org.bowline.content.sync;
 
-import java.util.Comparator;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

@@ -35,6 +35,12 @@ class ChainTest {
     }
 
     @Test
+    void relaysAreCountedBackToTheNearestHolder() {
+        assertThat(chain('d', "abc", "c").relaysBefore()).isZero();
+        assertThat(chain('b', "acde", "c").relaysBefore()).isEqualTo(3);
+    }
+
+    @Test
     void thereIsNoChainWithoutAHolderThatMayBeAsked() {
         assertThat(chain('b', "ad", "c").source()).isEmpty();
     }
