@@ -3,12 +3,9 @@ package org.bowline.transport.tls;
 import java.io.IOException;
 import java.net.Socket;
 import java.security.GeneralSecurityException;
-import java.security.KeyStore;
-import java.security.cert.Certificate;
 import java.security.cert.CertificateException;
 import java.util.List;
 import javax.net.ssl.KeyManager;
-import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLParameters;
 import javax.net.ssl.TrustManager;
@@ -18,6 +15,7 @@ import org.bowline.api.identity.Trust;
 import org.bowline.api.transport.Channel;
 import org.bowline.api.transport.ExpectedPeer;
 import org.bowline.api.transport.WrongKeyException;
+import org.bowline.base.connection.HostKeyManagers;
 import org.bowline.transport.tls.PeerTrustManager.PeerPolicy;
 import org.jspecify.annotations.Nullable;
 
@@ -35,22 +33,7 @@ final class TlsProfile {
     private final KeyManager[] key;
 
     TlsProfile(Identity identity) {
-        key = keyManagers(identity);
-    }
-
-    /** Makes JSSE show this key. */
-    static KeyManager[] keyManagers(Identity identity) {
-        char[] noPassword = {};
-        try {
-            KeyStore store = KeyStore.getInstance("JKS"); // never stored; PKCS12 would only take its time to encrypt
-            store.load(null, noPassword);
-            store.setKeyEntry("bowline", identity.privateKey(), noPassword, new Certificate[] {identity.certificate()});
-            KeyManagerFactory factory = KeyManagerFactory.getInstance("SunX509");
-            factory.init(store, noPassword);
-            return factory.getKeyManagers();
-        } catch (GeneralSecurityException | IOException e) {
-            throw new IllegalStateException("JSSE does not take the key of this host", e);
-        }
+        key = HostKeyManagers.of(identity.privateKey(), identity.certificate());
     }
 
     /** A context that admits whom trust admits, for the protocol that it asks for. */

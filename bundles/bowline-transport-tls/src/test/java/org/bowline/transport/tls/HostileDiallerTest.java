@@ -21,6 +21,7 @@ import javax.net.ssl.TrustManager;
 import org.bowline.api.identity.Identity;
 import org.bowline.api.transport.Channel;
 import org.bowline.base.connection.AcceptAnyCertificate;
+import org.bowline.base.connection.HostKeyManagers;
 import org.bowline.testkit.BorrowedIdentity;
 import org.bowline.testkit.MemoryTrust;
 import org.bowline.testkit.TestIdentity;
@@ -54,7 +55,7 @@ class HostileDiallerTest extends HostileDiallerContract {
 
     @Test
     void tls12IsRefused() throws Exception {
-        assertRefused(context("TLSv1.2", TlsProfile.keyManagers(honest.identity)), asking("feed/1"));
+        assertRefused(context("TLSv1.2", keyManagers(honest.identity)), asking("feed/1"));
     }
 
     @Test
@@ -65,19 +66,19 @@ class HostileDiallerTest extends HostileDiallerContract {
     @Test
     void aDiallerWithoutAProtocolIsRefused() throws Exception {
         assertRefused(
-                context("TLSv1.3", TlsProfile.keyManagers(honest.identity)),
+                context("TLSv1.3", keyManagers(honest.identity)),
                 SSLContext.getDefault().getDefaultSSLParameters());
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"h2", "http/1.1", "feed/0", "FEED/1", "feed/1 ", "feed/../1"})
     void aProtocolOfAnotherFormIsRefused(String protocol) throws Exception {
-        assertRefused(context("TLSv1.3", TlsProfile.keyManagers(honest.identity)), asking(protocol));
+        assertRefused(context("TLSv1.3", keyManagers(honest.identity)), asking(protocol));
     }
 
     @Test
     void severalProtocolsAtOnceAreRefused() throws Exception {
-        assertRefused(context("TLSv1.3", TlsProfile.keyManagers(honest.identity)), asking("feed/1", "raft/1"));
+        assertRefused(context("TLSv1.3", keyManagers(honest.identity)), asking("feed/1", "raft/1"));
     }
 
     @Test
@@ -85,19 +86,19 @@ class HostileDiallerTest extends HostileDiallerContract {
         SSLParameters chacha = asking("feed/1");
         chacha.setCipherSuites(new String[] {"TLS_CHACHA20_POLY1305_SHA256"});
 
-        assertRefused(context("TLSv1.3", TlsProfile.keyManagers(honest.identity)), chacha);
+        assertRefused(context("TLSv1.3", keyManagers(honest.identity)), chacha);
     }
 
     @Test
     void theCertificateOfAnotherIsRefused() throws Exception {
         Identity thief = new BorrowedIdentity(honest.identity.certificate(), new TestIdentity());
 
-        assertRefused(context("TLSv1.3", TlsProfile.keyManagers(thief)), asking("feed/1"));
+        assertRefused(context("TLSv1.3", keyManagers(thief)), asking("feed/1"));
     }
 
     @Test
     void aRemovedMemberIsNotBackByAResumedSession() throws Exception {
-        SSLContext one = context("TLSv1.3", TlsProfile.keyManagers(honest.identity));
+        SSLContext one = context("TLSv1.3", keyManagers(honest.identity));
         acceptedSession(one);
         target.trust.replace(List.of(target.identity.trusted()), 3);
         try {
@@ -109,7 +110,7 @@ class HostileDiallerTest extends HostileDiallerContract {
 
     @Test
     void everyConnectionIsASessionOfItsOwn() throws Exception {
-        SSLContext one = context("TLSv1.3", TlsProfile.keyManagers(honest.identity));
+        SSLContext one = context("TLSv1.3", keyManagers(honest.identity));
         long first = acceptedSession(one).getCreationTime();
         await().until(() -> System.currentTimeMillis() > first);
 
@@ -182,5 +183,9 @@ class HostileDiallerTest extends HostileDiallerContract {
         byte[] changed = der.replace("99991231235959Z", "20010101000000Z").getBytes(StandardCharsets.ISO_8859_1);
         return (X509Certificate)
                 CertificateFactory.getInstance("X.509").generateCertificate(new ByteArrayInputStream(changed));
+    }
+
+    private static KeyManager[] keyManagers(Identity identity) {
+        return HostKeyManagers.of(identity.privateKey(), identity.certificate());
     }
 }
