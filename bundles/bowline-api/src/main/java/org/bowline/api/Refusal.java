@@ -137,6 +137,16 @@ public enum Refusal {
             2,
             "The archive cannot be unpacked",
             "Send all of what tar --format=gnu -h --hard-dereference -cf - FOLDER writes, not compressed."),
+    IMAGE_INVALID(
+            400,
+            2,
+            "The archive of images cannot be used",
+            "Save the images again, as with podman save --format oci-archive, and upload that file."),
+    MIRROR_NOT_WRITTEN(
+            409,
+            5,
+            "The file was not written",
+            "Add what content:registry prints for this engine to the file yourself."),
     FILES_TOO_MANY(413, 2, "Too many files for one upload", "Upload them in parts, or pack them into one file."),
     UPLOADS_TOO_MANY(429, 5, "Too many uploads at once", "Wait until another has ended, or drop one."),
     CHECKSUM_MISMATCH(400, 5, "The bytes do not match their checksum", "Upload again."),

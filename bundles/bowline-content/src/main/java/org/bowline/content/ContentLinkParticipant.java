@@ -122,7 +122,8 @@ public final class ContentLinkParticipant implements LinkParticipant {
                 item.addedBy(),
                 host,
                 item.addedAt(),
-                List.of());
+                List.of(),
+                item.images());
     }
 
     private static boolean isPossible(CatalogItem item) {

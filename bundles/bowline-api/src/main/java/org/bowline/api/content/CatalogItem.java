@@ -20,6 +20,7 @@ import org.bowline.api.identity.HostId;
  * @param addedOn on which host
  * @param addedAt by that host's clock
  * @param otherNames under which the same bytes are listed too, in the order in which they came
+ * @param images what is inside, if it is an archive of images
  */
 public record CatalogItem(
         Digest digest,
@@ -31,9 +32,26 @@ public record CatalogItem(
         Actor addedBy,
         HostId addedOn,
         Instant addedAt,
-        List<OtherName> otherNames) {
+        List<OtherName> otherNames,
+        List<Image> images) {
     public CatalogItem {
         otherNames = List.copyOf(Objects.requireNonNullElse(otherNames, List.of())); // an older release
+        images = List.copyOf(Objects.requireNonNullElse(images, List.of()));
+    }
+
+    /** An item without images. */
+    public CatalogItem(
+            Digest digest,
+            String name,
+            int revision,
+            long size,
+            Kind kind,
+            Digest manifest,
+            Actor addedBy,
+            HostId addedOn,
+            Instant addedAt,
+            List<OtherName> otherNames) {
+        this(digest, name, revision, size, kind, manifest, addedBy, addedOn, addedAt, otherNames, List.of());
     }
 
     /**
@@ -86,6 +104,7 @@ public record CatalogItem(
                 first.addedBy(),
                 first.addedOn(),
                 first.addedAt(),
-                others);
+                others,
+                images);
     }
 }

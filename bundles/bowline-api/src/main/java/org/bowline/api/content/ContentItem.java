@@ -14,7 +14,8 @@ public record ContentItem(
         Kind kind,
         String addedBy,
         HostId addedOn,
-        Instant addedAt) {
+        Instant addedAt,
+        List<Image> images) {
     /** The first name of that item. */
     public static ContentItem of(CatalogItem item) {
         return new ContentItem(
@@ -25,7 +26,8 @@ public record ContentItem(
                 item.kind(),
                 item.addedBy().name(),
                 item.addedOn(),
-                item.addedAt());
+                item.addedAt(),
+                item.images());
     }
 
     /** All content by name and revision. Content with several names is listed under each. */

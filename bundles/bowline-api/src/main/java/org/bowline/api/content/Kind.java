@@ -17,6 +17,9 @@ public enum Kind {
     /** A Helm chart. */
     @JsonProperty("chart")
     CHART,
+    /** Kubernetes objects as YAML. */
+    @JsonProperty("manifest")
+    MANIFEST,
     /** Another OCI artifact. */
     @JsonProperty("artifact")
     ARTIFACT,

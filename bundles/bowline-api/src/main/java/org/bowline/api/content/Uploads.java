@@ -48,9 +48,10 @@ public interface Uploads {
      * Ends an upload: verified, fsynced, committed to the group.
      *
      * @param expected what the sender says the digest is, if it does
-     * @return the item; content of the same digest and name that is there already is answered as it is
-     * @throws org.bowline.api.RefusedException {@code UPLOAD_TRUNCATED} (kept, goes on), {@code CHECKSUM_MISMATCH}
-     *     (dropped), or as the group's commit
+     * @return the item; content of the same digest and name that is there already is answered as it is. A compressed
+     *     archive of images is listed decompressed, so with another name, size and digest
+     * @throws org.bowline.api.RefusedException {@code UPLOAD_TRUNCATED} (kept, goes on), {@code CHECKSUM_MISMATCH} and
+     *     {@code IMAGE_INVALID} (dropped), or as the group's commit
      */
     CatalogItem finish(String id, Optional<Digest> expected) throws IOException;
 

@@ -13,6 +13,8 @@ public final class TarHeader {
     public static final long LARGEST = (1L << 33) - 1;
 
     static final char FILE = '0';
+    static final char HARD_LINK = '1';
+    static final char SYMBOLIC_LINK = '2';
     static final char FOLDER = '5';
 
     /** GNU's way to write a name that does not fit: it is the content of a member before. */
@@ -25,6 +27,7 @@ public final class TarHeader {
     private static final int SIZE_AT = 124;
     private static final int CHECKSUM_AT = 148;
     private static final int KIND_AT = 156;
+    private static final int LINK_AT = 157;
     private static final int MAGIC_AT = 257;
     private static final int PREFIX_AT = 345;
     private static final int PREFIX = 155;
@@ -132,6 +135,11 @@ public final class TarHeader {
     /** Bytes of the member; -1 if they cannot be read, as of a file of 8 GiB or more, which is written otherwise. */
     public long size() {
         return number(SIZE_AT, 12);
+    }
+
+    /** The target of a link. */
+    String link() {
+        return word(LINK_AT, NAME);
     }
 
     /** Permissions; -1 if they cannot be read. */

@@ -17,6 +17,7 @@ final class ContentStream extends InputStream {
     private final ChunkVerifier checks;
     private final ChunkList chunks;
     private InputStream current = InputStream.nullInputStream();
+    private long unread; // bytes of the current chunk
 
     ContentStream(ChunkFiles files, ChunkVerifier checks, ChunkList chunks, long offset) throws IOException {
         this.files = files;
@@ -25,17 +26,35 @@ final class ContentStream extends InputStream {
         seek(offset);
     }
 
-    private void seek(long offset) throws IOException {
+    /** Goes to so many bytes behind the current chunk; answers by how many the content is too short for that. */
+    private long seek(long offset) throws IOException {
         long left = offset;
         Optional<Chunk> chunk = chunks.next();
         while (chunk.isPresent() && left >= chunk.get().length()) {
             left -= chunk.get().length();
             chunk = chunks.next();
         }
-        if (chunk.isPresent()) {
-            open(chunk.get());
-            current.skipNBytes(left);
+        if (chunk.isEmpty()) {
+            current.skipNBytes(unread);
+            unread = 0;
+            return left;
         }
+        open(chunk.get());
+        current.skipNBytes(left);
+        unread -= left;
+        return 0;
+    }
+
+    /** Does not read the chunks in between. */
+    @Override
+    public long skip(long count) throws IOException {
+        if (count > unread) {
+            return count - seek(count - unread);
+        }
+        long skipped = Math.max(0, count);
+        current.skipNBytes(skipped);
+        unread -= skipped;
+        return skipped;
     }
 
     private void open(Chunk chunk) throws IOException {
@@ -54,6 +73,7 @@ final class ContentStream extends InputStream {
             throw new IOException("the disk has damaged " + chunk.digest());
         }
         current = file(chunk);
+        unread = chunk.length();
     }
 
     private InputStream file(Chunk chunk) throws IOException {
@@ -79,6 +99,7 @@ final class ContentStream extends InputStream {
         while (true) {
             int n = current.read(into, off, len);
             if (n >= 0) {
+                unread -= n;
                 return n;
             }
             Optional<Chunk> chunk = chunks.next();

@@ -160,7 +160,11 @@ public final class DiskContentStore implements ContentStore {
 
     /** Reads the content of a manifest that is here with all of its chunks. */
     public InputStream read(Digest manifest, long offset) throws IOException {
-        ChunkList list = manifests.open(manifest).chunks();
+        return read(manifests.open(manifest).chunks(), offset);
+    }
+
+    /** Reads the chunks of a list, and closes it with the stream. */
+    public InputStream read(ChunkList list, long offset) throws IOException {
         try {
             return new ContentStream(chunks, checks, list, offset);
         } catch (IOException e) {

@@ -247,13 +247,30 @@ public final class DiskUploads implements Uploads {
                         Refusal.CHECKSUM_MISMATCH,
                         "The bytes have " + bytes.digest() + ", announced was " + wanted.get());
             }
-            CatalogItem item = publication.publish(upload, bytes);
+            CatalogItem item = publish(upload, bytes);
             drop(upload);
             LOG.info("{} is here: {} bytes, {}", item.name(), item.size(), item.digest());
             Actor actor = upload.description().actor();
             audit.record(AuditEvent.done(actor, ADD, item.digest().value(), ContentSlice.text(item)));
             return item;
         }
+    }
+
+    private CatalogItem publish(OpenUpload upload, OpenUpload.Whole bytes) throws IOException {
+        try {
+            return FileTypeDetector.isCompressedImages(upload.begin())
+                    ? publication.publishDecompressed(upload, newDirectory())
+                    : publication.publish(upload, bytes);
+        } catch (RefusedException e) {
+            if (e.refusal() == Refusal.IMAGE_INVALID) {
+                drop(upload);
+            }
+            throw e;
+        }
+    }
+
+    private UploadFiles newDirectory() {
+        return new UploadFiles(store, store.layout().uploads().resolve(newId()));
     }
 
     /** One at a time; it holds as much memory as an append, and never waits for a sender. */
@@ -290,7 +307,7 @@ public final class DiskUploads implements Uploads {
     private Unpacked unpackAll(InputStream archive, Actor actor) throws IOException {
         RefusedException.throwIf(group.view().cannotChange(Instant.now())); // before all the bytes are sent
         SenderStream sender = new SenderStream(archive, nanoTime);
-        UploadFiles directory = new UploadFiles(store, store.layout().uploads().resolve(newId()));
+        UploadFiles directory = newDirectory();
         directory.create();
         boolean done = false;
         try (OpenUpload.Claim slot = slots.next(actor.name(), sender)) {

@@ -2,13 +2,21 @@ package org.bowline.content.upload;
 
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.regex.Pattern;
 import org.bowline.api.content.Kind;
+import org.bowline.base.archive.TarHeader;
+import org.bowline.content.image.ImageArchive;
+import org.bowline.content.image.OuterCompression;
 
 /** Tells by its first bytes what a file is; names can say anything. */
 final class FileTypeDetector {
-    /** As many bytes are looked at: one header of a tar archive. */
-    static final int LENGTH = 512;
+    /** As many bytes are looked at: Zstandard needs a whole block of up to 128 KiB. */
+    static final int LENGTH = 160 << 10;
 
+    private static final int PEEKED = 8 << 10; // bytes after decompression
+    private static final Pattern CHART = Pattern.compile("[^/]+/Chart\\.yaml");
+    private static final Pattern API_VERSION = Pattern.compile("(?m)^apiVersion: *[\"']?([\\w.-]+/)?v[0-9]");
+    private static final Pattern OBJECT_KIND = Pattern.compile("(?m)^kind: *[\"']?[A-Z]");
     private static final byte[] RELEASE = ascii("bowline-release.json");
     private static final byte[] PROVIDER = ascii("provider.yaml");
     private static final byte[] USTAR = ascii("ustar\00000");
@@ -20,9 +28,37 @@ final class FileTypeDetector {
 
     private FileTypeDetector() {}
 
-    /** An archive is a release of the agent, or a provider, if its first member is the manifest of one. */
     static Kind kind(byte[] begin) {
-        if (begin.length < LENGTH || !zeros(begin, PREFIX_AT, PREFIX_END)) {
+        Kind own = ownKind(begin);
+        if (own != Kind.FILE) {
+            return own;
+        }
+        byte[] plain = OuterCompression.peek(begin, PEEKED);
+        boolean tar = starts(plain, MAGIC_AT, ascii("ustar"));
+        if (tar && ImageArchive.beginsWith(plain)) {
+            return Kind.IMAGE;
+        }
+        if (OuterCompression.isCompressed(begin)) { // helm package puts Chart.yaml first
+            return tar && CHART.matcher(new TarHeader(plain).name()).matches() ? Kind.CHART : Kind.FILE;
+        }
+        return isKubernetesYaml(new String(begin, StandardCharsets.ISO_8859_1)) ? Kind.MANIFEST : Kind.FILE;
+    }
+
+    /** Whether it has to be decompressed, so that its layers can be served from where they lie. */
+    static boolean isCompressedImages(byte[] begin) {
+        return OuterCompression.isCompressed(begin) && kind(begin) == Kind.IMAGE;
+    }
+
+    private static boolean isKubernetesYaml(String text) {
+        return text.indexOf(0) < 0
+                && text.contains("apiVersion:")
+                && API_VERSION.matcher(text).find()
+                && OBJECT_KIND.matcher(text).find();
+    }
+
+    /** An archive is a release of the agent, or a provider, if its first member is the manifest of one. */
+    private static Kind ownKind(byte[] begin) {
+        if (begin.length < TarHeader.BLOCK || !zeros(begin, PREFIX_AT, PREFIX_END)) {
             return Kind.FILE;
         }
         boolean ustar = starts(begin, MAGIC_AT, USTAR);
@@ -37,7 +73,8 @@ final class FileTypeDetector {
     }
 
     private static boolean starts(byte[] bytes, int at, byte[] wanted) {
-        return Arrays.equals(bytes, at, at + wanted.length, wanted, 0, wanted.length);
+        return bytes.length >= at + wanted.length
+                && Arrays.equals(bytes, at, at + wanted.length, wanted, 0, wanted.length);
     }
 
     private static boolean zeros(byte[] bytes, int from, int to) {

@@ -1,10 +1,12 @@
 package org.bowline.content.upload;
 
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
+import java.io.SequenceInputStream;
 import java.security.MessageDigest;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -21,6 +23,7 @@ import org.bowline.content.catalog.ContentSlice;
 import org.bowline.content.chunk.Chunker;
 import org.bowline.content.chunk.Digests;
 import org.bowline.content.chunk.Manifest;
+import org.bowline.content.image.OuterCompression;
 import org.bowline.content.store.DiskContentStore;
 
 /**
@@ -52,10 +55,23 @@ final class FolderUpload {
      */
     long read(InputStream archive) throws IOException {
         TarReader tar = new TarReader(archive, FolderUpload::invalid, path -> true); // see name()
+        return store(writer -> readFiles(tar, writer));
+    }
+
+    /** Takes one file, as {@link #read} takes those of an archive. */
+    void readFile(String name, InputStream content) throws IOException {
+        store(writer -> add(name, content, writer));
+    }
+
+    private interface Reading {
+        void into(ChunkWriter writer) throws IOException;
+    }
+
+    private long store(Reading reading) throws IOException {
         ExecutorService thread = Executors.newSingleThreadExecutor(new NamedThreads("bowline-content-upload"));
         try (ChunkWriter writer = new ChunkWriter(store, directory, thread, 0, chunk -> {})) {
             try {
-                readFiles(tar, writer);
+                reading.into(writer);
             } finally {
                 writer.settle(); // also after a failure: no chunk may be written after the sweep
             }
@@ -68,14 +84,7 @@ final class FolderUpload {
     private void readFiles(TarReader tar, ChunkWriter writer) throws IOException {
         for (var member = tar.next(); member.isPresent(); member = tar.next()) {
             if (!member.get().folder()) {
-                String name = name(member.get().path());
-                Cutting cut = new Cutting(writer);
-                chunker.reset();
-                chunker.feed(tar.content(), cut);
-                chunker.finish(cut);
-                Manifest manifest = new Manifest(
-                        Digests.named(cut.sha.digest()), member.get().size(), chunker.cutting(), cut.chunks);
-                files.add(new File(name, cut.kind, manifest));
+                add(name(member.get().path()), tar.content(), writer);
             }
         }
         if (!tar.hasEndMark()) {
@@ -84,6 +93,28 @@ final class FolderUpload {
         if (files.isEmpty()) {
             throw invalid("has no file");
         }
+    }
+
+    private void add(String name, InputStream content, ChunkWriter writer) throws IOException {
+        byte[] begin = content.readNBytes(FileTypeDetector.LENGTH);
+        InputStream all = new SequenceInputStream(new ByteArrayInputStream(begin), content);
+        if (!FileTypeDetector.isCompressedImages(begin)) {
+            files.add(new File(name, FileTypeDetector.kind(begin), cut(all, writer)));
+            return;
+        }
+        try (InputStream plain = OuterCompression.open(name, begin, all)) {
+            String plainName = OuterCompression.plainName(name);
+            files.add(new File(ContentSlice.isName(plainName) ? plainName : name, Kind.IMAGE, cut(plain, writer)));
+        }
+        all.transferTo(OutputStream.nullOutputStream()); // gzip ignores what follows its data
+    }
+
+    private Manifest cut(InputStream content, ChunkWriter writer) throws IOException {
+        Cutting cut = new Cutting(writer);
+        chunker.reset();
+        chunker.feed(content, cut);
+        chunker.finish(cut);
+        return new Manifest(Digests.named(cut.sha.digest()), cut.size, chunker.cutting(), cut.chunks);
     }
 
     /** The name of the next file; {@code tar -cf - .} begins each path with {@code ./}. */
@@ -115,7 +146,7 @@ final class FolderUpload {
     private static final class Cutting implements Chunker.Sink {
         private final ChunkWriter writer;
         private final MessageDigest sha = Digests.start();
-        private Kind kind = Kind.FILE;
+        private long size;
         private long chunks;
 
         Cutting(ChunkWriter writer) {
@@ -129,10 +160,8 @@ final class FolderUpload {
 
         @Override
         public void chunk(byte[] bytes, int off, int len) throws IOException {
-            if (chunks++ == 0) {
-                int end = off + Math.min(len, FileTypeDetector.LENGTH);
-                kind = FileTypeDetector.kind(Arrays.copyOfRange(bytes, off, end));
-            }
+            chunks++;
+            size += len;
             writer.put(bytes, off, len);
         }
     }

@@ -6,7 +6,6 @@ import java.io.InputStream;
 import java.io.InterruptedIOException;
 import java.security.MessageDigest;
 import java.time.Duration;
-import java.util.Arrays;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.ExecutorService;
@@ -244,14 +243,15 @@ final class OpenUpload {
         list.forEach(draft::chunk);
     }
 
-    /** Under the claim, after {@link #end}: its first bytes, as many as there are. */
-    byte[] begin(int most) throws IOException {
-        try (ChunkList list = files.chunks()) {
-            Optional<Chunk> first = list.next();
-            return first.isEmpty()
-                    ? new byte[0]
-                    : Arrays.copyOf(
-                            bytes(first.get()), Math.min(most, first.get().length()));
+    /** Under the claim, after {@link #end}: its bytes from an offset; the caller closes them. */
+    InputStream read(long from) throws IOException {
+        return store.read(files.chunks(), from);
+    }
+
+    /** Under the claim, after {@link #end}: the bytes that tell its kind. */
+    byte[] begin() throws IOException {
+        try (InputStream in = read(0)) {
+            return in.readNBytes(FileTypeDetector.LENGTH);
         }
     }
 

@@ -1,6 +1,7 @@
 package org.bowline.content.upload;
 
 import java.io.IOException;
+import java.io.InputStream;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -8,6 +9,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bowline.api.Actor;
@@ -15,11 +17,13 @@ import org.bowline.api.Refusal;
 import org.bowline.api.RefusedException;
 import org.bowline.api.content.CatalogItem;
 import org.bowline.api.content.Digest;
+import org.bowline.api.content.Image;
 import org.bowline.api.content.Kind;
 import org.bowline.api.group.Group;
 import org.bowline.content.catalog.ContentSlice;
 import org.bowline.content.chunk.ChunkList;
 import org.bowline.content.chunk.Manifest;
+import org.bowline.content.image.ImageArchive;
 import org.bowline.content.store.ContentReference;
 import org.bowline.content.store.DiskContentStore;
 import org.bowline.content.store.ManifestFiles;
@@ -42,10 +46,14 @@ final class Publication {
      * @throws RefusedException as the group's commit: then it is an upload again
      */
     CatalogItem publish(OpenUpload upload, OpenUpload.Whole whole) throws IOException {
+        UploadDescription description = upload.description();
+        Identified file =
+                identify(description.name(), FileTypeDetector.kind(upload.begin()), upload.offset(), upload::read);
+        Function<Digest, CatalogItem> item = manifest -> item(whole.digest(), file, manifest, description.actor());
         Optional<CatalogItem> held = store.refs().get(whole.digest()).map(ContentReference::item);
-        boolean listed = isListed(whole.digest());
-        CatalogItem draft =
-                held.isPresent() && listed ? item(upload, whole, held.get().manifest()) : keep(upload, whole);
+        CatalogItem draft = held.isPresent() && isListed(whole.digest())
+                ? item.apply(held.get().manifest())
+                : keep(upload, whole, item);
         try {
             return listing.add(draft, upload.description().actor());
         } catch (RefusedException e) {
@@ -64,10 +72,14 @@ final class Publication {
         Map<Digest, ManifestFiles.Draft> manifests = new HashMap<>();
         List<CatalogItem> drafts;
         try (ChunkList chunks = directory.chunks()) {
+            long offset = 0;
             for (FolderUpload.File file : files) {
                 Manifest head = file.manifest();
-                Digest manifest = write(head, chunks, manifests);
-                named.add(item(head.content(), file.name(), head.size(), file.kind(), manifest, actor));
+                long start = offset;
+                Identified identified = identify(
+                        file.name(), file.kind(), head.size(), at -> store.read(directory.chunks(), start + at));
+                named.add(item(head.content(), identified, write(head, chunks, manifests), actor));
+                offset += head.size();
             }
             drafts = joined(named);
             store.manifests().keepAll(manifests, () -> store.refs().putAll(newReferences(drafts)));
@@ -77,6 +89,23 @@ final class Publication {
             }
         }
         return list(drafts, named, actor);
+    }
+
+    /**
+     * Lists an upload of compressed images as the plain archive, whose layers can be served from where they lie. One at
+     * a time, because Zstandard may take 128 MiB.
+     */
+    synchronized CatalogItem publishDecompressed(OpenUpload upload, UploadFiles directory) throws IOException {
+        directory.create();
+        try (InputStream compressed = upload.read(0)) {
+            FolderUpload plain = new FolderUpload(store, directory);
+            plain.readFile(upload.description().name(), compressed);
+            return publish(plain.files(), directory, upload.description().actor())
+                    .get(0);
+        } finally {
+            directory.delete();
+            store.sweepSoon();
+        }
     }
 
     /** Lists the drafts; answers the item of each name. */
@@ -146,23 +175,42 @@ final class Publication {
         return listing.get(digest).isPresent();
     }
 
-    private CatalogItem item(OpenUpload upload, OpenUpload.Whole whole, Digest manifest) throws IOException {
-        UploadDescription description = upload.description();
-        Kind kind = FileTypeDetector.kind(upload.begin(FileTypeDetector.LENGTH));
-        return item(whole.digest(), description.name(), upload.offset(), kind, manifest, description.actor());
+    /** A file, and what is inside. */
+    private record Identified(String name, long size, Kind kind, List<Image> images) {}
+
+    /** @throws RefusedException {@code IMAGE_INVALID} */
+    private static Identified identify(String name, Kind kind, long size, ImageArchive.Source bytes)
+            throws IOException {
+        if (kind != Kind.IMAGE) {
+            return new Identified(name, size, kind, List.of());
+        }
+        List<Image> images = ImageArchive.verify(name, size, bytes);
+        boolean runs = images.stream().anyMatch(image -> !image.platforms().isEmpty());
+        return new Identified(name, size, runs ? Kind.IMAGE : Kind.ARTIFACT, images);
     }
 
-    private CatalogItem item(Digest digest, String name, long size, Kind kind, Digest manifest, Actor actor) {
+    private CatalogItem item(Digest digest, Identified file, Digest manifest, Actor actor) {
         return new CatalogItem(
-                digest, name, 1, size, kind, manifest, actor, group.view().self(), Instant.now(), List.of());
+                digest,
+                file.name(),
+                1,
+                file.size(),
+                file.kind(),
+                manifest,
+                actor,
+                group.view().self(),
+                Instant.now(),
+                List.of(),
+                file.images());
     }
 
     /** Writes manifest and reference. From then on a crash loses nothing. */
-    private CatalogItem keep(OpenUpload upload, OpenUpload.Whole whole) throws IOException {
+    private CatalogItem keep(OpenUpload upload, OpenUpload.Whole whole, Function<Digest, CatalogItem> withManifest)
+            throws IOException {
         try (ManifestFiles.Draft draft = store.manifests().draft()) {
             upload.manifest(whole, draft);
             Digest manifest = draft.end();
-            CatalogItem item = item(upload, whole, manifest);
+            CatalogItem item = withManifest.apply(manifest);
             draft.keep(manifest, () -> store.refs().put(item.digest(), ContentReference.unlisted(item)));
             return item;
         }

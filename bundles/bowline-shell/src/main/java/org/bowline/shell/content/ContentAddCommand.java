@@ -140,6 +140,9 @@ public final class ContentAddCommand extends DetailCommand {
         } finally {
             progress.end();
         }
+        if (!taken.item().images().isEmpty() && taken.item().size() != size) {
+            out.warn(file.name() + " has images, so it is kept decompressed, with another digest.");
+        }
         warn(out, taken.added());
         return taken.item();
     }

@@ -1,9 +1,11 @@
 package org.bowline.shell.content;
 
+import java.io.IOException;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import org.apache.karaf.shell.api.action.Argument;
 import org.apache.karaf.shell.api.action.Command;
 import org.apache.karaf.shell.api.action.Completion;
@@ -11,6 +13,9 @@ import org.apache.karaf.shell.api.action.lifecycle.Service;
 import org.bowline.api.content.Catalog;
 import org.bowline.api.content.CatalogItem;
 import org.bowline.api.content.ContentItem;
+import org.bowline.api.content.ContentStore;
+import org.bowline.api.content.Image;
+import org.bowline.api.content.Images;
 import org.bowline.shell.command.ByteSizeText;
 import org.bowline.shell.command.CommandOutput;
 import org.bowline.shell.command.Completers;
@@ -33,8 +38,31 @@ public final class ContentInfoCommand extends DetailCommand {
         Map<String, Object> all = new LinkedHashMap<>();
         all.put("item", ContentItem.of(item));
         all.put("hosts", hosts);
-        print(out, all, () -> show(out, item, hosts, SyncedCount.of(catalog.holdings(), item.digest(), hostNames())));
+        List<Images.ImageSharing> sharing = sharing(item);
+        all.put("sharing", sharing);
+        print(out, all, () -> {
+            show(out, item, hosts, SyncedCount.of(catalog.holdings(), item.digest(), hostNames()));
+            item.images().forEach(image -> show(out, image, sharing));
+        });
         return OK;
+    }
+
+    /** Nothing while the archive is not here. */
+    private List<Images.ImageSharing> sharing(CatalogItem item) throws IOException {
+        boolean known = !item.images().isEmpty()
+                && service(ContentStore.class).size(item.digest()).isPresent();
+        return known ? service(Images.class).sharing(item) : List.of();
+    }
+
+    private static void show(CommandOutput out, Image image, List<Images.ImageSharing> sharing) {
+        String shared = sharing.stream()
+                .filter(one -> one.image().equals(image))
+                .map(one -> ", " + ByteSizeText.text(one.shared()) + " shared with other images")
+                .collect(Collectors.joining());
+        String platforms = image.platforms().isEmpty() ? "artifact" : String.join(", ", image.platforms());
+        out.line("Image     %s", image.names().isEmpty() ? "without a name" : String.join(", ", image.names()));
+        out.line("  %s%s", image.digest(), image.converted() ? ", not the digest in the original registry" : "");
+        out.line("  %s, %s%s", platforms, ByteSizeText.text(image.size()), shared);
     }
 
     private void show(CommandOutput out, CatalogItem item, List<SyncRow> hosts, SyncedCount synced) {

@@ -32,6 +32,7 @@ public final class ContentListCommand extends ListingCommand {
                     return ColouredText.state(synced, synced.everywhere(), true);
                 })
                 .column("short", item -> item.digest().hex().substring(0, 12))
+                .column("images", ContentListCommand::images)
                 .wide("digest", ContentItem::digest)
                 .wide("bytes", ContentItem::size)
                 .wide("added", ContentItem::addedAt)
@@ -39,5 +40,12 @@ public final class ContentListCommand extends ListingCommand {
                 .wide("on", ContentItem::addedOn);
         print(out, table, items, "There is no content.");
         return OK;
+    }
+
+    /** The first name, and how many others there are; {@code content:info} has all. */
+    private static String images(ContentItem item) {
+        List<String> names =
+                item.images().stream().flatMap(image -> image.names().stream()).toList();
+        return names.size() > 1 ? names.get(0) + " +" + (names.size() - 1) : String.join("", names);
     }
 }

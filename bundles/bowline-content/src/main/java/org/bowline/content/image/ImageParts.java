@@ -1,0 +1,72 @@
+package org.bowline.content.image;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.nio.charset.StandardCharsets;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.bowline.api.content.Digest;
+import org.bowline.api.content.Image;
+import org.bowline.api.content.Images;
+import org.bowline.base.archive.TarIndex;
+import org.bowline.content.chunk.Digests;
+import org.jspecify.annotations.Nullable;
+
+/** What the reader of an archive has found of one image. One thread fills it. */
+final class ImageParts {
+
+    /** A blob is either a file in the archive, or a manifest that Bowline has written. */
+    record Part(
+            Images.Blob blob,
+            TarIndex.@Nullable File file,
+            @Nullable String written) {}
+
+    final Set<String> names = new LinkedHashSet<>();
+    final Set<String> platforms = new LinkedHashSet<>();
+    final Map<Digest, Part> parts = new LinkedHashMap<>();
+
+    /** Adds a configuration or a layer. */
+    void add(Digest digest, TarIndex.File file) {
+        parts.putIfAbsent(digest, new Part(new Images.Blob(digest, file.size(), Optional.empty()), file, null));
+    }
+
+    void addManifest(Digest digest, TarIndex.File file, String type) {
+        parts.put(digest, new Part(new Images.Blob(digest, file.size(), Optional.of(type)), file, null));
+    }
+
+    /** Adds a manifest in ASCII that is not in the archive; answers its digest. */
+    Digest addManifest(String text, String type) {
+        Digest digest = Digests.digest(text.getBytes(StandardCharsets.US_ASCII), 0, text.length());
+        parts.put(digest, new Part(new Images.Blob(digest, text.length(), Optional.of(type)), null, text));
+        return digest;
+    }
+
+    /** Adds the platform that an image's configuration names. BuildKit gives its attestations the one "unknown". */
+    void addPlatform(JsonNode config) {
+        if (config.hasNonNull("architecture") && !config.path("os").asText().equals("unknown")) {
+            platforms.add(Stream.of("os", "architecture", "variant")
+                    .map(field -> config.path(field).asText(""))
+                    .filter(text -> !text.isEmpty())
+                    .collect(Collectors.joining("/")));
+        }
+    }
+
+    void addAll(ImageParts other) {
+        names.addAll(other.names);
+        platforms.addAll(other.platforms);
+        parts.putAll(other.parts);
+    }
+
+    /** @throws IllegalArgumentException if a name or a platform is not valid */
+    Image image(Digest digest) {
+        long size =
+                parts.values().stream().mapToLong(part -> part.blob().size()).sum();
+        boolean converted = parts.values().stream().anyMatch(part -> part.written() != null);
+        return new Image(List.copyOf(names), digest, List.copyOf(platforms), size, converted);
+    }
+}

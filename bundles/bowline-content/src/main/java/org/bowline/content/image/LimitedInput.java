@@ -1,0 +1,44 @@
+package org.bowline.content.image;
+
+import java.io.IOException;
+import java.io.InputStream;
+
+/** The next so many bytes of a stream; closing closes that stream. */
+final class LimitedInput extends InputStream {
+
+    private final InputStream in;
+    private long left;
+
+    LimitedInput(InputStream in, long length) {
+        this.in = in;
+        this.left = length;
+    }
+
+    @Override
+    public int read() throws IOException {
+        byte[] one = new byte[1];
+        return read(one, 0, 1) < 0 ? -1 : one[0] & 0xff;
+    }
+
+    @Override
+    public int read(byte[] into, int off, int len) throws IOException {
+        if (left == 0 && len > 0) {
+            return -1;
+        }
+        int count = in.read(into, off, (int) Math.min(len, left));
+        left -= Math.max(0, count);
+        return count;
+    }
+
+    @Override
+    public long skip(long count) throws IOException {
+        long skipped = in.skip(Math.min(count, left));
+        left -= skipped;
+        return skipped;
+    }
+
+    @Override
+    public void close() throws IOException {
+        in.close();
+    }
+}

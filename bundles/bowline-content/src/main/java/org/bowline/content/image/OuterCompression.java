@@ -1,0 +1,123 @@
+package org.bowline.content.image;
+
+import com.github.luben.zstd.ZstdInputStreamNoFinalizer;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.FilterInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.util.Arrays;
+import java.util.zip.GZIPInputStream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Takes gzip or Zstandard off an archive. */
+public final class OuterCompression {
+
+    private static final Logger LOG = LoggerFactory.getLogger(OuterCompression.class);
+    private static final byte[] GZIP = {0x1f, (byte) 0x8b};
+    private static final byte[] ZSTD = {0x28, (byte) 0xb5, 0x2f, (byte) 0xfd};
+    private static final int WINDOW_LOG = 27; // 128 MiB, as zstd itself allows
+    private static final int MAX_WINDOW_LOG = 31; // for the first bytes, which touch little of that memory
+    private static final int BUFFER = 64 << 10; // bytes
+
+    private OuterCompression() {}
+
+    /** Whether a file that begins so is compressed. */
+    public static boolean isCompressed(byte[] begin) {
+        return isGzip(begin) || starts(begin, ZSTD);
+    }
+
+    static boolean isGzip(byte[] begin) {
+        return starts(begin, GZIP);
+    }
+
+    private static boolean starts(byte[] bytes, byte[] magic) {
+        return bytes.length >= magic.length && Arrays.equals(bytes, 0, magic.length, magic, 0, magic.length);
+    }
+
+    /** The name of a compressed file once it is decompressed. */
+    public static String plainName(String name) {
+        return name.replaceFirst("(?<=[^/])(\\.tar)?\\.(gz|tgz|zst|zstd|tzst)$", ".tar");
+    }
+
+    /** At most so many of the first bytes of a file without its compression; none if it cannot be decompressed. */
+    public static byte[] peek(byte[] begin, int most) {
+        if (!isCompressed(begin)) {
+            return begin;
+        }
+        ByteArrayOutputStream plain = new ByteArrayOutputStream();
+        try (InputStream in = decoder(begin, new ByteArrayInputStream(begin), MAX_WINDOW_LOG)) {
+            byte[] block = new byte[512];
+            for (int n = in.read(block); n > 0 && plain.size() < most; n = in.read(block)) {
+                plain.write(block, 0, n);
+            }
+        } catch (IOException | LinkageError e) {
+            LOG.debug("Only {} bytes of a file can be decompressed", plain.size(), e);
+        }
+        return plain.toByteArray();
+    }
+
+    /**
+     * Decompresses an archive of images. The result refuses damaged data with {@code IMAGE_INVALID}; the caller closes
+     * it, which leaves {@code in} open.
+     *
+     * @param begin the first bytes of {@code in}, which still has them
+     */
+    public static InputStream open(String name, byte[] begin, InputStream in) throws IOException {
+        Compressed compressed = new Compressed(in);
+        return new FilterInputStream(decoder(begin, compressed, WINDOW_LOG)) {
+            @Override
+            public int read(byte[] into, int off, int len) throws IOException {
+                try {
+                    return super.read(into, off, len);
+                } catch (IOException e) {
+                    if (compressed.failed) {
+                        throw e;
+                    }
+                    boolean window = String.valueOf(e.getMessage()).contains("too much memory");
+                    throw ArchiveFiles.invalid(
+                            name,
+                            window
+                                    ? "was compressed with zstd --long above 27, which needs too much memory"
+                                    : "cannot be decompressed: " + e.getMessage());
+                }
+            }
+        };
+    }
+
+    private static InputStream decoder(byte[] begin, InputStream in, int windowLog) throws IOException {
+        return isGzip(begin)
+                ? new GZIPInputStream(in, BUFFER)
+                : new ZstdInputStreamNoFinalizer(in).setLongMax(windowLog);
+    }
+
+    /** Tells failures of the sender or the disk from those of the decoder. */
+    private static final class Compressed extends FilterInputStream {
+
+        private boolean failed;
+
+        Compressed(InputStream in) {
+            super(in);
+        }
+
+        @Override
+        public int read(byte[] into, int off, int len) throws IOException {
+            failed = true;
+            int count = in.read(into, off, len);
+            failed = false;
+            return count;
+        }
+
+        /** Otherwise {@link GZIPInputStream} may stop after the first of several members. */
+        @Override
+        public int available() {
+            return 1;
+        }
+
+        @Override
+        public void close() {
+            // its owner closes it
+        }
+    }
+}
