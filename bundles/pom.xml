@@ -23,6 +23,7 @@
     <module>bowline-cluster</module>
     <module>bowline-update</module>
     <module>bowline-content</module>
+    <module>bowline-registry</module>
     <module>bowline-shell</module>
     <module>bowline-rest</module>
     <module>bowline-transport-ssh</module>

@@ -76,6 +76,7 @@
             <feature>bowline-rest</feature>
             <feature>bowline-local-ui</feature>
             <feature>bowline-shell</feature>
+            <feature>bowline-registry</feature>
           </startupFeatures>
         </configuration>
       </plugin>

@@ -119,4 +119,10 @@
     <feature version="${project.version}" dependency="true">bowline-api</feature>
     <bundle>mvn:org.bowline/bowline-shell/${project.version}</bundle>
   </feature>
+
+  <feature name="bowline-registry" version="${project.version}" description="The OCI registry of this host">
+    <feature version="${project.version}" dependency="true">bowline-api</feature>
+    <feature version="${version.felix.http.jetty12}" dependency="true">bowline-http</feature>
+    <bundle>mvn:org.bowline/bowline-registry/${project.version}</bundle>
+  </feature>
 </features>

@@ -419,6 +419,34 @@ paths:
       responses:
         '204': {description: Retired.}
         default: {$ref: '#/components/responses/Problem'}
+  /images/{digest}:
+    parameters:
+      - {name: digest, in: path, required: true, schema: {$ref: '#/components/schemas/Digest'}}
+    get:
+      summary: The images in a content bundle that this host holds, and what they share with other images.
+      operationId: showImages
+      x-bowline-role: viewer
+      responses:
+        '200': {description: One for each image., content: {application/json: {schema: {$ref: '#/components/schemas/ImageSharings'}}}}
+        default: {$ref: '#/components/responses/Problem'}
+  /registry:
+    get:
+      summary: The OCI registry of this host, and the files that make container engines pull from it.
+      operationId: showRegistry
+      x-bowline-role: viewer
+      responses:
+        '200': {description: As it is., content: {application/json: {schema: {$ref: '#/components/schemas/Registry'}}}}
+        default: {$ref: '#/components/responses/Problem'}
+  /registry/mirrors/{engine}:
+    parameters:
+      - {name: engine, in: path, required: true, schema: {enum: [podman, containerd, k3s, rke2, docker]}}
+    post:
+      summary: Writes the file of one engine on this host. Needs system.apply, and keeps a file that the operator wrote.
+      operationId: writeMirror
+      x-bowline-role: admin
+      responses:
+        '200': {description: Written., content: {application/json: {schema: {$ref: '#/components/schemas/Mirror'}}}}
+        default: {$ref: '#/components/responses/Problem'}
   /content/{digest}/data:
     parameters:
       - {name: digest, in: path, required: true, schema: {$ref: '#/components/schemas/Digest'}}
@@ -1332,25 +1360,64 @@ components:
         givesWay: {type: array, items: {type: string}}
     ContentItem:
       type: object
-      required: [digest, name, revision, size, kind, addedBy, addedOn, addedAt]
+      required: [digest, name, revision, size, kind, addedBy, addedOn, addedAt, images]
       properties:
         digest: {$ref: '#/components/schemas/Digest'}
         name: {type: string}
         revision: {type: integer}
         size: {type: integer}
-        kind: {enum: [agent, provider, image, chart, artifact, file]}
+        kind: {enum: [agent, provider, image, chart, manifest, artifact, file]}
         addedBy: {type: string}
         addedOn: {$ref: '#/components/schemas/HostId'}
         addedAt: {type: string, format: date-time}
+        images: {type: array, items: {$ref: '#/components/schemas/Image'}}
+    Image:
+      type: object
+      required: [names, digest, platforms, size, converted]
+      properties:
+        names: {type: array, items: {type: string}, description: 'Each with its registry, such as docker.io/library/nginx:1.27.'}
+        digest: {$ref: '#/components/schemas/Digest'}
+        platforms: {type: array, items: {type: string}, description: None for an artifact.}
+        size: {type: integer}
+        converted: {type: boolean, description: 'The archive has no manifests, so the digest is not that of the original registry.'}
+    ImageSharings:
+      type: object
+      required: [items]
+      properties:
+        items:
+          type: array
+          items:
+            type: object
+            required: [image, shared]
+            properties:
+              image: {$ref: '#/components/schemas/Image'}
+              shared: {type: integer, description: Bytes that another image on this host has too.}
+    Registry:
+      type: object
+      required: [address, problem, writable, mirrors]
+      properties:
+        address: {type: string, description: Where engines on this host pull.}
+        problem: {type: [string, 'null'], description: Why it does not listen.}
+        writable: {type: boolean, description: Whether system.apply allows to write the files.}
+        mirrors: {type: array, items: {$ref: '#/components/schemas/Mirror'}}
+    Mirror:
+      type: object
+      required: [engine, path, text, note]
+      properties:
+        engine: {enum: [podman, containerd, k3s, rke2, docker]}
+        path: {type: string}
+        text: {type: string}
+        note: {type: string}
     TakenItem:
       type: object
-      required: [digest, name, revision, size, kind, addedBy, addedOn, addedAt, noSpaceOn]
+      required: [digest, name, revision, size, kind, addedBy, addedOn, addedAt, images, noSpaceOn]
       properties:
+        images: {type: array, items: {$ref: '#/components/schemas/Image'}}
         digest: {$ref: '#/components/schemas/Digest'}
         name: {type: string}
         revision: {type: integer}
         size: {type: integer}
-        kind: {enum: [agent, provider, image, chart, artifact, file]}
+        kind: {enum: [agent, provider, image, chart, manifest, artifact, file]}
         addedBy: {type: string}
         addedOn: {$ref: '#/components/schemas/HostId'}
         addedAt: {type: string, format: date-time}

@@ -38,6 +38,7 @@ const TOPICS: Record<string, Topic> = {
       'content:add FILE': 'a file of the agent’s machine',
       'content:add FOLDER': 'all files in it, in one act',
       'content:list': 'what there is',
+      'content:registry': 'how container engines pull the images',
       'content:sync': 'which host has what',
       'content:uploads': 'what has not ended yet',
     },

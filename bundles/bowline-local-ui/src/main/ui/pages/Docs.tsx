@@ -8,6 +8,7 @@ import { follow } from '../router';
 export const DOCS: Record<string, string> = {
   operating: 'Operating',
   configuration: 'Configuration',
+  images: 'Images',
   workloads: 'Workloads',
   updates: 'Updates',
   plugins: 'Plug-ins',

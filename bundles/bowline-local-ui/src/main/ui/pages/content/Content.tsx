@@ -10,6 +10,7 @@ import { ContentList } from './ContentList';
 import { DropZone } from './DropZone';
 import { Matrix } from './Matrix';
 import { OtherUploads } from './OtherUploads';
+import { RegistryButton } from './Registry';
 import { SyncTable } from './SyncTable';
 import { UploadButton } from './UploadButton';
 import { UploadList } from './UploadList';
@@ -43,6 +44,7 @@ export function Content() {
         <div class="head-actions">
           <UploadButton text="Upload" closed={closed} />
           <UploadButton text="Upload folder" closed={closed} folder />
+          <RegistryButton />
         </div>
       </div>
       <UploadList />

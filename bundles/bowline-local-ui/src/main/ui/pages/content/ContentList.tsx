@@ -9,6 +9,7 @@ import { Icon } from '../../parts/Icon';
 import { Menu, type Entry } from '../../parts/Menu';
 import { self, useStore, type State } from '../../store';
 import { cannotUpload } from './Content';
+import { ImageNames } from './Images';
 
 /** What is to be removed: a bundle, or the folder of that name. */
 type Asked = ContentItem | string;
@@ -65,6 +66,7 @@ function Row({ item, ask }: { item: ContentItem; ask: (asked: Asked) => void }) 
         <small class="digest" title={item.digest}>
           {shortDigest(item.digest)}
         </small>
+        <ImageNames item={item} />
       </th>
       <td data-label="Kind">{item.kind}</td>
       <td class="number" data-label="Size">{bytes(item.size)}</td>

@@ -93,21 +93,26 @@ function Stage({ upload, state, percent }: { upload: Upload; state: State; perce
   }
 }
 
+/** The agent lists a compressed archive of images decompressed, under this name. */
+const plainName = (name: string) => name.replace(/(\.tar)?\.(gz|tgz|zst|zstd|tzst)$/, '.tar');
+
 function Replicated({ upload, state }: { upload: Upload; state: State }) {
-  const item = state.content
-    .filter((one) => one.name === upload.file.name && one.size === upload.file.size)
-    .at(-1);
+  const { name, size } = upload.file;
+  const item =
+    state.content.filter((one) => one.name === name && one.size === size).at(-1) ??
+    state.content.filter((one) => one.name === plainName(name) && one.images.length > 0).at(-1);
   const digests = upload.digests ?? (item ? [item.digest] : []);
   const listed = digests.length > 0;
   const held = state.hosts.filter((host) =>
     digests.every((digest) => state.holdings.of(digest, host.id)?.state === 'synced'),
   ).length;
+  const done = item && item.size !== size ? 'verified, decompressed' : 'verified';
   const all = listed && held >= state.hosts.length;
   return (
     <Chip
       tone={all ? 'good' : 'busy'}
       icon={all ? 'check' : 'sync'}
-      text={listed ? `verified, replicated ${held} of ${many(state.hosts.length, 'host')}` : 'verified'}
+      text={listed ? `${done}, replicated ${held} of ${many(state.hosts.length, 'host')}` : done}
     />
   );
 }

@@ -51,7 +51,8 @@ public record AgentFiles(String name, String ip, int ui, int tls, String adminHa
     public void write(Path base) throws IOException {
         Path etc = Files.createDirectories(base.resolve("etc"));
         String admin = adminHash.isEmpty() ? "" : "admin: {name: " + ADMIN + ", passwordHash: \"" + adminHash + "\"}\n";
-        String yaml = "name: %s\nports: {ui: %d, tls: %d%s}\n".formatted(name, ui, tls, ssh())
+        String yaml = "name: %s\nports: {ui: %d, tls: %d, registry: %d%s}\n"
+                        .formatted(name, ui, tls, ui == 5080 ? 5081 : Ports.free(ip), ssh())
                 + (TRANSPORT.isEmpty() || more.contains("transport") ? "" : "transport: " + TRANSPORT + "\n")
                 + (more.contains("bind") ? "" : "bind: %s\naddresses: [%s]\n".formatted(ip, ip))
                 + "apiTokens: [{name: script, role: admin, sha256: \"%s\"}]\n"

@@ -198,8 +198,12 @@ class LinkIT {
     @Order(10)
     void onlyDocumentedPortsAreOpen() throws Exception {
         for (Agent agent : site.agents()) {
-            Set<Integer> documented =
-                    Set.copyOf(List.of(agent.files().ui(), agent.files().tls(), TestAgents.port(agent)));
+            String registry = agent.rest().get("/registry").path("address").asText();
+            Set<Integer> documented = Set.copyOf(List.of(
+                    agent.files().ui(),
+                    agent.files().tls(),
+                    TestAgents.port(agent),
+                    Integer.parseInt(registry.replaceFirst(".*:", ""))));
             assertThat(OpenPorts.of(agent.pid())).isEqualTo(documented);
         }
     }

@@ -74,6 +74,8 @@ class RoutesTest {
                     "op1",
                     "content",
                     digest,
+                    "images",
+                    FakeImages.ARCHIVE.digest().value(),
                     "uploads",
                     upload,
                     "updates",

@@ -135,6 +135,8 @@ public final class TestApi implements AutoCloseable {
         all.add(new EventsServlet(hub));
         all.add(new HealthServlet(modules));
         all.add(hosts);
+        all.add(new ImagesServlet(new FakeImages()));
+        all.add(new RegistryServlet(new FakeImages()));
         all.add(new LeaderServlet(pairing));
         all.add(new LinkServlet(pairing));
         all.add(work);

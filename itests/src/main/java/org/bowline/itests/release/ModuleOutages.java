@@ -42,6 +42,7 @@ public final class ModuleOutages {
     private static final Map<String, String> PATHS = Map.ofEntries(
             Map.entry("bowline-local-ui", "/hosts"),
             Map.entry("bowline-rest", "/hosts"),
+            Map.entry("bowline-registry", "/registry"),
             Map.entry("bowline-shell", "/hosts"),
             Map.entry("bowline-update", "/updates"),
             Map.entry("bowline-content", "/content"),

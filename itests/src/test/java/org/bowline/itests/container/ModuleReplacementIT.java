@@ -54,6 +54,7 @@ public class ModuleReplacementIT {
             "bowline-update",
             "bowline-rest",
             "bowline-local-ui",
+            "bowline-registry",
             "bowline-shell");
 
     private static final int SATISFIED = ComponentConfigurationDTO.SATISFIED | ComponentConfigurationDTO.ACTIVE;

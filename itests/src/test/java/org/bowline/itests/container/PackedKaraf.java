@@ -60,8 +60,8 @@ final class PackedKaraf {
             Files.createDirectories(base.resolve("data"));
             Files.writeString(
                     base.resolve("etc/bowline.yaml"),
-                    "name: exam\nbind: 127.0.0.1\nports: {ui: %d, tls: %d}\n"
-                            .formatted(Ports.free("127.0.0.1"), Ports.free("127.0.0.1")));
+                    "name: exam\nbind: 127.0.0.1\nports: {ui: %d, tls: %d, registry: %d}\n"
+                            .formatted(Ports.free("127.0.0.1"), Ports.free("127.0.0.1"), Ports.free("127.0.0.1")));
             return base;
         } catch (IOException e) {
             throw new UncheckedIOException(e);

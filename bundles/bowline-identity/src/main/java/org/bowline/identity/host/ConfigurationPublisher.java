@@ -25,6 +25,17 @@ final class ConfigurationPublisher {
         byPid.put(
                 "bowline.settings",
                 Map.of("apply", wanted.system().apply(), "root", wanted.system().root()));
+        byPid.put(
+                "bowline.registry",
+                Map.of(
+                        "port",
+                        wanted.ports().registry(),
+                        "bind",
+                        wanted.bind(),
+                        "apply",
+                        wanted.system().apply(),
+                        "root",
+                        wanted.system().root()));
         byPid.put("bowline.shell", Map.of("socket", shellSocket));
         byPid.put("bowline.rest", rest(wanted));
     }

@@ -26,6 +26,8 @@ final class ApiTypes {
             "org.bowline.api.cluster.ClusterPlan",
             "org.bowline.api.cluster.ClusterView",
             "org.bowline.api.content.HostContentStatus",
+            "org.bowline.api.content.ImageRegistry$View",
+            "org.bowline.api.content.Images$ImageSharing",
             "org.bowline.api.operation.Operation",
             "org.bowline.api.pairing.ActionPlan",
             "org.bowline.api.pairing.LeaderView",

@@ -314,7 +314,8 @@ final class FakeApi extends HttpServlet {
                 .put("revision", 1)
                 .put("size", upload.length())
                 .put("kind", "file")
-                .put("addedAt", "2026-11-24T17:00:00Z");
+                .put("addedAt", "2026-11-24T17:00:00Z")
+                .putArray("images");
         ObjectNode sync = state.get("sync").deepCopy();
         for (JsonNode host : state.get("hosts").path("items")) {
             ((ArrayNode) sync.path("items"))

@@ -1,0 +1,78 @@
+import { useEffect, useState } from 'preact/hooks';
+import type { ContentItem, ImageSharing, Items, Problem } from '../../api';
+import { bytes, shortDigest } from '../../format';
+import { get, problem } from '../../http';
+import { Button } from '../../parts/Button';
+import { Dialog } from '../../parts/Dialog';
+import { ProblemNotice } from '../../parts/Notice';
+
+const SHOWN = 3; // names in a row of the list
+
+/** The first names of the images in a bundle, as a button that shows all. */
+export function ImageNames({ item }: { item: ContentItem }) {
+  const [open, setOpen] = useState(false);
+  if (item.images.length === 0) return null;
+  const names = item.images.flatMap(({ names, digest }) =>
+    names.length > 0 ? names : [shortDigest(digest)],
+  );
+  const more = names.length > SHOWN ? ` and ${names.length - SHOWN} more` : '';
+  return (
+    <>
+      <button type="button" class="image-names" aria-haspopup="dialog" onClick={() => setOpen(true)}>
+        {names.slice(0, SHOWN).join(', ') + more}
+      </button>
+      {open && <ImagesDialog item={item} onClose={() => setOpen(false)} />}
+    </>
+  );
+}
+
+function ImagesDialog({ item, onClose }: { item: ContentItem; onClose: () => void }) {
+  const [sharing, setSharing] = useState<ImageSharing[]>([]);
+  const [failed, setFailed] = useState<Problem | null>(null);
+  useEffect(() => {
+    get<Items<ImageSharing>>(`/images/${item.digest}`).then(
+      ({ items }) => setSharing(items),
+      (error) => setFailed(problem(error)),
+    );
+  }, [item.digest]);
+  const shared = new Map(sharing.map(({ image, shared }) => [image.digest, bytes(shared)]));
+  return (
+    <Dialog
+      wide
+      title={`Images in ${item.name}`}
+      onClose={onClose}
+      actions={<Button onClick={onClose}>Close</Button>}
+    >
+      <ProblemNotice problem={failed} />
+      <table class="stacked images" aria-label="Images">
+        <thead>
+          <tr>
+            <th scope="col">Name</th>
+            <th scope="col">Platform</th>
+            <th scope="col">Size</th>
+            <th scope="col">Shared</th>
+          </tr>
+        </thead>
+        <tbody>
+          {item.images.map((image) => (
+            <tr key={image.digest}>
+              <th scope="row">
+                {image.names.join(', ') || 'No name'}
+                <small class="digest">{image.digest}</small>
+              </th>
+              <td data-label="Platform">{image.platforms.join(', ') || 'Artifact'}</td>
+              <td class="number" data-label="Size">{bytes(image.size)}</td>
+              <td class="number" data-label="Shared">{shared.get(image.digest)}</td>
+            </tr>
+          ))}
+        </tbody>
+      </table>
+      {item.images.some(({ converted }) => converted) && (
+        <p class="hint">
+          This archive has no manifests, so its digests differ from those in the original registry.
+          Pull by tag. To keep digests and signatures, upload an oci-archive.
+        </p>
+      )}
+    </Dialog>
+  );
+}

@@ -1,0 +1,117 @@
+package org.bowline.registry;
+
+import java.io.IOException;
+import java.io.InterruptedIOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.Semaphore;
+import org.bowline.api.ConditionWait;
+import org.bowline.api.RefusedException;
+import org.bowline.api.content.Catalog;
+import org.bowline.api.content.CatalogItem;
+import org.bowline.api.content.ContentStore;
+import org.bowline.api.content.Digest;
+import org.bowline.api.content.Images;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Finds blobs on this host, and waits for those that are still on their way. Safe for use by any thread. */
+final class BlobLookup {
+
+    private static final Logger LOG = LoggerFactory.getLogger(BlobLookup.class);
+    private static final int MAX_WAITING = 24; // requests; each has a thread
+
+    /** A blob, and an archive on this host that has it. */
+    record Found(CatalogItem archive, Images.Blob blob) {}
+
+    private final Images images;
+    private final ContentStore store;
+    private final Catalog catalog;
+    private final Duration maxWait;
+    private final Semaphore waiting = new Semaphore(MAX_WAITING);
+
+    BlobLookup(Images images, ContentStore store, Catalog catalog, Duration maxWait) {
+        this.images = images;
+        this.store = store;
+        this.catalog = catalog;
+        this.maxWait = maxWait;
+    }
+
+    /**
+     * Looks in the archives that are here, and waits for the others.
+     *
+     * @param unknown the error code if there is no such blob
+     */
+    Found await(Repository repository, Digest digest, String unknown) throws IOException {
+        long deadline = System.nanoTime() + maxWait.toNanos();
+        while (true) {
+            List<CatalogItem> coming = new ArrayList<>(repository.archives());
+            coming.removeIf(this::isHere); // first, or an archive that arrives meanwhile would be missed
+            Optional<Found> found = find(repository, digest);
+            if (found.isPresent()) {
+                return found.get();
+            }
+            if (coming.isEmpty()) {
+                throw new RegistryException(
+                        404, unknown, "Bowline has no " + digest + " in " + repository.name() + ".");
+            }
+            if (!awaitAny(coming, Duration.ofNanos(deadline - System.nanoTime()))) {
+                throw new RegistryException(
+                        404, unknown, coming.get(0).name() + " is not Synced on this host yet. See content:sync.");
+            }
+        }
+    }
+
+    private Optional<Found> find(Repository repository, Digest digest) throws IOException {
+        for (CatalogItem archive : repository.archives()) {
+            Images.Blob blob = blobs(archive).get(digest);
+            if (blob != null) {
+                return Optional.of(new Found(archive, blob));
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** All manifests that are here now, each once. */
+    Collection<Found> manifests(Repository repository) throws IOException {
+        Map<Digest, Found> all = new TreeMap<>();
+        for (CatalogItem archive : repository.archives()) {
+            blobs(archive).values().stream()
+                    .filter(blob -> blob.manifestType().isPresent())
+                    .forEach(blob -> all.putIfAbsent(blob.digest(), new Found(archive, blob)));
+        }
+        return all.values();
+    }
+
+    private Map<Digest, Images.Blob> blobs(CatalogItem archive) throws IOException {
+        try {
+            return images.blobs(archive);
+        } catch (RefusedException e) {
+            LOG.debug("{} has no blobs to offer", archive.name(), e);
+            return Map.of();
+        }
+    }
+
+    private boolean isHere(CatalogItem archive) {
+        return store.size(archive.digest()).isPresent();
+    }
+
+    private boolean awaitAny(List<CatalogItem> coming, Duration limit) throws IOException {
+        if (!waiting.tryAcquire()) {
+            throw new RegistryException(429, "TOOMANYREQUESTS", "Too many requests wait for images that are syncing.");
+        }
+        try {
+            return ConditionWait.until(catalog::watch, () -> coming.stream().anyMatch(this::isHere), limit);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new InterruptedIOException("the registry stops");
+        } finally {
+            waiting.release();
+        }
+    }
+}

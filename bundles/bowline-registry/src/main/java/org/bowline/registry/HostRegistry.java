@@ -1,0 +1,162 @@
+package org.bowline.registry;
+
+import java.io.IOException;
+import java.net.Inet4Address;
+import java.net.InetAddress;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import org.bowline.api.Actor;
+import org.bowline.api.Refusal;
+import org.bowline.api.RefusedException;
+import org.bowline.api.audit.Audit;
+import org.bowline.api.content.Catalog;
+import org.bowline.api.content.ContentStore;
+import org.bowline.api.content.ImageRegistry;
+import org.bowline.api.content.ImageRegistry.Mirror;
+import org.bowline.api.content.Images;
+import org.bowline.api.identity.Identity;
+import org.bowline.api.identity.IpLiteral;
+import org.bowline.api.identity.TokenCheck;
+import org.bowline.base.file.AtomicFiles;
+import org.osgi.service.component.annotations.Activate;
+import org.osgi.service.component.annotations.Component;
+import org.osgi.service.component.annotations.ConfigurationPolicy;
+import org.osgi.service.component.annotations.Deactivate;
+import org.osgi.service.component.annotations.Reference;
+import org.osgi.service.component.annotations.ReferencePolicy;
+import org.osgi.service.metatype.annotations.AttributeDefinition;
+import org.osgi.service.metatype.annotations.Designate;
+import org.osgi.service.metatype.annotations.ObjectClassDefinition;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Opens the registry's port. If another program has that port, the rest of the agent runs all the same, and
+ * {@link #view} tells why there is no registry.
+ */
+@Component(immediate = true, configurationPid = "bowline.registry", configurationPolicy = ConfigurationPolicy.REQUIRE)
+@Designate(ocd = HostRegistry.Config.class)
+public final class HostRegistry implements ImageRegistry {
+
+    private static final Logger LOG = LoggerFactory.getLogger(HostRegistry.class);
+    private static final Duration MAX_WAIT = Duration.ofSeconds(60); // podman and containerd wait longer than that
+
+    /** From {@code etc/bowline.yaml}: {@code ports.registry}, {@code bind} and {@code system}. */
+    @ObjectClassDefinition(name = "Bowline registry")
+    public @interface Config {
+        @AttributeDefinition(name = "TCP port", min = "1", max = "65535")
+        int port();
+
+        @AttributeDefinition(name = "Address it listens on, besides loopback")
+        String bind() default "0.0.0.0";
+
+        @AttributeDefinition(name = "Whether files of container engines may be written")
+        boolean apply() default false;
+
+        @AttributeDefinition(name = "Folder in which the files of the operating system lie")
+        String root() default "/";
+    }
+
+    @Reference(policy = ReferencePolicy.DYNAMIC)
+    volatile List<TokenCheck> tokens = List.of();
+
+    private final Images images;
+    private final Audit audit;
+    private final Config config;
+    private final String address;
+    private final RegistryServer server;
+    private volatile Optional<String> problem = Optional.empty();
+
+    @Activate // wiring only
+    public HostRegistry(
+            @Reference Images images,
+            @Reference ContentStore store,
+            @Reference Catalog catalog,
+            @Reference Identity identity,
+            @Reference Audit audit,
+            Config config) {
+        this.images = images;
+        this.audit = audit;
+        this.config = config;
+        InetAddress bind = IpLiteral.parse(config.bind()).orElseThrow();
+        boolean ownLoopback = bind.isLoopbackAddress() && bind instanceof Inet4Address;
+        address = (ownLoopback ? config.bind() : RegistryServer.LOOPBACK) + ":" + config.port();
+        List<String> addresses = ownLoopback || bind.isAnyLocalAddress()
+                ? List.of(config.bind())
+                : List.of(config.bind(), RegistryServer.LOOPBACK);
+        BlobLookup lookup = new BlobLookup(images, store, catalog, MAX_WAIT);
+        RegistryHandler handler = new RegistryHandler(images, lookup, new RegistryAccess(() -> tokens));
+        server = new RegistryServer(addresses, config.port(), identity, handler);
+    }
+
+    @Activate
+    void start() throws Exception {
+        try {
+            server.start();
+            LOG.info("The registry listens at {}", address);
+        } catch (IOException e) {
+            String reason =
+                    "Port %d cannot be opened: %s. Free it, or set ports.registry in etc/bowline.yaml, and restart the agent."
+                            .formatted(
+                                    config.port(),
+                                    Objects.requireNonNullElse(e.getCause(), e).getMessage());
+            problem = Optional.of(reason);
+            LOG.error("There is no registry. {}", reason);
+            server.stop();
+        }
+    }
+
+    @Deactivate
+    void stop() throws Exception {
+        server.stop();
+    }
+
+    @Override
+    public View view() {
+        return new View(address, problem, config.apply(), Mirrors.all(address, images.archives()));
+    }
+
+    @Override
+    public Mirror write(String engine, Actor actor) throws IOException {
+        Mirror mirror = view().mirrors().stream()
+                .filter(one -> one.engine().equals(engine))
+                .findFirst()
+                .orElseThrow(() -> new RefusedException(
+                        Refusal.NOT_FOUND, "The engines are podman, containerd, k3s, rke2 and docker"));
+        return audit.during(actor, "registry.configure", engine, () -> write(mirror), Mirror::path);
+    }
+
+    private synchronized Mirror write(Mirror mirror) throws IOException {
+        if (!config.apply()) {
+            throw new RefusedException(Refusal.MIRROR_NOT_WRITTEN, "system.apply is off in etc/bowline.yaml");
+        }
+        Path file = Path.of(config.root(), mirror.path());
+        String before = Files.exists(file) ? Files.readString(file, StandardCharsets.ISO_8859_1) : "";
+        if (!before.isBlank() && !before.startsWith(Mirrors.MARK) && !before.equals(mirror.text())) {
+            throw new RefusedException(Refusal.MIRROR_NOT_WRITTEN, mirror.path() + " has settings of your own");
+        }
+        try {
+            createFolder(Objects.requireNonNull(file.getParent()));
+            AtomicFiles.replace(file, mirror.text().getBytes(StandardCharsets.US_ASCII));
+            Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-r--r--"));
+        } catch (AccessDeniedException e) {
+            throw new RefusedException(Refusal.MIRROR_NOT_WRITTEN, "The agent's user may not write " + e.getFile(), e);
+        }
+        return mirror;
+    }
+
+    /** Every user's podman reads there, whatever the agent's umask is. */
+    private static void createFolder(Path folder) throws IOException {
+        if (!Files.isDirectory(folder)) {
+            createFolder(Objects.requireNonNull(folder.getParent()));
+            Files.setPosixFilePermissions(Files.createDirectory(folder), PosixFilePermissions.fromString("rwxr-xr-x"));
+        }
+    }
+}

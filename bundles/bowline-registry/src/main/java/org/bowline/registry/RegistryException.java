@@ -1,0 +1,29 @@
+package org.bowline.registry;
+
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+
+/** An error as the specification's section "Error Codes" has it. */
+final class RegistryException extends IOException {
+
+    private static final long serialVersionUID = 1L;
+
+    private final int status;
+    private final String code;
+
+    RegistryException(int status, String code, String message) {
+        super(message);
+        this.status = status;
+        this.code = code;
+    }
+
+    int status() {
+        return status;
+    }
+
+    /** What is sent as JSON. */
+    Object body() {
+        return Map.of("errors", List.of(Map.of("code", code, "message", String.valueOf(getMessage()))));
+    }
+}

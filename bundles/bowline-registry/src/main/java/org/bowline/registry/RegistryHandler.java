@@ -1,0 +1,218 @@
+package org.bowline.registry;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.io.EOFException;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.bowline.api.content.Digest;
+import org.bowline.api.content.Images;
+import org.eclipse.jetty.http.ByteRange;
+import org.eclipse.jetty.http.HttpHeader;
+import org.eclipse.jetty.io.Content;
+import org.eclipse.jetty.server.Handler;
+import org.eclipse.jetty.server.Request;
+import org.eclipse.jetty.server.Response;
+import org.eclipse.jetty.util.Callback;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Answers the requests of the specification's categories "Pull" and "Content Discovery". Each blocks its thread. */
+final class RegistryHandler extends Handler.Abstract {
+
+    private static final Logger LOG = LoggerFactory.getLogger(RegistryHandler.class);
+    private static final ObjectMapper JSON = new ObjectMapper();
+    private static final Pattern ROUTE = Pattern.compile("/v2/(.+)/(manifests|blobs|referrers|tags)/([^/]+)");
+    private static final String INDEX = "application/vnd.oci.image.index.v1+json";
+    private static final int BUFFER = 64 << 10; // bytes
+
+    private final Images images;
+    private final BlobLookup lookup;
+    private final RegistryAccess access;
+
+    RegistryHandler(Images images, BlobLookup lookup, RegistryAccess access) {
+        this.images = images;
+        this.lookup = lookup;
+        this.access = access;
+    }
+
+    @Override
+    public boolean handle(Request request, Response response, Callback callback) {
+        request.addIdleTimeoutListener(timeout -> false); // it waits for an image; a write that stalls still fails
+        response.getHeaders().put("Docker-Distribution-API-Version", "registry/2.0");
+        response.getHeaders().put("X-Content-Type-Options", "nosniff");
+        try {
+            try {
+                answer(request, response);
+            } catch (RegistryException e) {
+                refuse(response, e);
+            }
+            callback.succeeded();
+        } catch (IOException e) {
+            LOG.debug("The answer to {} broke off", request.getHttpURI(), e);
+            callback.failed(e);
+        }
+        return true;
+    }
+
+    private static void refuse(Response response, RegistryException refusal) throws IOException {
+        response.setStatus(refusal.status());
+        if (refusal.status() == 401) {
+            response.getHeaders().put(HttpHeader.WWW_AUTHENTICATE, "Basic realm=\"Bowline\"");
+        }
+        send(response, "application/json", refusal.body());
+    }
+
+    private void answer(Request request, Response response) throws IOException {
+        access.require(request);
+        if (!request.getMethod().equals("GET") && !request.getMethod().equals("HEAD")) {
+            response.getHeaders().put(HttpHeader.ALLOW, "GET, HEAD");
+            throw new RegistryException(
+                    405, "UNSUPPORTED", "This registry is read-only. Upload the image on the leader.");
+        }
+        String path = request.getHttpURI().getDecodedPath();
+        if (path.equals("/v2/") || path.equals("/v2")) {
+            send(response, "application/json", Map.of());
+            return;
+        }
+        Matcher route = ROUTE.matcher(path);
+        if (!route.matches() || route.group(2).equals("tags") && !route.group(3).equals("list")) {
+            throw new RegistryException(404, "UNSUPPORTED", "This registry has no such route.");
+        }
+        Repository repository = Repository.find(images, route.group(1), query(request, "ns"));
+        String reference = route.group(3);
+        switch (route.group(2)) {
+            case "manifests" -> manifest(response, repository, reference);
+            case "blobs" -> blob(response, lookup.await(repository, digest(reference), "BLOB_UNKNOWN"));
+            case "referrers" -> referrers(response, repository, digest(reference));
+            default -> tags(response, repository, route.group(1));
+        }
+    }
+
+    private static Optional<String> query(Request request, String name) {
+        return Optional.ofNullable(Request.extractQueryParameters(request).getValue(name));
+    }
+
+    private static Digest digest(String text) throws RegistryException {
+        try {
+            return new Digest(text);
+        } catch (IllegalArgumentException e) {
+            throw new RegistryException(400, "DIGEST_INVALID", "A digest is sha256: and 64 hex digits.");
+        }
+    }
+
+    private void manifest(Response response, Repository repository, String reference) throws IOException {
+        Digest digest = reference.contains(":") ? digest(reference) : repository.resolve(reference);
+        BlobLookup.Found found = lookup.await(repository, digest, "MANIFEST_UNKNOWN");
+        String type = found.blob()
+                .manifestType()
+                .orElseThrow(() -> new RegistryException(404, "MANIFEST_UNKNOWN", digest + " is no manifest."));
+        send(response, type, found, 0, found.blob().size());
+    }
+
+    /** Several ranges are answered with the whole blob, as RFC 9110 allows. */
+    private void blob(Response response, BlobLookup.Found found) throws IOException {
+        long size = found.blob().size();
+        String asked = response.getRequest().getHeaders().get(HttpHeader.RANGE);
+        response.getHeaders().put(HttpHeader.ACCEPT_RANGES, "bytes");
+        if (asked == null || !asked.startsWith("bytes=") || asked.contains(",")) {
+            send(response, "application/octet-stream", found, 0, size);
+            return;
+        }
+        List<ByteRange> ranges = ByteRange.parse(List.of(asked), size);
+        if (ranges.isEmpty()) {
+            response.getHeaders().put(HttpHeader.CONTENT_RANGE, ByteRange.toNonSatisfiableHeaderValue(size));
+            throw new RegistryException(416, "SIZE_INVALID", "The blob has " + size + " bytes.");
+        }
+        ByteRange range = ranges.get(0);
+        response.setStatus(206);
+        response.getHeaders().put(HttpHeader.CONTENT_RANGE, range.toHeaderValue(size));
+        send(response, "application/octet-stream", found, range.first(), range.getLength());
+    }
+
+    private static void tags(Response response, Repository repository, String name) throws IOException {
+        Request request = response.getRequest();
+        String last = query(request, "last").orElse("");
+        List<String> tags = repository.tags().stream()
+                .filter(tag -> tag.compareTo(last) > 0)
+                .toList();
+        String asked = query(request, "n").orElse(Integer.toString(tags.size()));
+        if (!asked.matches("[0-9]{1,9}")) {
+            throw new RegistryException(400, "UNSUPPORTED", "n is the number of tags.");
+        }
+        int count = Math.min(Integer.parseInt(asked), tags.size());
+        if (count > 0 && count < tags.size()) {
+            String namespace = query(request, "ns").map(ns -> "&ns=" + ns).orElse("");
+            String next = "/v2/%s/tags/list?n=%d&last=%s%s".formatted(name, count, tags.get(count - 1), namespace);
+            response.getHeaders().put("Link", "<" + next + ">; rel=\"next\"");
+        }
+        send(response, "application/json", Map.of("name", name, "tags", tags.subList(0, count)));
+    }
+
+    private void referrers(Response response, Repository repository, Digest subject) throws IOException {
+        Optional<String> wanted = query(response.getRequest(), "artifactType");
+        List<JsonNode> referrers = new ArrayList<>();
+        for (BlobLookup.Found found : lookup.manifests(repository)) {
+            JsonNode manifest;
+            try (InputStream in = images.open(found.archive(), found.blob(), 0)) {
+                manifest = JSON.readTree(in);
+            }
+            String type = manifest.path("artifactType")
+                    .asText(manifest.at("/config/mediaType").asText());
+            if (manifest.at("/subject/digest").asText().equals(subject.value())
+                    && wanted.orElse(type).equals(type)) {
+                referrers.add(descriptor(found.blob(), type, manifest.path("annotations")));
+            }
+        }
+        wanted.ifPresent(type -> response.getHeaders().put("OCI-Filters-Applied", "artifactType"));
+        send(response, INDEX, Map.of("schemaVersion", 2, "mediaType", INDEX, "manifests", referrers));
+    }
+
+    private static JsonNode descriptor(Images.Blob manifest, String artifactType, JsonNode annotations) {
+        ObjectNode descriptor = JSON.createObjectNode()
+                .put("mediaType", manifest.manifestType().orElseThrow())
+                .put("digest", manifest.digest().value())
+                .put("size", manifest.size());
+        if (!artifactType.isEmpty()) {
+            descriptor.put("artifactType", artifactType);
+        }
+        return annotations.isObject() ? descriptor.set("annotations", annotations) : descriptor;
+    }
+
+    private static void send(Response response, String type, Object value) throws IOException {
+        byte[] bytes = JSON.writeValueAsBytes(value);
+        response.getHeaders().put(HttpHeader.CONTENT_TYPE, type).put(HttpHeader.CONTENT_LENGTH, bytes.length);
+        Content.Sink.write(response, true, ByteBuffer.wrap(bytes));
+    }
+
+    /** If the disk fails on the way, fewer bytes are sent than announced, and Jetty closes the connection. */
+    private void send(Response response, String type, BlobLookup.Found found, long from, long length)
+            throws IOException {
+        response.getHeaders()
+                .put(HttpHeader.CONTENT_TYPE, type)
+                .put(HttpHeader.CONTENT_LENGTH, length)
+                .put(HttpHeader.ETAG, '"' + found.blob().digest().value() + '"')
+                .put("Docker-Content-Digest", found.blob().digest().value());
+        if (response.getRequest().getMethod().equals("HEAD")) {
+            return;
+        }
+        try (InputStream in = images.open(found.archive(), found.blob(), from)) {
+            byte[] buffer = new byte[(int) Math.min(BUFFER, length)];
+            for (long left = length; left > 0; left -= buffer.length) {
+                int count = (int) Math.min(buffer.length, left);
+                if (in.readNBytes(buffer, 0, count) < count) {
+                    throw new EOFException(found.blob().digest() + " ends too early");
+                }
+                Content.Sink.write(response, count == left, ByteBuffer.wrap(buffer, 0, count));
+            }
+        }
+    }
+}

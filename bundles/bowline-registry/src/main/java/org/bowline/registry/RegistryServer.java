@@ -1,0 +1,106 @@
+package org.bowline.registry;
+
+import java.security.GeneralSecurityException;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.TrustManager;
+import org.bowline.api.identity.Identity;
+import org.bowline.base.connection.HostKeyManagers;
+import org.eclipse.jetty.io.Connection;
+import org.eclipse.jetty.io.EndPoint;
+import org.eclipse.jetty.io.SocketChannelEndPoint;
+import org.eclipse.jetty.server.DetectorConnectionFactory;
+import org.eclipse.jetty.server.Handler;
+import org.eclipse.jetty.server.HttpConfiguration;
+import org.eclipse.jetty.server.HttpConnectionFactory;
+import org.eclipse.jetty.server.SecureRequestCustomizer;
+import org.eclipse.jetty.server.Server;
+import org.eclipse.jetty.server.ServerConnector;
+import org.eclipse.jetty.server.SslConnectionFactory;
+import org.eclipse.jetty.util.ssl.SslContextFactory;
+import org.eclipse.jetty.util.thread.QueuedThreadPool;
+
+/** A Jetty that takes plain HTTP and TLS 1.3 on one port. Owns the threads {@code bowline-registry}. */
+final class RegistryServer {
+
+    static final String LOOPBACK = "127.0.0.1";
+
+    private static final int MAX_THREADS = 64;
+    private static final int MAX_REMOTE = 32; // connections; they leave threads to the engine on this host
+    private static final int IDLE = 30_000; // ms
+
+    private final Server server;
+
+    /** @param addresses IP addresses to listen on */
+    RegistryServer(List<String> addresses, int port, Identity identity, Handler handler) {
+        QueuedThreadPool threads = new QueuedThreadPool(MAX_THREADS, addresses.size() + 1);
+        threads.setName("bowline-registry");
+        threads.setReservedThreads(0);
+        threads.setIdleTimeout(10 * 60_000);
+        threads.setMaxEvictCount(MAX_THREADS);
+        threads.setStopTimeout(1000);
+        server = new Server(threads);
+        server.setHandler(handler);
+        HttpConfiguration http = new HttpConfiguration();
+        http.setSendServerVersion(false);
+        http.addCustomizer(new SecureRequestCustomizer(false)); // the certificate names a key, and no address
+        RemoteLimit limit = new RemoteLimit();
+        for (String address : addresses) {
+            HttpConnectionFactory plain = new HttpConnectionFactory(http);
+            var tls = new DetectorConnectionFactory(new SslConnectionFactory(tls(identity), plain.getProtocol()));
+            ServerConnector connector = new ServerConnector(server, 0, 1, tls, plain);
+            connector.setHost(address);
+            connector.setPort(port);
+            connector.setIdleTimeout(IDLE);
+            connector.addEventListener(limit);
+            server.addConnector(connector);
+        }
+    }
+
+    private static SslContextFactory.Server tls(Identity identity) {
+        SslContextFactory.Server tls = new SslContextFactory.Server();
+        try {
+            SSLContext context = SSLContext.getInstance("TLSv1.3");
+            context.init(HostKeyManagers.of(identity.privateKey(), identity.certificate()), new TrustManager[0], null);
+            tls.setSslContext(context);
+        } catch (GeneralSecurityException e) {
+            throw new IllegalStateException("every Java platform from 11 on has TLS 1.3", e);
+        }
+        tls.setIncludeProtocols("TLSv1.3");
+        return tls;
+    }
+
+    /** @throws Exception as Jetty does, above all if the port is taken */
+    void start() throws Exception {
+        server.start();
+    }
+
+    /** Closes all connections. */
+    void stop() throws Exception {
+        server.stop();
+    }
+
+    /** Closes connections from other hosts beyond the limit. Jetty reports each protocol on a socket apart. */
+    private static final class RemoteLimit implements Connection.Listener {
+
+        private final Set<EndPoint> open = new HashSet<>(); // guarded by itself
+
+        @Override
+        public void onOpened(Connection connection) {
+            if (connection.getEndPoint() instanceof SocketChannelEndPoint socket
+                    && !RegistryAccess.isLocal(socket.getRemoteSocketAddress())
+                    && !admit(socket)) {
+                socket.close();
+            }
+        }
+
+        private boolean admit(EndPoint socket) {
+            synchronized (open) {
+                open.removeIf(other -> !other.isOpen());
+                return open.contains(socket) || open.size() < MAX_REMOTE && open.add(socket);
+            }
+        }
+    }
+}

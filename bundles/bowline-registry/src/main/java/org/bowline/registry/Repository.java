@@ -1,0 +1,88 @@
+package org.bowline.registry;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.bowline.api.DisplayName;
+import org.bowline.api.content.CatalogItem;
+import org.bowline.api.content.Digest;
+import org.bowline.api.content.Image;
+import org.bowline.api.content.Images;
+
+/**
+ * The images of one name in the catalog, at one moment. It has all blobs of the archives that contain them, since
+ * signatures and other attachments have no name of their own.
+ *
+ * @param name with the registry that it came from, such as {@code docker.io/library/nginx}
+ * @param archives the newest first
+ */
+record Repository(String name, List<CatalogItem> archives) {
+
+    /**
+     * Finds the repository that a request means. Podman is configured to put the original registry into the path,
+     * containerd sends it as {@code ns}, and Docker asks a mirror only for images of docker.io.
+     *
+     * @throws RegistryException {@code NAME_UNKNOWN}
+     */
+    static Repository find(Images images, String path, Optional<String> namespace) throws RegistryException {
+        List<String> meant =
+                namespace.map(registry -> List.of(registry + "/" + path)).orElse(List.of(path, Image.fullName(path)));
+        List<CatalogItem> all = images.archives();
+        for (String name : meant) {
+            Repository repository = new Repository(name, List.of());
+            List<CatalogItem> archives = all.stream()
+                    .filter(archive -> repository.names(archive).findAny().isPresent())
+                    .toList();
+            if (!archives.isEmpty()) {
+                return new Repository(name, archives);
+            }
+        }
+        String name = DisplayName.shown(meant.get(meant.size() - 1), Image.MAX_NAME);
+        throw new RegistryException(404, "NAME_UNKNOWN", "Bowline has no image " + name + ". Upload it on the leader.");
+    }
+
+    /** A path cannot have a colon, so the registry {@code hub:5000} is {@code hub_5000} there. */
+    static String asPath(String name) {
+        return name.replace(':', '_');
+    }
+
+    private Stream<String> names(CatalogItem archive) {
+        return archive.images().stream().flatMap(this::names);
+    }
+
+    private Stream<String> names(Image image) {
+        return image.names().stream()
+                .filter(one -> asPath(Image.repository(one)).equals(asPath(name)));
+    }
+
+    /** In lexical order. */
+    List<String> tags() {
+        return archives.stream()
+                .flatMap(this::names)
+                .flatMap(one -> Image.tag(one).stream())
+                .distinct()
+                .sorted()
+                .toList();
+    }
+
+    /**
+     * The digest that a tag stands for: that of the image which was uploaded last.
+     *
+     * @throws RegistryException {@code MANIFEST_UNKNOWN}
+     */
+    Digest resolve(String tag) throws RegistryException {
+        return archives.stream()
+                .flatMap(archive -> archive.images().stream())
+                .filter(image -> names(image).anyMatch(one -> Image.tag(one).equals(Optional.of(tag))))
+                .map(Image::digest)
+                .findFirst()
+                .orElseThrow(() -> new RegistryException(
+                        404,
+                        "MANIFEST_UNKNOWN",
+                        "Bowline has no tag %s of %s, only %s."
+                                .formatted(
+                                        DisplayName.shown(tag, Image.MAX_NAME),
+                                        name,
+                                        tags().stream().limit(10).toList())));
+    }
+}

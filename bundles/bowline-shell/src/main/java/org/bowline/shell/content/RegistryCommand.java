@@ -1,0 +1,67 @@
+package org.bowline.shell.content;
+
+import java.util.List;
+import org.apache.karaf.shell.api.action.Argument;
+import org.apache.karaf.shell.api.action.Command;
+import org.apache.karaf.shell.api.action.Completion;
+import org.apache.karaf.shell.api.action.Option;
+import org.apache.karaf.shell.api.action.lifecycle.Service;
+import org.apache.karaf.shell.support.completers.StringsCompleter;
+import org.bowline.api.content.ImageRegistry;
+import org.bowline.shell.command.CommandOutput;
+import org.bowline.shell.command.DetailCommand;
+import org.bowline.shell.command.UsageException;
+
+/** {@code content:registry}: this host's registry, and how an engine is told to pull from it. */
+@Service
+@Command(scope = "content", name = "registry", description = "Shows how container engines pull from this host.")
+public final class RegistryCommand extends DetailCommand {
+
+    @Argument(
+            name = "engine",
+            description = "podman, containerd, k3s, rke2 or docker: prints only its file.",
+            multiValued = true,
+            valueToShowInHelp = "")
+    @Completion(
+            value = StringsCompleter.class,
+            values = {"podman", "containerd", "k3s", "rke2", "docker"})
+    List<String> words = List.of();
+
+    @Option(name = "--write", description = "Writes the engine's file; needs system.apply.")
+    boolean write;
+
+    @Override
+    protected int run(CommandOutput out) throws Exception {
+        String engine = write ? required(words, "engine") : argument(words, "engine");
+        requireFormat();
+        ImageRegistry registry = service(ImageRegistry.class);
+        ImageRegistry.View view = registry.view();
+        view.problem().ifPresent(problem -> out.warn("There is no registry. " + problem));
+        if (engine == null) {
+            print(out, view, () -> show(out, view));
+        } else {
+            ImageRegistry.Mirror mirror = view.mirrors().stream()
+                    .filter(one -> one.engine().equals(engine))
+                    .findFirst()
+                    .orElseThrow(() -> new UsageException("The engines are podman, containerd, k3s, rke2 and docker."));
+            if (write) {
+                print(
+                        out,
+                        registry.write(engine, out.actor()),
+                        () -> out.line("Wrote %s. %s", mirror.path(), mirror.note()));
+            } else {
+                print(out, mirror, () -> mirror.text().lines().forEach(line -> out.line("%s", line)));
+            }
+        }
+        return view.problem().isEmpty() ? OK : PARTLY;
+    }
+
+    private static void show(CommandOutput out, ImageRegistry.View view) {
+        out.line("Engines on this host pull from %s. content:registry ENGINE prints the file for one:", view.address());
+        for (ImageRegistry.Mirror mirror : view.mirrors()) {
+            out.line("");
+            out.line("%-11s %s", mirror.engine(), mirror.path());
+            out.line("%-11s %s", "", mirror.note());
+        }
+    }
+}

@@ -1,0 +1,259 @@
+package org.bowline.itests;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import org.bowline.testkit.TestImages;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * The registry of a follower. The first tests follow the read side of the conformance suite of the OCI Distribution
+ * Specification 1.1: "Pull" and "Content Discovery".
+ */
+class RegistrySlowIT {
+
+    private static final ObjectMapper JSON = new ObjectMapper();
+    private static final HttpClient HTTP =
+            HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+    private static final String APP = "/v2/quay.io/team/app";
+    private static final String UNKNOWN = "sha256:" + "0".repeat(64);
+    private static final byte[] LAYER = TestImages.layer(900_000, 1);
+
+    @TempDir
+    private static Path files;
+
+    @AutoClose
+    private static Site site;
+
+    private static Agent leader;
+    private static Agent follower;
+    private static String address;
+    private static String archive;
+    private static String image;
+    private static String signature;
+
+    @BeforeAll
+    static void start() throws Exception {
+        site = TestAgents.site("registry");
+        leader = site.start(TestAgents.agent("alpha"));
+        Path root = Files.createDirectory(files.resolve("root"));
+        follower = site.start(TestAgents.agent("beta").with("system: {apply: true, root: " + root + "}"));
+        site.awaitReady();
+        site.linkAll();
+        TestImages images = new TestImages();
+        ObjectNode manifest = images.image("amd64", LAYER);
+        for (String name :
+                List.of("quay.io/team/app:b", "quay.io/team/app:a", "quay.io/team/app:c", "web:1", "hub:5000/db:1")) {
+            image = images.list(name, manifest);
+        }
+        signature = images.list("", images.attachment("application/x.signature", manifest));
+        images.list("", images.attachment("application/x.sbom", manifest));
+        archive = upload("images.tar", images.tar());
+        address = follower.rest().get("/registry").path("address").asText();
+    }
+
+    /** Returns once the follower lists it. */
+    private static String upload(String name, byte[] bytes) throws IOException {
+        String digest = leader.rest()
+                .upload(Files.write(files.resolve(name), bytes), name)
+                .path("digest")
+                .asText();
+        Site.await(
+                name + " is listed",
+                Site.SOON,
+                () -> follower.rest().get("/content").toString().contains(digest));
+        return digest;
+    }
+
+    private static HttpResponse<byte[]> send(String method, String path, String... headers) throws Exception {
+        HttpRequest.Builder request = HttpRequest.newBuilder(URI.create("http://" + address + path))
+                .method(method, HttpRequest.BodyPublishers.noBody());
+        return HTTP.send((headers.length > 0 ? request.headers(headers) : request).build(), BodyHandlers.ofByteArray());
+    }
+
+    private static JsonNode json(String path) throws Exception {
+        HttpResponse<byte[]> answer = send("GET", path);
+        assertThat(answer.statusCode()).as(path).isEqualTo(200);
+        return JSON.readTree(answer.body());
+    }
+
+    private static String header(HttpResponse<?> answer, String name) {
+        return answer.headers().firstValue(name).orElse("");
+    }
+
+    private static void assertError(String method, String path, int status, String code) throws Exception {
+        HttpResponse<byte[]> answer = send(method, path);
+        assertThat(answer.statusCode()).as(path).isEqualTo(status);
+        assertThat(JSON.readTree(answer.body()).at("/errors/0/code").asText()).isEqualTo(code);
+    }
+
+    @Test
+    void blobsAndManifestsComeWithTheirDigestAndLength() throws Exception {
+        String layer = TestImages.digest(LAYER);
+        assertThat(json("/v2/")).isEmpty();
+        for (var path : Map.of("/blobs/" + layer, layer, "/manifests/" + image, image, "/manifests/a", image)
+                .entrySet()) {
+            HttpResponse<byte[]> get = send("GET", APP + path.getKey());
+            HttpResponse<byte[]> head = send("HEAD", APP + path.getKey());
+
+            assertThat(List.of(get.statusCode(), head.statusCode())).containsOnly(200);
+            assertThat(List.of(
+                            TestImages.digest(get.body()),
+                            header(get, "Docker-Content-Digest"),
+                            header(head, "Docker-Content-Digest")))
+                    .containsOnly(path.getValue());
+            assertThat(header(head, "Content-Length")).isEqualTo(Integer.toString(get.body().length));
+        }
+        assertThat(header(send("GET", APP + "/manifests/a"), "Content-Type")).isEqualTo(TestImages.MANIFEST);
+    }
+
+    @Test
+    void whatIsNotThereIsAnErrorWithTheCodeOfTheSpecification() throws Exception {
+        assertError("GET", APP + "/blobs/" + UNKNOWN, 404, "BLOB_UNKNOWN");
+        assertError("GET", APP + "/manifests/" + UNKNOWN, 404, "MANIFEST_UNKNOWN");
+        assertError("GET", APP + "/manifests/.INVALID_MANIFEST_NAME", 404, "MANIFEST_UNKNOWN");
+        assertError("GET", APP + "/manifests/" + TestImages.digest(LAYER), 404, "MANIFEST_UNKNOWN");
+        assertError("GET", APP + "/manifests/sha256:totallywrong", 400, "DIGEST_INVALID");
+        assertError("GET", "/v2/team/app/manifests/a", 404, "NAME_UNKNOWN");
+        assertError("GET", "/api/v1/hosts", 404, "UNSUPPORTED");
+        assertError("POST", APP + "/blobs/uploads/", 405, "UNSUPPORTED");
+        assertError("DELETE", APP + "/manifests/a", 405, "UNSUPPORTED");
+        assertThat(send("HEAD", APP + "/blobs/" + UNKNOWN).statusCode()).isEqualTo(404);
+        assertThat(send("HEAD", APP + "/manifests/d").statusCode()).isEqualTo(404);
+    }
+
+    @Test
+    void aRangeOfABlobIsServed() throws Exception {
+        String path = APP + "/blobs/" + TestImages.digest(LAYER);
+
+        HttpResponse<byte[]> part = send("GET", path, "Range", "bytes=500-699999");
+
+        assertThat(part.statusCode()).isEqualTo(206);
+        assertThat(header(part, "Content-Range")).isEqualTo("bytes 500-699999/" + LAYER.length);
+        assertThat(part.body()).isEqualTo(Arrays.copyOfRange(LAYER, 500, 700_000));
+        assertThat(send("GET", path, "Range", "bytes=" + LAYER.length + "-").statusCode())
+                .isEqualTo(416);
+    }
+
+    @Test
+    void tagsAreListedInOrderAndInPages() throws Exception {
+        assertThat(json(APP + "/tags/list").path("tags")).hasToString("[\"a\",\"b\",\"c\"]");
+        assertThat(json(APP + "/tags/list?n=1&last=a").path("tags")).hasToString("[\"b\"]");
+        assertThat(json(APP + "/tags/list?n=0").path("tags")).isEmpty();
+        assertThat(header(send("GET", APP + "/tags/list?n=2"), "Link"))
+                .isEqualTo("<" + APP + "/tags/list?n=2&last=b>; rel=\"next\"");
+    }
+
+    @Test
+    void referrersAreListedAndFiltered() throws Exception {
+        assertThat(json(APP + "/manifests/" + signature).at("/subject/digest").asText())
+                .isEqualTo(image);
+        String filtered = APP + "/referrers/" + image + "?artifactType=application/x.signature";
+
+        assertThat(json(APP + "/referrers/" + image).path("manifests")).hasSize(2);
+        assertThat(json(APP + "/referrers/" + UNKNOWN).path("manifests")).isEmpty();
+        assertThat(json(filtered).findValuesAsText("digest")).containsExactly(signature);
+        assertThat(header(send("GET", filtered), "OCI-Filters-Applied")).isEqualTo("artifactType");
+        assertThat(header(send("GET", filtered), "Content-Type")).isEqualTo(TestImages.INDEX);
+    }
+
+    @Test
+    void eachEngineFindsAnImageUnderTheNameThatItSends() throws Exception {
+        for (String path : List.of(
+                "web/manifests/1",
+                "library/web/manifests/1",
+                "docker.io/library/web/manifests/1",
+                "team/app/manifests/a?ns=quay.io",
+                "hub_5000/db/manifests/1",
+                "db/manifests/1?ns=hub:5000")) {
+            assertThat(TestImages.digest(send("GET", "/v2/" + path).body()))
+                    .as(path)
+                    .isEqualTo(image);
+        }
+    }
+
+    @Test
+    void aTagStandsForTheLastUploadAndThatIsWaitedFor() throws Exception {
+        TestImages old = new TestImages();
+        String before = old.list("moving:latest", old.image("amd64", LAYER));
+        upload("old.tar", old.tar());
+        TestImages next = new TestImages();
+        String after = next.list("moving:latest", next.image("amd64", TestImages.layer(6 << 20, 2)));
+        var limit = Map.of("values", Map.of("mibPerSecond", List.of("2")));
+        assertThat(leader.rest().change("/config/bowline.transfer", "*", limit).status())
+                .isEqualTo(200);
+        Site.await(
+                "the limit holds",
+                Site.SOON,
+                () -> leader.rest()
+                        .get("/config/bowline.transfer")
+                        .path("hosts")
+                        .findValuesAsText("state")
+                        .equals(List.of("applied", "applied")));
+
+        String digest = upload("next.tar", next.tar());
+
+        assertThat(follower.rest()
+                        .send("GET", "/images/" + digest, HttpRequest.BodyPublishers.noBody())
+                        .refusal())
+                .isEqualTo("content-not-here");
+        assertThat(TestImages.digest(send("GET", "/v2/moving/manifests/latest").body()))
+                .isEqualTo(after);
+        leader.rest().delete("/content/" + digest);
+        Site.await(
+                "it is retired",
+                Site.SOON,
+                () -> !follower.rest().get("/content").toString().contains(digest));
+        assertThat(TestImages.digest(send("GET", "/v2/moving/manifests/latest").body()))
+                .isEqualTo(before);
+    }
+
+    @Test
+    void restAndTheShellShowWhatIsInside() throws Exception {
+        json(APP + "/manifests/a"); // waits for the archive
+
+        assertThat(follower.rest()
+                        .get("/images/" + archive)
+                        .at("/items/0/image/digest")
+                        .asText())
+                .isEqualTo(image);
+        assertThat(Shell.run(follower, "", "content:list").output()).contains("quay.io/team/app:b +4");
+        assertThat(Shell.run(follower, "", "content:info", "images.tar").output())
+                .contains("docker.io/library/web:1", image, "linux/amd64", "shared with other images");
+    }
+
+    @Test
+    void theFileOfAnEngineIsWrittenOnlyWhereAllowedAndNeverOverThatOfTheOperator() throws Exception {
+        Path own = Files.createDirectories(files.resolve("root/etc/docker")).resolve("daemon.json");
+        Files.writeString(own, "{\"debug\": true}");
+
+        assertThat(Shell.run(follower, "", "content:registry", "--write", "podman")
+                        .exitCode())
+                .isZero();
+        assertThat(files.resolve("root/etc/containers/registries.conf.d/90-bowline.conf"))
+                .content()
+                .contains("location = \"" + address + "/hub_5000\"");
+        assertThat(Shell.run(follower, "", "content:registry", "--write", "docker")
+                        .errors())
+                .contains("of your own");
+        assertThat(own).hasContent("{\"debug\": true}");
+        assertThat(Shell.run(leader, "", "content:registry", "--write", "k3s").errors())
+                .contains("system.apply is off");
+    }
+}
