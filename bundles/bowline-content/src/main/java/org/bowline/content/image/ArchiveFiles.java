@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.io.InputStream;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import org.bowline.api.DisplayName;
@@ -15,7 +16,7 @@ import org.bowline.base.archive.TarIndex;
 import org.bowline.content.chunk.Digests;
 import org.bowline.content.store.ContentJson;
 
-/** The files in one archive of images. Safe for use by any thread; calls wait for the disk. */
+/** The files in one archive of images. One thread; calls wait for the disk. */
 final class ArchiveFiles {
 
     private static final int MAX_JSON = 4 << 20; // bytes; the limit of the OCI Distribution Specification
@@ -23,6 +24,7 @@ final class ArchiveFiles {
     private final String name;
     private final ImageArchive.Source source;
     private final Map<String, TarIndex.File> files;
+    private final Map<TarIndex.File, Digest> hashed = new HashMap<>();
 
     /** @param name of the archive, for refusals */
     ArchiveFiles(String name, long size, ImageArchive.Source source) throws IOException {
@@ -66,10 +68,16 @@ final class ArchiveFiles {
         }
     }
 
+    /** Reads each file once, however many images have it. */
     Digest hash(TarIndex.File file) throws IOException {
-        try (InputStream in = open(file)) {
-            return Digests.digest(in);
+        Digest digest = hashed.get(file);
+        if (digest == null) {
+            try (InputStream in = open(file)) {
+                digest = Digests.digest(in);
+            }
+            hashed.put(file, digest);
         }
+        return digest;
     }
 
     /** The digest in a field of a manifest. */

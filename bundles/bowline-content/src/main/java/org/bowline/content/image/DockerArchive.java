@@ -4,7 +4,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -28,7 +27,6 @@ final class DockerArchive {
     private static final int MAX_LAYERS = 10_000; // of all images together
 
     private final ArchiveFiles files;
-    private final Map<TarIndex.File, Digest> hashed = new HashMap<>();
     private int layerCount;
 
     DockerArchive(ArchiveFiles files) {
@@ -87,12 +85,6 @@ final class DockerArchive {
     /** The digest that the name of a file claims; if it claims none, the file is hashed. */
     private Digest digest(TarIndex.File file) throws IOException {
         Matcher name = DIGEST_IN_NAME.matcher(file.path());
-        if (name.matches()) {
-            return new Digest(Digest.PREFIX + name.group(1));
-        }
-        if (!hashed.containsKey(file)) {
-            hashed.put(file, files.hash(file));
-        }
-        return hashed.get(file);
+        return name.matches() ? new Digest(Digest.PREFIX + name.group(1)) : files.hash(file);
     }
 }

@@ -75,14 +75,10 @@ public final class ImageArchive {
     public static List<Image> verify(String name, long size, Source source) throws IOException {
         ArchiveFiles files = new ArchiveFiles(name, size, source);
         ImageArchive archive = new ImageArchive(name, files, source);
-        Map<TarIndex.File, Digest> hashed = new HashMap<>();
         for (ImageParts image : archive.found.values()) {
             for (ImageParts.Part part : image.parts.values()) {
                 TarIndex.File file = part.file();
-                if (file != null && !hashed.containsKey(file)) {
-                    hashed.put(file, files.hash(file));
-                }
-                if (file != null && !part.blob().digest().equals(hashed.get(file))) {
+                if (file != null && !part.blob().digest().equals(files.hash(file))) {
                     throw files.invalid("has other bytes in %s than those of %s"
                             .formatted(ArchiveFiles.shown(file), part.blob().digest()));
                 }
