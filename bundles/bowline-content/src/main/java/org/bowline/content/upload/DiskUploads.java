@@ -25,6 +25,7 @@ import org.bowline.api.audit.Audit;
 import org.bowline.api.audit.AuditEvent;
 import org.bowline.api.content.CatalogItem;
 import org.bowline.api.content.Digest;
+import org.bowline.api.content.Kind;
 import org.bowline.api.content.Uploads;
 import org.bowline.api.group.Group;
 import org.bowline.base.thread.NamedThreads;
@@ -258,9 +259,11 @@ public final class DiskUploads implements Uploads {
 
     private CatalogItem publish(OpenUpload upload, OpenUpload.Whole bytes) throws IOException {
         try {
-            return FileTypeDetector.isCompressedImages(upload.begin())
+            byte[] begin = upload.begin();
+            Kind kind = FileTypeDetector.kind(begin);
+            return FileTypeDetector.isCompressedImages(kind, begin)
                     ? publication.publishDecompressed(upload, newDirectory())
-                    : publication.publish(upload, bytes);
+                    : publication.publish(upload, bytes, kind);
         } catch (RefusedException e) {
             if (e.refusal() == Refusal.IMAGE_INVALID) {
                 drop(upload);

@@ -45,8 +45,8 @@ final class FileTypeDetector {
     }
 
     /** Whether it has to be decompressed, so that its layers can be served from where they lie. */
-    static boolean isCompressedImages(byte[] begin) {
-        return OuterCompression.isCompressed(begin) && kind(begin) == Kind.IMAGE;
+    static boolean isCompressedImages(Kind kind, byte[] begin) {
+        return kind == Kind.IMAGE && OuterCompression.isCompressed(begin);
     }
 
     private static boolean isKubernetesYaml(String text) {

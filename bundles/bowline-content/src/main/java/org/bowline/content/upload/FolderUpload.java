@@ -98,8 +98,9 @@ final class FolderUpload {
     private void add(String name, InputStream content, ChunkWriter writer) throws IOException {
         byte[] begin = content.readNBytes(FileTypeDetector.LENGTH);
         InputStream all = new SequenceInputStream(new ByteArrayInputStream(begin), content);
-        if (!FileTypeDetector.isCompressedImages(begin)) {
-            files.add(new File(name, FileTypeDetector.kind(begin), cut(all, writer)));
+        Kind kind = FileTypeDetector.kind(begin);
+        if (!FileTypeDetector.isCompressedImages(kind, begin)) {
+            files.add(new File(name, kind, cut(all, writer)));
             return;
         }
         try (InputStream plain = OuterCompression.open(name, begin, all)) {

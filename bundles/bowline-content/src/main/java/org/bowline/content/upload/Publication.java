@@ -45,10 +45,9 @@ final class Publication {
      *
      * @throws RefusedException as the group's commit: then it is an upload again
      */
-    CatalogItem publish(OpenUpload upload, OpenUpload.Whole whole) throws IOException {
+    CatalogItem publish(OpenUpload upload, OpenUpload.Whole whole, Kind kind) throws IOException {
         UploadDescription description = upload.description();
-        Identified file =
-                identify(description.name(), FileTypeDetector.kind(upload.begin()), upload.offset(), upload::read);
+        Identified file = identify(description.name(), kind, upload.offset(), upload::read);
         Function<Digest, CatalogItem> item = manifest -> item(whole.digest(), file, manifest, description.actor());
         Optional<CatalogItem> held = store.refs().get(whole.digest()).map(ContentReference::item);
         CatalogItem draft = held.isPresent() && isListed(whole.digest())
@@ -63,7 +62,7 @@ final class Publication {
     }
 
     /**
-     * Lists the files of a folder, as {@link #publish(OpenUpload, OpenUpload.Whole)} does one.
+     * Lists the files of a folder, as {@link #publish(OpenUpload, OpenUpload.Whole, Kind)} does one.
      *
      * @param directory has the chunks of all files, in their order
      */
