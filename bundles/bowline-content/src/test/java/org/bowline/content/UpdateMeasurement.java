@@ -16,9 +16,7 @@ import java.util.stream.Stream;
 import org.bowline.api.content.CatalogItem;
 import org.bowline.content.chunk.Chunk;
 import org.bowline.content.chunk.ChunkList;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -27,29 +25,15 @@ import org.junit.jupiter.params.provider.MethodSource;
  * JVM, so TLS and TCP are not counted. It runs only if it is named: {@code docs/measurements.md} has the command and
  * the figures.
  */
-class UpdateMeasurement {
+class UpdateMeasurement extends ContentSiteFixture {
     private static final double MB = 1e6;
 
-    @TempDir
-    Path base;
-
-    private Site site;
-    private Site.Node leader;
-    private Site.Node follower;
     private Uplink link;
 
     @BeforeEach
-    void build() throws IOException {
-        site = new Site(base);
-        leader = site.host("leader");
-        follower = site.host("follower");
-        link = new Uplink(leader, Long.MAX_VALUE);
-        follower.follow(leader);
-    }
-
-    @AfterEach
-    void end() throws Exception {
-        site.close();
+    void follow() throws IOException {
+        link = new Uplink(a, Long.MAX_VALUE);
+        b.follow(a);
     }
 
     /** {@code -Dupdates=OLD:NEW,OLD:NEW}, with absolute paths. */
@@ -65,7 +49,7 @@ class UpdateMeasurement {
         CatalogItem item = sync(after);
         Set<Chunk> added = chunks(item);
         added.removeAll(held);
-        try (ChunkList.Opened opened = leader.store.manifests().open(item.manifest())) {
+        try (ChunkList.Opened opened = a.store.manifests().open(item.manifest())) {
             System.out.printf(
                     Locale.ROOT,
                     "%s: %.2f MB; sent for the old one %.2f, new chunks %.2f, chunk list %.3f, sent %.2f%n",
@@ -79,20 +63,20 @@ class UpdateMeasurement {
     }
 
     private CatalogItem sync(Path file) throws IOException {
-        String id = leader.uploads
+        String id = a.uploads
                 .create(file.getFileName().toString(), OptionalLong.of(Files.size(file)), Site.ADMIN)
                 .id();
         try (InputStream in = Files.newInputStream(file)) {
-            leader.uploads.append(id, 0, in);
+            a.uploads.append(id, 0, in);
         }
-        CatalogItem item = leader.uploads.finish(id, Optional.empty());
-        await().atMost(Duration.ofMinutes(10)).until(() -> follower.holds(item));
+        CatalogItem item = a.uploads.finish(id, Optional.empty());
+        await().atMost(Duration.ofMinutes(10)).until(() -> b.holds(item));
         return item;
     }
 
     private Set<Chunk> chunks(CatalogItem item) throws IOException {
         Set<Chunk> chunks = new HashSet<>();
-        leader.store.manifests().open(item.manifest()).chunks().forEach(chunks::add);
+        a.store.manifests().open(item.manifest()).chunks().forEach(chunks::add);
         return chunks;
     }
 }

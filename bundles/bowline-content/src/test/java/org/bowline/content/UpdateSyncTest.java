@@ -5,49 +5,32 @@ import static org.awaitility.Awaitility.await;
 
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Optional;
 import java.util.OptionalLong;
 import org.bowline.api.content.CatalogItem;
 import org.bowline.content.chunk.Tars;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** What a follower is sent of a content that resembles one it has. */
-class UpdateSyncTest {
+class UpdateSyncTest extends ContentSiteFixture {
     private static final int MIB = 1 << 20;
 
-    @TempDir
-    Path base;
-
-    private Site site;
-    private Site.Node leader;
-    private Site.Node follower;
     private Uplink link;
 
     @BeforeEach
-    void build() throws IOException {
-        site = new Site(base);
-        leader = site.host("leader");
-        follower = site.host("follower");
-        link = new Uplink(leader, Long.MAX_VALUE);
-        follower.follow(leader);
-    }
-
-    @AfterEach
-    void end() throws Exception {
-        site.close();
+    void follow() throws IOException {
+        link = new Uplink(a, Long.MAX_VALUE);
+        b.follow(a);
     }
 
     /** Uploads the bytes; answers how many were sent until the follower had them. */
     private long sync(String name, byte[] bytes) throws IOException {
         long before = link.sent();
-        CatalogItem item = leader.upload(name, bytes);
-        await().until(() -> follower.holds(item));
-        assertThat(Arrays.equals(follower.bytes(item.digest()), bytes)).isTrue();
+        CatalogItem item = a.upload(name, bytes);
+        await().until(() -> b.holds(item));
+        assertThat(Arrays.equals(b.bytes(item.digest()), bytes)).isTrue();
         return link.sent() - before;
     }
 
@@ -79,16 +62,15 @@ class UpdateSyncTest {
     @Test
     void anArchiveIsCutInTheSameWayIfItsUploadIsResumedAfterRestarts() throws Exception {
         byte[] archive = Tars.of(Tars.gzipMember(2 * MIB + 1), Tars.member(900), Tars.member(2 * MIB + 2));
-        String id =
-                leader.uploads.create("a.tar", OptionalLong.empty(), Site.ADMIN).id();
+        String id = a.uploads.create("a.tar", OptionalLong.empty(), Site.ADMIN).id();
         for (int at = 0, part = 0; at < archive.length; at += 400_000, part++) {
-            leader.uploads.append(id, at, new ByteArrayInputStream(archive, at, 400_000));
+            a.uploads.append(id, at, new ByteArrayInputStream(archive, at, 400_000));
             if (part % 3 != 0) {
-                leader.restart();
+                a.restart();
             }
         }
 
-        CatalogItem resumed = leader.uploads.finish(id, Optional.of(Site.digest(archive)));
+        CatalogItem resumed = a.uploads.finish(id, Optional.of(Site.digest(archive)));
 
         assertThat(resumed.manifest())
                 .isEqualTo(site.host("other").upload("a.tar", archive).manifest());
