@@ -70,7 +70,7 @@ function ImagesDialog({ item, onClose }: { item: ContentItem; onClose: () => voi
       {item.images.some(({ converted }) => converted) && (
         <p class="hint">
           This archive has no manifests, so its digests differ from those in the original registry.
-          Pull by tag. To keep digests and signatures, upload an oci-archive.
+          Pull by tag.
         </p>
       )}
     </Dialog>

@@ -1,5 +1,6 @@
 package org.bowline.itests;
 
+import java.nio.file.StandardOpenOption;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -249,6 +250,9 @@ class RegistrySlowIT {
         assertThat(files.resolve("root/etc/containers/registries.conf.d/90-bowline.conf"))
                 .content()
                 .contains("location = \"" + address + "/hub_5000\"");
+        assertThat(Shell.run(follower, "", "content:registry", "--write", "podman").exitCode()).isZero();
+        Files.writeString(files.resolve("root/etc/containers/registries.conf.d/90-bowline.conf"), "blocked = true\n", StandardOpenOption.APPEND);
+        assertThat(Shell.run(follower, "", "content:registry", "--write", "podman").errors()).contains("of your own");
         assertThat(Shell.run(follower, "", "content:registry", "--write", "docker")
                         .errors())
                 .contains("of your own");

@@ -1,5 +1,6 @@
 package org.bowline.content;
 
+import org.bowline.content.image.ImageArchive;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.MappingIterator;
 import java.io.ByteArrayInputStream;
@@ -134,6 +135,7 @@ public final class ContentLinkParticipant implements LinkParticipant {
                 && item.size() >= 0
                 && item.size() <= MAX_SIZE
                 && item.revision() >= 1
+                && ImageArchive.fitInCatalog(item.images())
                 && item.addedBy().via().length() <= MAX_VIA
                 && !item.addedAt().isBefore(Instant.EPOCH)
                 && !item.addedAt().isAfter(MAX_TIME);

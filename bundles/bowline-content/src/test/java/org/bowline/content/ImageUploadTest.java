@@ -122,6 +122,27 @@ class ImageUploadTest extends ContentSiteFixture {
     }
 
     @Test
+    void aSignatureWithoutAPlatformIsKeptBesideItsImage() throws Exception {
+        archive.list("", archive.image("amd64", APP));
+        archive.list("", archive.image("", BASE));
+
+        List<Image> images = upload("signed.tar", archive.tar()).images();
+
+        assertThat(images).flatMap(Image::platforms).containsExactly("linux/amd64");
+        assertThat(images).flatMap(Image::names).containsOnly("localhost/signed");
+    }
+
+    @Test
+    void anArchiveThatDecompressesToMoreThanTheStoreIsRefused() throws Exception {
+        Site.Node small = site.host("small", 8 << 20);
+        byte[] bomb = Zstd.compress(archive.save("app:1", new byte[20 << 20]).tar());
+        var file = new Uploads.Announced("app.tar.zst", OptionalLong.of(bomb.length), Optional.empty());
+
+        assertThatThrownBy(() -> small.uploads.take(file, 0, new ByteArrayInputStream(bomb), Site.ADMIN))
+                .hasMessageContaining("Decompressed it has more than");
+    }
+
+    @Test
     void aCompressedArchiveIsKeptOnceAndDecompressed() throws Exception {
         byte[] plain = archive.save("app:2", BASE, APP).tar();
 
@@ -159,6 +180,8 @@ class ImageUploadTest extends ContentSiteFixture {
         assertThat(upload("c", archive.tar()).kind()).isEqualTo(Kind.ARTIFACT);
         assertThat(upload("d", site).kind()).isEqualTo(Kind.FILE);
         assertThat(upload("e", Arrays.copyOf(chart, 20)).kind()).isEqualTo(Kind.FILE);
+        assertThat(upload("f", TestImages.tar(archive.files())).kind()).isEqualTo(Kind.FILE);
+        assertThat(upload("g", TestImages.gzip(Arrays.copyOf(TestImages.layer(1, 1), 300))).kind()).isEqualTo(Kind.FILE);
         assertThat(a.store.held()).contains(Site.digest(chart), Site.digest(site));
     }
 
@@ -180,7 +203,7 @@ class ImageUploadTest extends ContentSiteFixture {
 
         assertRefused(Arrays.copyOf(whole, 300_000), "ends too early");
         assertRefused(Arrays.copyOf(TestImages.gzip(whole), 300_000), "cannot be decompressed");
-        assertRefused(TestImages.tar(archive.files()), "lists no image");
+        assertRefused(TestImages.gzip(TestImages.tar(archive.files())), "upload it uncompressed");
         archive.files().remove(TestImages.path(TestImages.digest(APP)));
         assertRefused(archive.tar(), "lacks the blob " + TestImages.digest(APP));
     }
@@ -188,6 +211,14 @@ class ImageUploadTest extends ContentSiteFixture {
     @Test
     void aNameThatNoEngineCouldPullIsRefused() {
         assertRefused(archive.save("docker.io/x\"\n[[registry]]:1", APP).tar(), "not the name of an image");
+    }
+
+    @Test
+    void aManifestThatWouldFillTheHeapIsRefused() {
+        byte[] manifest = ("[" + "{},".repeat(1_300_000) + "{}]").getBytes(StandardCharsets.US_ASCII);
+        archive.list("app:1", archive.blob(TestImages.MANIFEST, manifest));
+
+        assertRefused(archive.tar(), "too much JSON");
     }
 
     @Test

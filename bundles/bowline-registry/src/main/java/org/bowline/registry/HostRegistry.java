@@ -120,7 +120,7 @@ public final class HostRegistry implements ImageRegistry {
 
     @Override
     public View view() {
-        return new View(address, problem, config.apply(), Mirrors.all(address, images.archives()));
+        return new View(address, problem, config.apply(), EngineConfigs.all(address, images.archives()));
     }
 
     @Override
@@ -139,7 +139,7 @@ public final class HostRegistry implements ImageRegistry {
         }
         Path file = Path.of(config.root(), mirror.path());
         String before = Files.exists(file) ? Files.readString(file, StandardCharsets.ISO_8859_1) : "";
-        if (!before.isBlank() && !before.startsWith(Mirrors.MARK) && !before.equals(mirror.text())) {
+        if (!before.isBlank() && !EngineConfigs.isUnchanged(before) && !before.equals(mirror.text())) {
             throw new RefusedException(Refusal.MIRROR_NOT_WRITTEN, mirror.path() + " has settings of your own");
         }
         try {

@@ -1,5 +1,10 @@
 package org.bowline.registry;
 
+import java.util.Map;
+import java.util.HashMap;
+import java.util.Collections;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.security.GeneralSecurityException;
 import java.util.HashSet;
 import java.util.List;
@@ -29,6 +34,7 @@ final class RegistryServer {
 
     private static final int MAX_THREADS = 64;
     private static final int MAX_REMOTE = 32; // connections; they leave threads to the engine on this host
+    private static final int MAX_PER_ADDRESS = 12; // podman pulls six layers at once
     private static final int IDLE = 30_000; // ms
 
     private final Server server;
@@ -85,21 +91,26 @@ final class RegistryServer {
     /** Closes connections from other hosts beyond the limit. Jetty reports each protocol on a socket apart. */
     private static final class RemoteLimit implements Connection.Listener {
 
-        private final Set<EndPoint> open = new HashSet<>(); // guarded by itself
+        private final Map<EndPoint, InetAddress> open = new HashMap<>(); // guarded by itself
 
         @Override
         public void onOpened(Connection connection) {
             if (connection.getEndPoint() instanceof SocketChannelEndPoint socket
-                    && !RegistryAccess.isLocal(socket.getRemoteSocketAddress())
-                    && !admit(socket)) {
+                    && socket.getRemoteSocketAddress() instanceof InetSocketAddress remote
+                    && !RegistryAccess.isLocal(remote)
+                    && !admit(socket, remote.getAddress())) {
                 socket.close();
             }
         }
 
-        private boolean admit(EndPoint socket) {
+        private boolean admit(EndPoint socket, InetAddress source) {
             synchronized (open) {
-                open.removeIf(other -> !other.isOpen());
-                return open.contains(socket) || open.size() < MAX_REMOTE && open.add(socket);
+                open.keySet().removeIf(other -> other == socket || !other.isOpen());
+                boolean fits = open.size() < MAX_REMOTE && Collections.frequency(open.values(), source) < MAX_PER_ADDRESS;
+                if (fits) {
+                    open.put(socket, source);
+                }
+                return fits;
             }
         }
     }

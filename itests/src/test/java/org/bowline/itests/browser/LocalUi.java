@@ -196,6 +196,11 @@ final class LocalUi {
         page.locator("input[type=file]" + kind).setInputFiles(file);
     }
 
+    /** Opens the section whose summary has that text. */
+    void unfold(String text) {
+        page.locator("summary").getByText(text).click();
+    }
+
     /** Lets a file fall onto the page, as a mouse that drags it does. */
     void drop(Path file) throws IOException {
         page.evaluate(

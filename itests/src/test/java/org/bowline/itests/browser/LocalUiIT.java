@@ -1,5 +1,6 @@
 package org.bowline.itests.browser;
 
+import org.bowline.testkit.TestImages;
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -252,6 +253,28 @@ class LocalUiIT {
 
     @Test
     @Order(12)
+    void theImagesOfAnArchiveAndTheRegistryAreShown() throws Exception {
+        byte[] base = TestImages.layer(20_000, 1);
+        TestImages images = new TestImages().save("quay.io/team/app:1.0", base, TestImages.layer(3000, 2)).save("redis:7", base);
+
+        a.upload(Files.write(folder.resolve("images.tar.gz"), TestImages.gzip(images.tar())));
+
+        a.see("verified, decompressed, replicated 2 of 2 hosts");
+        a.look("content-images");
+        b.press("quay.io/team/app:1.0, docker.io/library/redis:7");
+        b.see("Images in images.tar", "linux/amd64", "Pull by tag");
+        b.look("images");
+        b.press("Close");
+        b.press("Registry");
+        b.see("/etc/rancher/k3s/registries.yaml");
+        b.unfold("/etc/rancher/k3s/registries.yaml");
+        b.see("mirrors:", "system.apply is off");
+        b.look("registry");
+        b.press("Close");
+    }
+
+    @Test
+    @Order(13)
     void theFollowerUnlinksItselfFromTheUpperRight() {
         a.menu("Linked Edge Hosts");
         b.menu("Linked Edge Hosts");
@@ -266,7 +289,7 @@ class LocalUiIT {
     }
 
     @Test
-    @Order(13)
+    @Order(14)
     void stopTokenGenerationEndsTheLeaderStatus() {
         a.press("Stop token generation");
         a.see("Stop token generation?");

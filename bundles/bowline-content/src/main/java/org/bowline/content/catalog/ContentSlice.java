@@ -284,7 +284,7 @@ public final class ContentSlice {
             rest.remove(removed);
             preconditions.add(slice.unchanged(key, entry));
             if (rest.isEmpty()) {
-                ContentUse use = new ContentUse(clusters, releases);
+                ContentInUse use = new ContentInUse(clusters, releases);
                 use.requireUnused(removed);
                 preconditions.addAll(use.unchanged());
             }
@@ -322,7 +322,7 @@ public final class ContentSlice {
     /** Checks all items with that prefix, and removes as many as fit into one commit. */
     private List<CatalogItem> removeFirst(String prefix, List<Change> changes, List<Precondition> preconditions)
             throws RefusedException {
-        ContentUse use = new ContentUse(clusters, releases);
+        ContentInUse use = new ContentInUse(clusters, releases);
         preconditions.addAll(use.unchanged());
         List<CatalogItem> removed = new ArrayList<>();
         int bytes = 0;

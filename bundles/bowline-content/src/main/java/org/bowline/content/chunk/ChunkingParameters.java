@@ -80,7 +80,7 @@ public record ChunkingParameters(int way, int min, int average, int max) {
      * member. A truncated archive may have one more, before the member that it lacks.
      */
     public long maxShortChunks(long size) {
-        return way == BY_MEMBERS ? 2 + 2 * Math.min(size / TarPosition.LARGE, TarPosition.MAX_MEMBERS) : 1;
+        return way == BY_MEMBERS ? 2 + 2 * Math.min(size / TarMemberScanner.LARGE, TarMemberScanner.MAX_MEMBERS) : 1;
     }
 
     /** How many chunks a content of that size can have. */

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
  * after a restart {@link #replay} brings a new one to the same place. Not safe for use by several threads at once.
  */
 public final class Cutter {
-    private final TarPosition tar = new TarPosition();
+    private final TarMemberScanner tar = new TarMemberScanner();
     private @Nullable ChunkingParameters content; // chosen by the first chunk
     private ChunkingParameters member = ChunkingParameters.PLAIN; // of the large member that was entered last
     private boolean ended;

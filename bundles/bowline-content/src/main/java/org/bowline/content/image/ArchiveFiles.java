@@ -1,5 +1,8 @@
 package org.bowline.content.image;
 
+import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.StreamReadConstraints;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
@@ -20,6 +23,10 @@ import org.bowline.content.store.ContentJson;
 final class ArchiveFiles {
 
     private static final int MAX_JSON = 4 << 20; // bytes; the limit of the OCI Distribution Specification
+    private static final int MAX_TOKENS = 200_000; // of JSON; 4 MiB of empty objects would take all of the heap
+    private static final ObjectMapper JSON = new ObjectMapper(JsonFactory.builder()
+            .streamReadConstraints(StreamReadConstraints.builder().maxTokenCount(MAX_TOKENS).build())
+            .build());
 
     private final String name;
     private final ImageArchive.Source source;
@@ -62,9 +69,9 @@ final class ArchiveFiles {
             throw invalid("has a manifest of more than 4 MiB: " + shown(file));
         }
         try (InputStream in = open(file)) {
-            return ContentJson.MAPPER.readTree(in);
+            return JSON.readTree(in);
         } catch (JsonProcessingException e) {
-            throw invalid("has no JSON in " + shown(file));
+            throw invalid("has invalid or too much JSON in " + shown(file));
         }
     }
 

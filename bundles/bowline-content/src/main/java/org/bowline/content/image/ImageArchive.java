@@ -69,11 +69,15 @@ public final class ImageArchive {
     /**
      * Reads an archive and hashes all blobs; waits for the disk.
      *
-     * @param name of the file; an image without a name is called after it
+     * @param name of the file; an image without a name is named after it
+     * @return none if the archive has no list of images, so that it only begins like one
      * @throws RefusedException {@code IMAGE_INVALID}
      */
     public static List<Image> verify(String name, long size, Source source) throws IOException {
         ArchiveFiles files = new ArchiveFiles(name, size, source);
+        if (files.find("index.json").or(() -> files.find("manifest.json")).isEmpty()) {
+            return List.of();
+        }
         ImageArchive archive = new ImageArchive(name, files, source);
         for (ImageParts image : archive.found.values()) {
             for (ImageParts.Part part : image.parts.values()) {
@@ -95,21 +99,25 @@ public final class ImageArchive {
     private ImageArchive(String name, ArchiveFiles files, Source source) throws IOException {
         this.source = source;
         found = read(files, repository(name));
-        if (found.size() == 1) {
-            found.values().stream()
-                    .filter(image -> image.names.isEmpty())
-                    .forEach(image -> image.names.add(repository(name) + ":latest"));
+        if (found.values().stream().allMatch(image -> image.names.isEmpty())) {
+            String own = repository(name) + (found.size() == 1 ? ":latest" : ""); // several are pulled by digest
+            found.values().forEach(image -> image.names.add(own));
         }
         try {
             found.forEach((digest, image) -> images.add(image.image(digest)));
         } catch (IllegalArgumentException e) {
             throw files.invalid("has something that is " + e.getMessage());
         }
-        if (images.size() > Image.MAX_PER_ARCHIVE || images.toString().length() > MAX_TEXT) {
+        if (!fitInCatalog(images)) {
             throw files.invalid("has more than " + Image.MAX_PER_ARCHIVE + " images, or too many names for them");
         }
         found.values().forEach(image -> parts.putAll(image.parts));
         parts.forEach((digest, part) -> blobs.put(digest, part.blob()));
+    }
+
+    /** Whether one item of the catalog may have that many images and names. */
+    public static boolean fitInCatalog(List<Image> images) {
+        return images.size() <= Image.MAX_PER_ARCHIVE && images.toString().length() <= MAX_TEXT;
     }
 
     /** Docker 25 writes both lists, and leaves the first one empty for an image without a name. */

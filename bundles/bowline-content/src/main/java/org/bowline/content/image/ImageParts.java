@@ -46,9 +46,9 @@ final class ImageParts {
         return digest;
     }
 
-    /** Adds the platform that an image's configuration names. BuildKit gives its attestations the one "unknown". */
+    /** Adds the platform that an image's configuration names. Signatures have none, and attestations "unknown". */
     void addPlatform(JsonNode config) {
-        if (config.hasNonNull("architecture") && !config.path("os").asText().equals("unknown")) {
+        if (!config.path("architecture").asText("").isEmpty() && !config.path("os").asText().equals("unknown")) {
             platforms.add(Stream.of("os", "architecture", "variant")
                     .map(field -> config.path(field).asText(""))
                     .filter(text -> !text.isEmpty())

@@ -34,7 +34,7 @@ final class FileTypeDetector {
             return own;
         }
         byte[] plain = OuterCompression.peek(begin, PEEKED);
-        boolean tar = starts(plain, MAGIC_AT, ascii("ustar"));
+        boolean tar = plain.length >= TarHeader.BLOCK && starts(plain, MAGIC_AT, ascii("ustar"));
         if (tar && ImageArchive.beginsWith(plain)) {
             return Kind.IMAGE;
         }

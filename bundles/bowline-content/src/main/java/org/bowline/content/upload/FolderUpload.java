@@ -1,5 +1,6 @@
 package org.bowline.content.upload;
 
+import org.bowline.content.store.ByteSizes;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -34,7 +35,7 @@ final class FolderUpload {
     private static final int SHOWN = 100; // characters of a name that is refused
 
     /** A file whose chunks are stored; they follow those of the file before in the upload's list. */
-    record File(String name, Kind kind, Manifest manifest) {}
+    record File(String name, Kind kind, Manifest manifest, boolean decompressed) {}
 
     private final DiskContentStore store;
     private final UploadFiles directory;
@@ -100,18 +101,19 @@ final class FolderUpload {
         InputStream all = new SequenceInputStream(new ByteArrayInputStream(begin), content);
         Kind kind = FileTypeDetector.kind(begin);
         if (!FileTypeDetector.isCompressedImages(kind, begin)) {
-            files.add(new File(name, kind, cut(all, writer)));
+            files.add(new File(name, kind, cut(all, Long.MAX_VALUE, writer), false));
             return;
         }
         try (InputStream plain = OuterCompression.open(name, begin, all)) {
             String plainName = OuterCompression.plainName(name);
-            files.add(new File(ContentSlice.isName(plainName) ? plainName : name, Kind.IMAGE, cut(plain, writer)));
+            files.add(new File(ContentSlice.isName(plainName) ? plainName : name, Kind.IMAGE, cut(plain, store.space().free() + store.space().used(), writer), true));
         }
         all.transferTo(OutputStream.nullOutputStream()); // gzip ignores what follows its data
     }
 
-    private Manifest cut(InputStream content, ChunkWriter writer) throws IOException {
-        Cutting cut = new Cutting(writer);
+    /** @param most bytes; a small file can decompress to terabytes of zeros, which would never fill the store */
+    private Manifest cut(InputStream content, long most, ChunkWriter writer) throws IOException {
+        Cutting cut = new Cutting(writer, most);
         chunker.reset();
         chunker.feed(content, cut);
         chunker.finish(cut);
@@ -147,10 +149,12 @@ final class FolderUpload {
     private static final class Cutting implements Chunker.Sink {
         private final ChunkWriter writer;
         private final MessageDigest sha = Digests.start();
+        private final long most;
         private long size;
         private long chunks;
 
-        Cutting(ChunkWriter writer) {
+        Cutting(ChunkWriter writer, long most) {
+            this.most = most;
             this.writer = writer;
         }
 
@@ -163,6 +167,9 @@ final class FolderUpload {
         public void chunk(byte[] bytes, int off, int len) throws IOException {
             chunks++;
             size += len;
+            if (size > most) {
+                throw new RefusedException(Refusal.STORE_FULL, "Decompressed it has more than " + ByteSizes.text(most));
+            }
             writer.put(bytes, off, len);
         }
     }

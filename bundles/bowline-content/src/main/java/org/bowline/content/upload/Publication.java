@@ -77,6 +77,9 @@ final class Publication {
                 long start = offset;
                 Identified identified = identify(
                         file.name(), file.kind(), head.size(), at -> store.read(directory.chunks(), start + at));
+                if (file.decompressed() && identified.images().isEmpty()) {
+                    throw new RefusedException(Refusal.IMAGE_INVALID, file.name() + " begins like an archive of images, but lists none. If it is something else, upload it uncompressed");
+                }
                 named.add(item(head.content(), identified, write(head, chunks, manifests), actor));
                 offset += head.size();
             }
@@ -180,10 +183,10 @@ final class Publication {
     /** @throws RefusedException {@code IMAGE_INVALID} */
     private static Identified identify(String name, Kind kind, long size, ImageArchive.Source bytes)
             throws IOException {
-        if (kind != Kind.IMAGE) {
-            return new Identified(name, size, kind, List.of());
+        List<Image> images = kind == Kind.IMAGE ? ImageArchive.verify(name, size, bytes) : List.of();
+        if (images.isEmpty()) {
+            return new Identified(name, size, kind == Kind.IMAGE ? Kind.FILE : kind, images);
         }
-        List<Image> images = ImageArchive.verify(name, size, bytes);
         boolean runs = images.stream().anyMatch(image -> !image.platforms().isEmpty());
         return new Identified(name, size, runs ? Kind.IMAGE : Kind.ARTIFACT, images);
     }

@@ -113,16 +113,16 @@ class CutterTest {
 
     @Test
     void onlySoManyMembersAreFound() {
-        TarPosition position = new TarPosition();
+        TarMemberScanner position = new TarMemberScanner();
         byte[] member = Arrays.copyOf(TarHeader.of("large", MIB), 512 + MIB);
         int found = 0;
 
-        for (int i = 0; i < TarPosition.MAX_MEMBERS + 3; i++) {
+        for (int i = 0; i < TarMemberScanner.MAX_MEMBERS + 3; i++) {
             int at = position.pass(member, 0, member.length);
             found += position.isAtMemberStart() ? 1 : 0;
             position.pass(member, at, member.length - at);
         }
 
-        assertThat(found).isEqualTo(TarPosition.MAX_MEMBERS);
+        assertThat(found).isEqualTo(TarMemberScanner.MAX_MEMBERS);
     }
 }

@@ -15,14 +15,14 @@ import org.bowline.api.group.Slice;
  * releases, also a host that is linked tomorrow. Their slices are read as plain JSON, so that this module works with
  * any release of the modules that write them.
  */
-final class ContentUse {
+final class ContentInUse {
     private final Slice<JsonNode> clusters;
     private final Slice<JsonNode> releases;
     private final Optional<Entry<JsonNode>> cluster;
     private final Optional<Entry<JsonNode>> wanted;
     private final Optional<Entry<JsonNode>> rollout;
 
-    ContentUse(Slice<JsonNode> clusters, Slice<JsonNode> releases) {
+    ContentInUse(Slice<JsonNode> clusters, Slice<JsonNode> releases) {
         this.clusters = clusters;
         this.releases = releases;
         cluster = clusters.get("current");
@@ -38,7 +38,7 @@ final class ContentUse {
         if (names(wanted.map(Entry::value), item)) {
             throw inUse("The hosts of this group run " + item.name() + ", and one that is linked later will");
         }
-        if (names(rollout.map(Entry::value).filter(ContentUse::isUnderWay), item)) {
+        if (names(rollout.map(Entry::value).filter(ContentInUse::isUnderWay), item)) {
             throw inUse(rollout.orElseThrow().value().path("title").asText() + " is rolled out from " + item.name());
         }
     }

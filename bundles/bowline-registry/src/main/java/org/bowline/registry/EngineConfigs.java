@@ -1,5 +1,7 @@
 package org.bowline.registry;
 
+import org.bowline.base.hash.Sha256;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -8,14 +10,23 @@ import org.bowline.api.content.CatalogItem;
 import org.bowline.api.content.ImageRegistry.Mirror;
 
 /** The files that make container engines pull from this host's registry. */
-final class Mirrors {
+final class EngineConfigs {
 
-    /** The first line of each file that can have comments. */
-    static final String MARK = "# Written by Bowline: pull images from the registry of this host.\n";
+    private static final String MARK = "# Written by Bowline, which keeps this file as it is if you change it. ";
 
     private static final List<String> USUAL = List.of("docker.io", "ghcr.io", "quay.io", "registry.k8s.io");
 
-    private Mirrors() {}
+    private EngineConfigs() {}
+
+    /** Puts a comment with a hash before the text, so that a change by the operator shows. */
+    private static String marked(String text) {
+        return MARK + Sha256.hex(text.getBytes(StandardCharsets.ISO_8859_1)).substring(0, 8) + "\n" + text;
+    }
+
+    /** Whether a file is as Bowline wrote it. */
+    static boolean isUnchanged(String file) {
+        return file.equals(marked(file.substring(file.indexOf('\n') + 1)));
+    }
 
     /** @param address of the registry, with its port */
     static List<Mirror> all(String address, List<CatalogItem> archives) {
@@ -44,12 +55,12 @@ final class Mirrors {
                 """;
         String text = registries.stream()
                 .map(registry -> block.formatted(registry, address, Repository.asPath(registry)))
-                .collect(Collectors.joining("", MARK, ""));
+                .collect(Collectors.joining());
         return new Mirror(
                 "podman",
                 "/etc/containers/registries.conf.d/90-bowline.conf",
-                text,
-                "Write it again after you have uploaded an image of a registry that it does not name.");
+                marked(text),
+                "It takes the place of your own settings for the registries that it names. Write it again after you upload an image of another registry.");
     }
 
     private static Mirror containerd(String address) {
@@ -62,9 +73,9 @@ final class Mirrors {
         return new Mirror(
                 "containerd",
                 "/etc/containerd/certs.d/_default/hosts.toml",
-                MARK + text.formatted(address),
+                marked(text.formatted(address)),
                 "The section of the CRI registry in /etc/containerd/config.toml needs"
-                        + " config_path = \"/etc/containerd/certs.d\".");
+                        + " config_path = \"/etc/containerd/certs.d\". Registries without a folder of their own there are not asked any more.");
     }
 
     private static Mirror rancher(String engine, String address) {
@@ -76,7 +87,7 @@ final class Mirrors {
         return new Mirror(
                 engine,
                 "/etc/rancher/" + engine + "/registries.yaml",
-                MARK + text.formatted(address),
+                marked(text.formatted(address)),
                 "Restart " + engine + ". It needs version 1.26.15, 1.27.12, 1.28.8, 1.29.3 or later.");
     }
 

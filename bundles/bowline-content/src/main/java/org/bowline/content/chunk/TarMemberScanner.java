@@ -6,7 +6,7 @@ import org.bowline.base.archive.TarHeader;
  * Follows the headers of a tar archive to find the data of its large members. It refuses nothing: behind a header whose
  * size it cannot read, such as the end mark, it finds no more members. One thread.
  */
-final class TarPosition {
+final class TarMemberScanner {
     /** Bytes from which a member is large. */
     static final int LARGE = 1 << 20;
 
