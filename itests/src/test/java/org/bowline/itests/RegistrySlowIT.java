@@ -1,6 +1,5 @@
 package org.bowline.itests;
 
-import java.nio.file.StandardOpenOption;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -14,6 +13,7 @@ import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -250,9 +250,16 @@ class RegistrySlowIT {
         assertThat(files.resolve("root/etc/containers/registries.conf.d/90-bowline.conf"))
                 .content()
                 .contains("location = \"" + address + "/hub_5000\"");
-        assertThat(Shell.run(follower, "", "content:registry", "--write", "podman").exitCode()).isZero();
-        Files.writeString(files.resolve("root/etc/containers/registries.conf.d/90-bowline.conf"), "blocked = true\n", StandardOpenOption.APPEND);
-        assertThat(Shell.run(follower, "", "content:registry", "--write", "podman").errors()).contains("of your own");
+        assertThat(Shell.run(follower, "", "content:registry", "--write", "podman")
+                        .exitCode())
+                .isZero();
+        Files.writeString(
+                files.resolve("root/etc/containers/registries.conf.d/90-bowline.conf"),
+                "blocked = true\n",
+                StandardOpenOption.APPEND);
+        assertThat(Shell.run(follower, "", "content:registry", "--write", "podman")
+                        .errors())
+                .contains("of your own");
         assertThat(Shell.run(follower, "", "content:registry", "--write", "docker")
                         .errors())
                 .contains("of your own");

@@ -1,6 +1,5 @@
 package org.bowline.content;
 
-import org.bowline.content.image.ImageArchive;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.MappingIterator;
 import java.io.ByteArrayInputStream;
@@ -23,6 +22,7 @@ import org.bowline.api.content.Digest;
 import org.bowline.api.identity.HostId;
 import org.bowline.api.pairing.LinkParticipant;
 import org.bowline.content.catalog.ContentSlice;
+import org.bowline.content.image.ImageArchive;
 import org.bowline.content.store.ContentJson;
 import org.bowline.content.store.ContentReference;
 import org.bowline.content.store.DiskContentStore;

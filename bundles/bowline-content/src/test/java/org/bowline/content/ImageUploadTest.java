@@ -181,7 +181,9 @@ class ImageUploadTest extends ContentSiteFixture {
         assertThat(upload("d", site).kind()).isEqualTo(Kind.FILE);
         assertThat(upload("e", Arrays.copyOf(chart, 20)).kind()).isEqualTo(Kind.FILE);
         assertThat(upload("f", TestImages.tar(archive.files())).kind()).isEqualTo(Kind.FILE);
-        assertThat(upload("g", TestImages.gzip(Arrays.copyOf(TestImages.layer(1, 1), 300))).kind()).isEqualTo(Kind.FILE);
+        assertThat(upload("g", TestImages.gzip(Arrays.copyOf(TestImages.layer(1, 1), 300)))
+                        .kind())
+                .isEqualTo(Kind.FILE);
         assertThat(a.store.held()).contains(Site.digest(chart), Site.digest(site));
     }
 

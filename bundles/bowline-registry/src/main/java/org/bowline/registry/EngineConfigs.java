@@ -1,6 +1,5 @@
 package org.bowline.registry;
 
-import org.bowline.base.hash.Sha256;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Set;
@@ -8,6 +7,7 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.bowline.api.content.CatalogItem;
 import org.bowline.api.content.ImageRegistry.Mirror;
+import org.bowline.base.hash.Sha256;
 
 /** The files that make container engines pull from this host's registry. */
 final class EngineConfigs {

@@ -1,14 +1,12 @@
 package org.bowline.registry;
 
-import java.util.Map;
-import java.util.HashMap;
-import java.util.Collections;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.security.GeneralSecurityException;
-import java.util.HashSet;
+import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
-import java.util.Set;
+import java.util.Map;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManager;
 import org.bowline.api.identity.Identity;
@@ -106,7 +104,8 @@ final class RegistryServer {
         private boolean admit(EndPoint socket, InetAddress source) {
             synchronized (open) {
                 open.keySet().removeIf(other -> other == socket || !other.isOpen());
-                boolean fits = open.size() < MAX_REMOTE && Collections.frequency(open.values(), source) < MAX_PER_ADDRESS;
+                boolean fits =
+                        open.size() < MAX_REMOTE && Collections.frequency(open.values(), source) < MAX_PER_ADDRESS;
                 if (fits) {
                     open.put(socket, source);
                 }

@@ -1,6 +1,5 @@
 package org.bowline.itests.browser;
 
-import org.bowline.testkit.TestImages;
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -11,6 +10,7 @@ import org.bowline.itests.Agent;
 import org.bowline.itests.AgentFiles;
 import org.bowline.itests.Site;
 import org.bowline.itests.TestAgents;
+import org.bowline.testkit.TestImages;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
@@ -255,7 +255,9 @@ class LocalUiIT {
     @Order(12)
     void theImagesOfAnArchiveAndTheRegistryAreShown() throws Exception {
         byte[] base = TestImages.layer(20_000, 1);
-        TestImages images = new TestImages().save("quay.io/team/app:1.0", base, TestImages.layer(3000, 2)).save("redis:7", base);
+        TestImages images = new TestImages()
+                .save("quay.io/team/app:1.0", base, TestImages.layer(3000, 2))
+                .save("redis:7", base);
 
         a.upload(Files.write(folder.resolve("images.tar.gz"), TestImages.gzip(images.tar())));
 

@@ -96,7 +96,8 @@ final class RoleHosts implements AutoCloseable {
                 SECRET,
                 node.first(),
                 node.peer(),
-                nodes.stream().map(Node::peer).toList());
+                nodes.stream().map(Node::peer).toList(),
+ nodes.stream().map(Node::peer).toList());
     }
 
     @Override

@@ -15,6 +15,7 @@ import org.bowline.api.identity.HostId;
  * @param first whether this host is the one that begins the cluster; all others join it
  * @param self this host
  * @param nodes all that have joined or whose turn it is now, this host included, in their order
+ * @param planned the same with those that still wait for their turn
  */
 public record Assignment(
         String cluster,
@@ -23,9 +24,11 @@ public record Assignment(
         String secret,
         boolean first,
         Peer self,
-        List<Peer> nodes) {
+        List<Peer> nodes,
+        List<Peer> planned) {
     public Assignment {
         nodes = List.copyOf(nodes);
+        planned = List.copyOf(planned);
     }
 
     /**

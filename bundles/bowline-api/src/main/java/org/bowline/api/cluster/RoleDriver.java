@@ -1,5 +1,7 @@
 package org.bowline.api.cluster;
 
+import java.util.Map;
+import org.bowline.api.content.Kind;
 import java.io.IOException;
 import java.util.Optional;
 import org.bowline.api.content.Digest;
@@ -10,15 +12,24 @@ import org.osgi.annotation.versioning.ConsumerType;
  * Decides what a role in a cluster runs. The module of clusters finds drivers by whiteboard; a cluster names its driver
  * for all its life.
  *
- * <p>All calls of one driver come from one thread of that module, one after the other, except {@link #inspect},
- * {@link #admit} and {@link #expel}, which may come beside them. Each may take a minute; while it does, this host's
- * role waits and nothing else. Whatever it starts must outlive the driver's own module: after an update the new one is
- * asked to reconcile, and goes on with what runs.
+ * <p>{@link #reconcile} and {@link #stop} are called by one thread of that module, one after the other; all other calls
+ * may come beside them. Each may take a minute; while it does, this host's role waits and nothing else. Whatever a
+ * driver starts must outlive its own module: after an update the new one is asked to reconcile, and goes on with what
+ * runs.
  */
 @ConsumerType
 public interface RoleDriver {
     /** Its name, for ever: 1 to 32 of {@code a-z} and dash. */
     String name();
+
+    /**
+     * The kind of content that it is offered to run.
+     *
+     * @since 2.0
+     */
+    default Kind kind() {
+        return Kind.PROVIDER;
+    }
 
     /**
      * Looks at what a cluster is to run, before it is created.
@@ -31,8 +42,20 @@ public interface RoleDriver {
     String inspect(Optional<Digest> content) throws IOException;
 
     /**
+     * Looks whether this host could run content that {@link #inspect} has accepted. Called for a plan, on each host that
+     * it concerns, so it changes nothing, runs no code of the content, and takes a few seconds at most.
+     *
+     * @throws org.bowline.api.RefusedException is shown as something that is missing
+     * @since 2.0
+     */
+    default Preflight check(Placement planned) throws IOException {
+        return Preflight.PASSED;
+    }
+
+    /**
      * Makes this host match. Called again and again, also when nothing has changed: it starts what is missing, ends
-     * what is too much, and leaves alone what is right.
+     * what is too much, and leaves alone what is right. In an upgrade the content changes: the driver keeps the data, and
+     * answers that it runs only once the new version does.
      *
      * @return how far it is
      * @throws IOException if it cannot be made to match now; it is called again
@@ -41,6 +64,28 @@ public interface RoleDriver {
 
     /** What is wrong with what runs here; empty if all is well. Does not wait. */
     Optional<HealthCheck.Complaint> health();
+
+    /**
+     * Reads what the programs on this host have written; does not wait for more.
+     *
+     * @param lines how many at most: the last ones
+     * @param after the cursor of an earlier page, to get only what came since. It comes from a client; one that is empty
+     *     or makes no sense asks for the last lines
+     * @since 2.0
+     */
+    default LogPage logs(int lines, String after) throws IOException {
+        return LogPage.EMPTY;
+    }
+
+    /**
+     * Secrets by which a deployer reaches what runs on this host, such as a kubeconfig: texts by their names, 64 KiB in
+     * all.
+     *
+     * @since 2.0
+     */
+    default Map<String, String> credentials() throws IOException {
+        return Map.of();
+    }
 
     /**
      * Ends all that this driver runs here, and returns once it has ended; nothing to end is no error.

@@ -42,6 +42,17 @@ public record Image(List<String> names, Digest digest, List<String> platforms, l
         }
     }
 
+    /** The platform of this host, such as {@code linux/amd64}. */
+    public static String hostPlatform() {
+        String architecture = System.getProperty("os.arch");
+        return "linux/" + (architecture.equals("aarch64") ? "arm64" : architecture);
+    }
+
+    /** Whether it has layers for that platform, in any variant. */
+    public boolean supports(String platform) {
+        return platforms.stream().anyMatch(one -> one.equals(platform) || one.startsWith(platform + "/"));
+    }
+
     /** Completes a name as Docker and Kubernetes do: {@code nginx:1.27} is {@code docker.io/library/nginx:1.27}. */
     public static String fullName(String name) {
         int slash = name.indexOf('/');

@@ -1,5 +1,7 @@
 package org.bowline.api.content;
 
+import org.bowline.api.Reason;
+import org.bowline.api.Refusal;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.List;
@@ -17,6 +19,53 @@ public interface Images {
 
     /** The listed content that has images, the one that was listed last first. Some of it may not be here yet. */
     List<CatalogItem> archives();
+
+    /**
+     * The image that the registry serves under a name, as a manifest has it: {@code nginx}, {@code quay.io/team/app:1.0}
+     * or {@code app@sha256:…}. For the digest of one platform's manifest it is the image of which that is a part.
+     *
+     * @since 3.1
+     */
+    default Optional<Image> find(String name) throws IOException {
+        String[] parts = name.split("@", 2);
+        String full = Image.fullName(parts[0]);
+        String repository = Image.repository(full);
+        String tagged = repository + ":" + Image.tag(full).orElse("latest");
+        Optional<Image> withPart = Optional.empty();
+        for (CatalogItem archive : archives()) {
+            for (Image image : archive.images()) {
+                if (parts.length == 1 && image.names().contains(tagged)) {
+                    return Optional.of(image);
+                }
+                if (parts.length == 2 && image.names().stream().map(Image::repository).anyMatch(repository::equals)) {
+                    if (image.digest().value().equals(parts[1])) {
+                        return Optional.of(image);
+                    }
+                    if (withPart.isEmpty() && blobs(archive).keySet().stream().map(Digest::value).anyMatch(parts[1]::equals)) {
+                        withPart = Optional.of(image);
+                    }
+                }
+            }
+        }
+        return withPart;
+    }
+
+    /**
+     * Why this host cannot run the image of that name; empty if it can.
+     *
+     * @since 3.1
+     */
+    default Optional<Reason> cannotRun(String name) throws IOException {
+        Optional<Image> image = find(name);
+        if (image.isEmpty()) {
+            return Optional.of(new Reason(Refusal.IMAGE_MISSING, "No archive in the content has " + name));
+        }
+        return image.filter(found -> !found.supports(Image.hostPlatform()))
+                .map(found -> new Reason(
+                        Refusal.IMAGE_MISSING,
+                        "%s is for %s, but this host is %s"
+                                .formatted(name, String.join(", ", found.platforms()), Image.hostPlatform())));
+    }
 
     /**
      * The manifests, configurations and layers of all images in an archive.

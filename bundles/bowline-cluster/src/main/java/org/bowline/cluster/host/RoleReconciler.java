@@ -291,6 +291,7 @@ public final class RoleReconciler {
                         .filter(peer -> peer.host().equals(self))
                         .findFirst()
                         .orElseThrow(),
-                nodes);
+                nodes,
+                cluster.nodes().stream().map(snapshot::peer).toList());
     }
 }

@@ -1,5 +1,6 @@
 package org.bowline.cluster.process;
 
+import org.bowline.base.process.AgentRestart;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,7 +20,7 @@ import org.bowline.api.identity.Host;
 import org.bowline.api.peers.HealthCheck.Complaint;
 import org.bowline.cluster.process.provider.ProviderStore;
 import org.bowline.cluster.process.provider.ProviderStore.Unpacked;
-import org.bowline.cluster.process.run.FileTree;
+import org.bowline.base.process.FileTree;
 import org.bowline.cluster.process.run.PreparedCommand;
 import org.bowline.cluster.process.run.ProcessSpec;
 import org.bowline.cluster.process.run.ProcessSupervisor;
@@ -40,10 +41,7 @@ import org.osgi.service.component.annotations.Reference;
 public final class ProcessDriver implements RoleDriver {
     private static final Pattern ID = Pattern.compile("[A-Za-z0-9][A-Za-z0-9_-]{0,63}");
 
-    /** Files for the launcher: each has it start another home as soon as the agent has ended. */
-    private static final List<String> RESTARTS = List.of("next", "unwell");
-
-    private final Path releases;
+    private final Path agentData;
     private final Path nodes;
     private final ProviderStore providers;
     private final ProcessSupervisor supervisor;
@@ -56,7 +54,7 @@ public final class ProcessDriver implements RoleDriver {
     ProcessDriver(Host host, ContentStore store, SupervisionPolicy limits) throws IOException {
         Path folder = Files.createDirectories(host.data().resolve("cluster/process"));
         Files.setPosixFilePermissions(folder, PosixFilePermissions.fromString("rwx------"));
-        releases = host.data().resolve("releases");
+        agentData = host.data();
         nodes = folder.resolve("nodes");
         providers = new ProviderStore(store, folder.resolve("providers"));
         supervisor = new ProcessSupervisor(folder.resolve("run"), limits);
@@ -69,8 +67,7 @@ public final class ProcessDriver implements RoleDriver {
     }
 
     void close(boolean agentEnds) throws IOException {
-        // not if the agent ends only to start again from another home, on trial or back from one
-        if (agentEnds && RESTARTS.stream().noneMatch(file -> Files.exists(releases.resolve(file)))) {
+        if (agentEnds && !AgentRestart.isPending(agentData)) {
             supervisor.end();
         } else {
             supervisor.detach();

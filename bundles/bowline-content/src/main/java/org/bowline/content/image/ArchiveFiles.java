@@ -1,10 +1,10 @@
 package org.bowline.content.image;
 
 import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.StreamReadConstraints;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.core.StreamReadConstraints;
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.HashMap;
@@ -17,7 +17,6 @@ import org.bowline.api.content.Digest;
 import org.bowline.api.content.Image;
 import org.bowline.base.archive.TarIndex;
 import org.bowline.content.chunk.Digests;
-import org.bowline.content.store.ContentJson;
 
 /** The files in one archive of images. One thread; calls wait for the disk. */
 final class ArchiveFiles {
@@ -25,7 +24,8 @@ final class ArchiveFiles {
     private static final int MAX_JSON = 4 << 20; // bytes; the limit of the OCI Distribution Specification
     private static final int MAX_TOKENS = 200_000; // of JSON; 4 MiB of empty objects would take all of the heap
     private static final ObjectMapper JSON = new ObjectMapper(JsonFactory.builder()
-            .streamReadConstraints(StreamReadConstraints.builder().maxTokenCount(MAX_TOKENS).build())
+            .streamReadConstraints(
+                    StreamReadConstraints.builder().maxTokenCount(MAX_TOKENS).build())
             .build());
 
     private final String name;

@@ -48,7 +48,8 @@ final class ImageParts {
 
     /** Adds the platform that an image's configuration names. Signatures have none, and attestations "unknown". */
     void addPlatform(JsonNode config) {
-        if (!config.path("architecture").asText("").isEmpty() && !config.path("os").asText().equals("unknown")) {
+        if (!config.path("architecture").asText("").isEmpty()
+                && !config.path("os").asText().equals("unknown")) {
             platforms.add(Stream.of("os", "architecture", "variant")
                     .map(field -> config.path(field).asText(""))
                     .filter(text -> !text.isEmpty())

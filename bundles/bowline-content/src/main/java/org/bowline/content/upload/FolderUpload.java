@@ -1,6 +1,5 @@
 package org.bowline.content.upload;
 
-import org.bowline.content.store.ByteSizes;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -25,6 +24,7 @@ import org.bowline.content.chunk.Chunker;
 import org.bowline.content.chunk.Digests;
 import org.bowline.content.chunk.Manifest;
 import org.bowline.content.image.OuterCompression;
+import org.bowline.content.store.ByteSizes;
 import org.bowline.content.store.DiskContentStore;
 
 /**
@@ -106,7 +106,11 @@ final class FolderUpload {
         }
         try (InputStream plain = OuterCompression.open(name, begin, all)) {
             String plainName = OuterCompression.plainName(name);
-            files.add(new File(ContentSlice.isName(plainName) ? plainName : name, Kind.IMAGE, cut(plain, store.space().free() + store.space().used(), writer), true));
+            files.add(new File(
+                    ContentSlice.isName(plainName) ? plainName : name,
+                    Kind.IMAGE,
+                    cut(plain, store.space().free() + store.space().used(), writer),
+                    true));
         }
         all.transferTo(OutputStream.nullOutputStream()); // gzip ignores what follows its data
     }

@@ -78,7 +78,10 @@ final class Publication {
                 Identified identified = identify(
                         file.name(), file.kind(), head.size(), at -> store.read(directory.chunks(), start + at));
                 if (file.decompressed() && identified.images().isEmpty()) {
-                    throw new RefusedException(Refusal.IMAGE_INVALID, file.name() + " begins like an archive of images, but lists none. If it is something else, upload it uncompressed");
+                    throw new RefusedException(
+                            Refusal.IMAGE_INVALID,
+                            file.name()
+                                    + " begins like an archive of images, but lists none. If it is something else, upload it uncompressed");
                 }
                 named.add(item(head.content(), identified, write(head, chunks, manifests), actor));
                 offset += head.size();

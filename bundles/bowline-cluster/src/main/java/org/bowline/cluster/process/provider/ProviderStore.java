@@ -19,7 +19,7 @@ import org.bowline.base.archive.TarReader;
 import org.bowline.base.archive.TarReader.Member;
 import org.bowline.base.file.AtomicFiles;
 import org.bowline.base.hash.Sha256;
-import org.bowline.cluster.process.run.FileTree;
+import org.bowline.base.process.FileTree;
 
 /** Providers: archives in the content store, which are unpacked to be run. */
 public final class ProviderStore {

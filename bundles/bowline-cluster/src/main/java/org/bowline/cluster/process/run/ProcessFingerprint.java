@@ -1,11 +1,12 @@
 package org.bowline.cluster.process.run;
 
+import org.bowline.base.process.ProcessTable;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import org.bowline.cluster.process.run.ProcessTable.Row;
+import org.bowline.base.process.ProcessTable.Row;
 
 /**
  * By what a process is found again, also by another agent. Its number alone may belong to somebody else by then.

@@ -1,5 +1,6 @@
 package org.bowline.cluster.process.run;
 
+import org.bowline.base.process.FileTree;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;

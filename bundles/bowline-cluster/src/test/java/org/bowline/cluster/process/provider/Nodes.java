@@ -27,6 +27,6 @@ public final class Nodes {
     }
 
     public static Assignment assign(String cluster, Optional<Digest> content, Peer self, List<Peer> nodes) {
-        return new Assignment(cluster, "site", content, SECRET, self.equals(nodes.get(0)), self, nodes);
+        return new Assignment(cluster, "site", content, SECRET, self.equals(nodes.get(0)), self, nodes, nodes);
     }
 }

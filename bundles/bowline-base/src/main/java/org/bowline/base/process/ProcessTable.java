@@ -1,4 +1,4 @@
-package org.bowline.cluster.process.run;
+package org.bowline.base.process;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -15,7 +15,7 @@ import java.util.Optional;
  * process belongs nor whether it is dead and only not buried yet, and tells the time of its start by a clock that may
  * be set.
  */
-final class ProcessTable {
+public final class ProcessTable {
     private static final Path PROC = Path.of("/proc");
     private static final Path BOOT = PROC.resolve("sys/kernel/random/boot_id");
     private static final int STARTED = 19; // fields behind the name, as in proc(5), less 3
@@ -28,19 +28,19 @@ final class ProcessTable {
      * @param state one letter
      * @param started clock ticks since the machine's start
      */
-    record Row(long pid, char state, long parent, long session, long started) {
-        boolean alive() {
+    public record Row(long pid, char state, long parent, long session, long started) {
+        public boolean alive() {
             return state != 'Z' && state != 'X';
         }
     }
 
     /** Names the time since the machine's start. */
-    static String boot() throws IOException {
+    public static String boot() throws IOException {
         return Files.readString(BOOT).strip();
     }
 
     /** That process, if there is one. */
-    static Optional<Row> row(long pid) {
+    public static Optional<Row> row(long pid) {
         try {
             return Optional.of(parse(pid, Files.readString(PROC.resolve(pid + "/stat"), StandardCharsets.ISO_8859_1)));
         } catch (IOException e) {
@@ -48,7 +48,7 @@ final class ProcessTable {
         }
     }
 
-    static List<Row> all() throws IOException {
+    public static List<Row> all() throws IOException {
         List<Row> rows = new ArrayList<>();
         try (DirectoryStream<Path> numbers = Files.newDirectoryStream(PROC, "[0-9]*")) {
             for (Path each : numbers) {
@@ -61,7 +61,7 @@ final class ProcessTable {
     }
 
     /** Those of the processes that were given that variable, as {@code NAME=value}. */
-    static List<Long> with(String variable, List<Row> rows) {
+    public static List<Long> with(String variable, List<Row> rows) {
         List<Long> found = new ArrayList<>();
         for (Row row : rows) {
             try {

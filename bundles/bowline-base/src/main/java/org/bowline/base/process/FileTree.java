@@ -1,4 +1,4 @@
-package org.bowline.cluster.process.run;
+package org.bowline.base.process;
 
 import java.io.IOException;
 import java.nio.file.Files;

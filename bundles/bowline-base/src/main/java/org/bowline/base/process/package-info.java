@@ -1,0 +1,5 @@
+/** What drivers need to run programs on a Linux host. */
+@NullMarked
+package org.bowline.base.process;
+
+import org.jspecify.annotations.NullMarked;
