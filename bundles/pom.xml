@@ -21,6 +21,7 @@
     <module>bowline-group</module>
     <module>bowline-local-ui</module>
     <module>bowline-cluster</module>
+    <module>bowline-driver-process</module>
     <module>bowline-update</module>
     <module>bowline-content</module>
     <module>bowline-registry</module>

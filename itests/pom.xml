@@ -129,7 +129,7 @@
     </dependency>
     <dependency>
       <groupId>org.bowline</groupId>
-      <artifactId>bowline-cluster</artifactId>
+      <artifactId>bowline-driver-process</artifactId>
       <version>${project.version}</version>
       <scope>runtime</scope>
     </dependency>

@@ -72,6 +72,7 @@
             <feature>bowline-content</feature>
             <feature>bowline-settings</feature>
             <feature>bowline-cluster</feature>
+            <feature>bowline-driver-process</feature>
             <feature>bowline-update</feature>
             <feature>bowline-rest</feature>
             <feature>bowline-local-ui</feature>

@@ -94,8 +94,13 @@
 
   <feature name="bowline-cluster" version="${project.version}" description="Roles in a cluster, and what they run">
     <feature version="${project.version}" dependency="true">bowline-api</feature>
-    <bundle dependency="true">mvn:org.yaml/snakeyaml/${version.snakeyaml}</bundle>
     <bundle>mvn:org.bowline/bowline-cluster/${project.version}</bundle>
+  </feature>
+
+  <feature name="bowline-driver-process" version="${project.version}" description="Runs a role as a process">
+    <feature version="${project.version}" dependency="true">bowline-api</feature>
+    <bundle dependency="true">mvn:org.yaml/snakeyaml/${version.snakeyaml}</bundle>
+    <bundle>mvn:org.bowline/bowline-driver-process/${project.version}</bundle>
   </feature>
 
   <feature name="bowline-update" version="${project.version}" description="Releases and rollouts">

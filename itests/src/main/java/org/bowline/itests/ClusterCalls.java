@@ -96,7 +96,7 @@ public final class ClusterCalls {
 
     /** Number of the process that a host runs for its cluster; zero if there is none. */
     public static long process(Agent agent) throws IOException {
-        Path note = agent.base().resolve("data/cluster/process/run/process.json");
+        Path note = agent.base().resolve("data/process/run/process.json");
         return Files.exists(note)
                 ? JSON.readTree(note.toFile()).at("/trace/pid").asLong()
                 : 0;

@@ -44,6 +44,7 @@ class ArchitectureTest {
             Map.entry("settings", 5),
             Map.entry("cluster", 6),
             Map.entry("update", 6),
+            Map.entry("driver", 7),
             Map.entry("rest", 7),
             Map.entry("registry", 7),
             Map.entry("local-ui", 7),
@@ -140,7 +141,7 @@ class ArchitectureTest {
     }
 
     private static int layer(String module) {
-        Integer layer = LAYERS.get(module.replaceFirst("^transport-.*", "transport"));
+        Integer layer = LAYERS.get(module.replaceFirst("^(transport|driver)-.*", "$1"));
         assertThat(layer).as("layer of " + module).isNotNull();
         return layer;
     }

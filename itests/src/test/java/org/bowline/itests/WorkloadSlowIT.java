@@ -104,7 +104,7 @@ class WorkloadSlowIT {
     @Test
     @Order(2)
     void updatesOfModulesEndNoProcess() throws Exception {
-        for (String module : List.of("bowline-cluster", TestAgents.transportFeature())) {
+        for (String module : List.of("bowline-cluster", "bowline-driver-process", TestAgents.transportFeature())) {
             String version = "0.1." + ++sequence;
             rollouts.all(releases.next(module, version, sequence));
 
@@ -167,7 +167,7 @@ class WorkloadSlowIT {
             Site.await(
                     agent.name() + " keeps nothing",
                     Site.SOON,
-                    () -> !Files.exists(agent.base().resolve("data/cluster/process/nodes")));
+                    () -> !Files.exists(agent.base().resolve("data/process/nodes")));
             assertThat(ClusterCalls.process(agent)).isZero();
         }
         assertThatThrownBy(() -> read(page)).isInstanceOf(ConnectException.class);

@@ -51,6 +51,7 @@ public class ModuleReplacementIT {
             "bowline-content",
             "bowline-settings",
             "bowline-cluster",
+            "bowline-driver-process",
             "bowline-update",
             "bowline-rest",
             "bowline-local-ui",

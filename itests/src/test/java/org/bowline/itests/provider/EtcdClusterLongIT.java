@@ -162,7 +162,7 @@ class EtcdClusterLongIT {
 
     private static void assertNothingRuns(Agent agent) throws IOException {
         assertThat(ClusterCalls.process(agent)).as("process of " + agent.name()).isZero();
-        assertThat(agent.base().resolve("data/cluster/process/nodes")).doesNotExist();
+        assertThat(agent.base().resolve("data/process/nodes")).doesNotExist();
         etcd(agent).awaitFree();
     }
 }

@@ -114,6 +114,6 @@ class EtcdProviderSlowIT {
 
     private static void assertFree(Node node) throws IOException {
         etcd(node).awaitFree();
-        assertThat(node.data().resolve("cluster/process/nodes")).doesNotExist();
+        assertThat(node.data().resolve("process/nodes")).doesNotExist();
     }
 }

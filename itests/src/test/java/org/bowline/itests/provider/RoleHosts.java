@@ -15,7 +15,7 @@ import org.bowline.api.cluster.RoleDriver;
 import org.bowline.api.cluster.RoleState;
 import org.bowline.api.content.Digest;
 import org.bowline.api.identity.HostId;
-import org.bowline.cluster.process.ProcessDriver;
+import org.bowline.driver.process.ProcessDriver;
 import org.bowline.itests.ProviderFile;
 import org.bowline.itests.Site;
 import org.bowline.testkit.MemoryContentStore;

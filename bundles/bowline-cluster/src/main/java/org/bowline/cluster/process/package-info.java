@@ -1,5 +1,0 @@
-/** The driver of those roles that are a process on the host. */
-@NullMarked
-package org.bowline.cluster.process;
-
-import org.jspecify.annotations.NullMarked;

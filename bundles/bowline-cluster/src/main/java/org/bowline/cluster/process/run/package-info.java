@@ -1,5 +1,0 @@
-/** Keeps one process running, whoever started it: an agent may die and be replaced meanwhile. */
-@NullMarked
-package org.bowline.cluster.process.run;
-
-import org.jspecify.annotations.NullMarked;

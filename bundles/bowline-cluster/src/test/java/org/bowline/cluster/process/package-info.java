@@ -1,4 +1,0 @@
-@NullMarked
-package org.bowline.cluster.process;
-
-import org.jspecify.annotations.NullMarked;

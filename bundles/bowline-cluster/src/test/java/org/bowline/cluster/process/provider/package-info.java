@@ -1,4 +1,0 @@
-@NullMarked
-package org.bowline.cluster.process.provider;
-
-import org.jspecify.annotations.NullMarked;

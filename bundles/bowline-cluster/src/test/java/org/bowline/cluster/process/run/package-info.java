@@ -1,4 +1,0 @@
-@NullMarked
-package org.bowline.cluster.process.run;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,156 @@
+package org.bowline.driver.process;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import org.bowline.api.Refusal;
+import org.bowline.api.RefusedException;
+import org.bowline.api.cluster.Assignment;
+import org.bowline.api.cluster.RoleDriver;
+import org.bowline.api.cluster.RoleState;
+import org.bowline.api.content.ContentStore;
+import org.bowline.api.content.Digest;
+import org.bowline.api.identity.Host;
+import org.bowline.api.peers.HealthCheck.Complaint;
+import org.bowline.base.process.AgentRestart;
+import org.bowline.base.process.FileTree;
+import org.bowline.driver.process.provider.ProviderStore;
+import org.bowline.driver.process.provider.ProviderStore.Unpacked;
+import org.bowline.driver.process.run.PreparedCommand;
+import org.bowline.driver.process.run.ProcessSpec;
+import org.bowline.driver.process.run.ProcessSupervisor;
+import org.bowline.driver.process.run.SupervisionPolicy;
+import org.osgi.framework.Bundle;
+import org.osgi.framework.BundleContext;
+import org.osgi.service.component.annotations.Activate;
+import org.osgi.service.component.annotations.Component;
+import org.osgi.service.component.annotations.Deactivate;
+import org.osgi.service.component.annotations.Reference;
+
+/**
+ * Runs a role as a process on the host, as a provider says: a content bundle with a {@code provider.yaml}. The process
+ * outlives this module, an agent that is killed and one that starts as another release, and ends with an agent that is
+ * stopped. Needs Linux.
+ */
+@Component
+public final class ProcessDriver implements RoleDriver {
+    private static final Pattern ID = Pattern.compile("[A-Za-z0-9][A-Za-z0-9_-]{0,63}");
+
+    private final Path agentData;
+    private final Path nodes;
+    private final ProviderStore providers;
+    private final ProcessSupervisor supervisor;
+
+    @Activate
+    public ProcessDriver(@Reference Host host, @Reference ContentStore store) throws IOException {
+        this(host, store, SupervisionPolicy.USUAL);
+    }
+
+    ProcessDriver(Host host, ContentStore store, SupervisionPolicy limits) throws IOException {
+        Path folder = Files.createDirectories(host.data().resolve("process"));
+        Files.setPosixFilePermissions(folder, PosixFilePermissions.fromString("rwx------"));
+        agentData = host.data();
+        nodes = folder.resolve("nodes");
+        providers = new ProviderStore(store, folder.resolve("providers"));
+        supervisor = new ProcessSupervisor(folder.resolve("run"), limits);
+    }
+
+    /** An update, of this module or of the whole agent, is nothing that the process notices. */
+    @Deactivate
+    void deactivate(BundleContext context) throws IOException {
+        close(context.getBundle(0).getState() == Bundle.STOPPING);
+    }
+
+    void close(boolean agentEnds) throws IOException {
+        if (agentEnds && !AgentRestart.isPending(agentData)) {
+            supervisor.end();
+        } else {
+            supervisor.detach();
+        }
+    }
+
+    @Override
+    public String name() {
+        return "process";
+    }
+
+    @Override
+    public String inspect(Optional<Digest> content) throws IOException {
+        return providers.read(required(content)).title();
+    }
+
+    private static Digest required(Optional<Digest> content) throws RefusedException {
+        return content.orElseThrow(() -> new RefusedException(
+                Refusal.PROVIDER_INVALID, "A provider has to be named: a content bundle with a provider.yaml"));
+    }
+
+    @Override
+    public RoleState reconcile(Assignment wanted) throws IOException {
+        Path data = data(wanted);
+        if (!FileTree.beside(data).isEmpty()) {
+            supervisor.stop(); // it is another cluster's
+            FileTree.deleteOthers(data);
+        }
+        Unpacked unpacked = providers.unpacked(required(wanted.content()));
+        FileTree.deleteOthers(unpacked.files());
+        Optional<ProcessSpec> spec = unpacked.provider().spec(wanted, unpacked.files(), data);
+        if (spec.isEmpty()) {
+            supervisor.stop();
+            return RoleState.running(Map.of());
+        }
+        return supervisor.run(spec.get());
+    }
+
+    /** The id of a cluster comes from another host, and becomes the name of a folder here. */
+    private Path data(Assignment assignment) {
+        if (!ID.matcher(assignment.cluster()).matches()) {
+            throw new IllegalArgumentException("not the id of a cluster");
+        }
+        return nodes.resolve(assignment.cluster());
+    }
+
+    @Override
+    public Optional<Complaint> health() {
+        return supervisor.complaint();
+    }
+
+    @Override
+    public void stop(boolean erase) throws IOException {
+        supervisor.stop();
+        if (erase) {
+            FileTree.delete(nodes);
+            providers.clear();
+            supervisor.erase();
+        }
+    }
+
+    @Override
+    public void admit(Assignment own, Assignment.Peer node) throws IOException {
+        Unpacked unpacked = providers.unpacked(required(own.content()));
+        run("admit", unpacked.provider().admission(own, node, unpacked.files(), data(own)), own, node);
+    }
+
+    @Override
+    public void expel(Assignment own, Assignment.Peer node) throws IOException {
+        Unpacked unpacked = providers.unpacked(required(own.content()));
+        run("expel", unpacked.provider().expulsion(own, node, unpacked.files(), data(own)), own, node);
+    }
+
+    private void run(String event, Optional<PreparedCommand> command, Assignment own, Assignment.Peer node)
+            throws IOException {
+        if (command.isEmpty()) {
+            return;
+        }
+        try {
+            supervisor.runCommand(command.get(), data(own), event + "-" + node.host(), own.secret());
+        } catch (IOException e) {
+            throw new IOException(
+                    "what this host runs could not %s %s: %s".formatted(event, node.name(), e.getMessage()), e);
+        }
+    }
+}

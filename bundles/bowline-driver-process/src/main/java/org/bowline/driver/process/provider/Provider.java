@@ -1,0 +1,58 @@
+package org.bowline.driver.process.provider;
+
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import org.bowline.api.cluster.Assignment;
+import org.bowline.api.cluster.Assignment.Peer;
+import org.bowline.api.cluster.NodeRole;
+import org.bowline.driver.process.run.PreparedCommand;
+import org.bowline.driver.process.run.ProcessSpec;
+
+/**
+ * What the roles of a cluster run.
+ *
+ * @param name of it
+ * @param version of it
+ * @param lists texts about the nodes, by the names of their variables
+ * @param roles what a node does; a role that is not there runs nothing
+ */
+public record Provider(String name, String version, Map<String, NodeList> lists, Map<NodeRole, RoleCommands> roles) {
+    public Provider {
+        lists = Map.copyOf(lists);
+        roles = Map.copyOf(roles);
+    }
+
+    /** For people. */
+    public String title() {
+        return name + " " + version;
+    }
+
+    /**
+     * What that assignment means on this host; empty if its role runs nothing.
+     *
+     * @param files what came with the provider
+     * @param data the node's own folder
+     */
+    public Optional<ProcessSpec> spec(Assignment own, Path files, Path data) {
+        TemplateVariables values = new TemplateVariables(own, Optional.empty(), files, data, lists);
+        return Optional.ofNullable(roles.get(own.self().role())).map(role -> role.spec(title(), values));
+    }
+
+    /** What this control-plane node does before that node comes; empty if that is nothing. */
+    public Optional<PreparedCommand> admission(Assignment own, Peer node, Path files, Path data) {
+        return command(RoleCommands::admit, own, node, files, data);
+    }
+
+    /** What this control-plane node does when that node goes; empty if that is nothing. */
+    public Optional<PreparedCommand> expulsion(Assignment own, Peer node, Path files, Path data) {
+        return command(RoleCommands::expel, own, node, files, data);
+    }
+
+    private Optional<PreparedCommand> command(
+            Function<RoleCommands, Optional<CommandTemplate>> which, Assignment own, Peer node, Path files, Path data) {
+        TemplateVariables values = new TemplateVariables(own, Optional.of(node), files, data, lists);
+        return Optional.ofNullable(roles.get(node.role())).flatMap(which).map(command -> command.fill(values::value));
+    }
+}

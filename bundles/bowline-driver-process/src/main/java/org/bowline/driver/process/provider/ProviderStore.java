@@ -1,0 +1,157 @@
+package org.bowline.driver.process.provider;
+
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.security.DigestInputStream;
+import java.security.MessageDigest;
+import java.util.Optional;
+import org.bowline.api.Refusal;
+import org.bowline.api.RefusedException;
+import org.bowline.api.content.ContentStore;
+import org.bowline.api.content.Digest;
+import org.bowline.base.archive.TarReader;
+import org.bowline.base.archive.TarReader.Member;
+import org.bowline.base.file.AtomicFiles;
+import org.bowline.base.hash.Sha256;
+import org.bowline.base.process.FileTree;
+
+/** Providers: archives in the content store, which are unpacked to be run. */
+public final class ProviderStore {
+    /** The first member of the archive. */
+    static final String MANIFEST = "provider.yaml";
+
+    private static final long RESERVE = 16 << 20; // bytes
+
+    private final ContentStore store;
+    private final Path folder;
+    private Optional<Unpacked> last = Optional.empty();
+
+    /** @param folder of its own */
+    public ProviderStore(ContentStore store, Path folder) {
+        this.store = store;
+        this.folder = folder;
+    }
+
+    /**
+     * A provider that is unpacked.
+     *
+     * @param files the folder with all that came with it
+     */
+    public record Unpacked(Digest content, Provider provider, Path files) {}
+
+    static RefusedException invalid(String detail) {
+        return new RefusedException(Refusal.PROVIDER_INVALID, detail);
+    }
+
+    private static TarReader archive(InputStream in) {
+        return new TarReader(in, wrong -> invalid("The archive " + wrong));
+    }
+
+    /**
+     * Reads a provider, and looks at all that came with it.
+     *
+     * @throws RefusedException {@code PROVIDER_INVALID}, {@code CONTENT_NOT_HERE}
+     */
+    public Provider read(Digest content) throws IOException {
+        try (InputStream in = new StoreInputStream(store, content)) {
+            TarReader archive = archive(in);
+            Provider provider = ProviderYaml.parse(manifest(archive));
+            while (archive.next().isPresent()) {
+                archive.skip();
+            }
+            return provider;
+        } catch (IOException e) {
+            if (e instanceof RefusedException || store.size(content).isPresent()) {
+                throw e;
+            }
+            throw new RefusedException(Refusal.CONTENT_NOT_HERE, "It was removed while it was read", e);
+        }
+    }
+
+    /** The same, unpacked; that is done once. */
+    public synchronized Unpacked unpacked(Digest content) throws IOException {
+        if (last.filter(one -> one.content().equals(content)).isEmpty()) {
+            Path files = folder.resolve(content.hex());
+            if (!Files.isDirectory(files)) {
+                read(content); // nothing of a bad one is written
+                unpack(content, files);
+            }
+            byte[] manifest = Files.readAllBytes(files.resolve(MANIFEST));
+            last = Optional.of(new Unpacked(content, ProviderYaml.parse(manifest), files));
+        }
+        return last.get();
+    }
+
+    /** Deletes all that is unpacked. */
+    public synchronized void clear() throws IOException {
+        last = Optional.empty();
+        FileTree.delete(folder);
+    }
+
+    private static byte[] manifest(TarReader archive) throws IOException {
+        Optional<Member> first = archive.next();
+        if (first.filter(member -> member.path().equals(MANIFEST) && !member.folder())
+                .isEmpty()) {
+            throw invalid("The archive does not begin with " + MANIFEST);
+        }
+        if (first.get().size() > ProviderYaml.LONGEST) {
+            throw invalid("The archive has a %s of more than %d KiB".formatted(MANIFEST, ProviderYaml.LONGEST >> 10));
+        }
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        archive.copy(bytes);
+        return bytes.toByteArray();
+    }
+
+    /** Its folder gets its name when all of it is on the disk, so a power cut leaves no part of it there. */
+    private void unpack(Digest content, Path files) throws IOException {
+        Path unfinished = folder.resolve("unpacking");
+        FileTree.delete(unfinished);
+        Files.createDirectories(unfinished);
+        requireSpace(store.size(content).orElse(0L));
+        MessageDigest hash = Sha256.digest();
+        try (InputStream in = new DigestInputStream(store.open(content, 0), hash)) {
+            TarReader archive = archive(in);
+            Files.write(unfinished.resolve(MANIFEST), manifest(archive));
+            Optional<Member> member = archive.next();
+            while (member.isPresent()) {
+                write(archive, member.get(), unfinished.resolve(member.get().path()));
+                member = archive.next();
+            }
+            in.transferTo(OutputStream.nullOutputStream());
+        }
+        if (!Sha256.hex(hash).equals(content.hex())) {
+            throw new IOException("the store gave other bytes than those of " + content);
+        }
+        AtomicFiles.force(unfinished.resolve(MANIFEST));
+        AtomicFiles.force(unfinished);
+        AtomicFiles.move(unfinished, files);
+    }
+
+    private void requireSpace(long bytes) throws IOException {
+        long free = Files.getFileStore(folder).getUsableSpace();
+        if (free < bytes + RESERVE) {
+            throw new IOException("the provider takes %d MB on the disk, of which %d MB are free"
+                    .formatted((bytes + RESERVE) >> 20, free >> 20));
+        }
+    }
+
+    private static void write(TarReader archive, Member member, Path target) throws IOException {
+        if (member.folder()) {
+            Files.createDirectories(target);
+            return;
+        }
+        Files.createDirectories(target.getParent());
+        try (OutputStream out = Files.newOutputStream(target, StandardOpenOption.CREATE_NEW)) {
+            archive.copy(out);
+        }
+        Files.setPosixFilePermissions(
+                target, PosixFilePermissions.fromString(member.executable() ? "rwx------" : "rw-------"));
+        AtomicFiles.force(target);
+    }
+}

@@ -1,0 +1,135 @@
+package org.bowline.driver.process.provider;
+
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
+import org.bowline.base.archive.TarReader;
+import org.bowline.driver.process.provider.RoleCommands.Health;
+import org.bowline.driver.process.run.ProcessSpec.Stop;
+import org.yaml.snakeyaml.nodes.Node;
+import org.yaml.snakeyaml.nodes.ScalarNode;
+import org.yaml.snakeyaml.nodes.SequenceNode;
+
+/** Reads what the nodes of one role do. */
+final class RoleYaml {
+    private static final Duration MINUTE = Duration.ofMinutes(1);
+    private static final Duration HOUR = Duration.ofHours(1);
+    private static final Duration HEALTH_PAUSE = Duration.ofSeconds(5);
+    private static final Duration HEALTH_TIMEOUT = Duration.ofSeconds(10);
+    private static final Stop STOP = new Stop("TERM", Duration.ofSeconds(10));
+    private static final Pattern SIGNAL = Pattern.compile("TERM|INT|QUIT|HUP|USR1|USR2");
+    private static final Pattern FACT = Pattern.compile("[a-z][a-z0-9-]{0,31}");
+    private static final int MOST_FACTS = 4;
+
+    /** Of an environment variable; by one the agent finds its processes again. */
+    private static final Pattern VARIABLE = Pattern.compile("(?!BOWLINE_PROCESS$)[A-Za-z_][A-Za-z0-9_]{0,127}");
+
+    private final YamlSection role;
+    private final Set<String> variables;
+    private final Map<String, Template> environment;
+
+    private RoleYaml(YamlSection role, Set<String> variables) {
+        this.role = role;
+        this.variables = variables;
+        this.environment = templates(role, "env", VARIABLE, variables);
+    }
+
+    /** @param lists names of the texts about nodes, which are variables too */
+    static RoleCommands read(YamlSection role, Set<String> lists) {
+        RoleYaml yaml = new RoleYaml(role, TemplateVariables.names(false, lists));
+        Set<String> withPeer = TemplateVariables.names(true, lists);
+        return role.end(new RoleCommands(
+                templates(role, "files", TarReader.PATH, yaml.variables),
+                yaml.command("prepare", yaml.variables, HOUR),
+                yaml.start(),
+                yaml.health(),
+                yaml.stop(),
+                yaml.command("admit", withPeer, MINUTE),
+                yaml.command("expel", withPeer, MINUTE),
+                yaml.facts()));
+    }
+
+    private CommandTemplate start() {
+        role.require("start");
+        YamlSection section = role.section("start", "run").orElseThrow();
+        return section.end(command(section, variables, Duration.ZERO, Duration.ZERO));
+    }
+
+    private Optional<Health> health() {
+        return role.section("health", "run")
+                .map(section -> section.end(new Health(
+                        command(section, variables, HEALTH_TIMEOUT, MINUTE),
+                        section.duration("every", HEALTH_PAUSE, HOUR),
+                        section.duration("patience", Duration.ZERO, HOUR))));
+    }
+
+    private Stop stop() {
+        return role.section("stop").map(RoleYaml::stop).orElse(STOP);
+    }
+
+    private static Stop stop(YamlSection section) {
+        boolean named = section.find("signal").isPresent();
+        return section.end(new Stop(
+                named ? section.text("signal", SIGNAL, "one of " + SIGNAL) : STOP.signal(),
+                section.duration("within", STOP.within(), Stop.LONGEST)));
+    }
+
+    /** Everybody who may look at the cluster sees them. */
+    private Map<String, Template> facts() {
+        Set<String> open = new TreeSet<>(variables);
+        open.remove(TemplateVariables.SECRET);
+        Map<String, Template> facts = templates(role, "facts", FACT, open);
+        if (facts.size() > MOST_FACTS) {
+            throw YamlFault.at(role.require("facts"), "facts: at most " + MOST_FACTS);
+        }
+        return facts;
+    }
+
+    private static Map<String, Template> templates(
+            YamlSection section, String key, Pattern names, Set<String> variables) {
+        Map<String, Template> templates = new HashMap<>();
+        section.section(key)
+                .ifPresent(texts -> texts.all(names)
+                        .forEach((name, text) ->
+                                templates.put(name, Template.of(YamlSection.scalar(name, text), variables))));
+        return templates;
+    }
+
+    /** A command that ends by itself, or is killed after that time. */
+    private Optional<CommandTemplate> command(String key, Set<String> names, Duration longest) {
+        return role.section(key, "run").map(section -> section.end(command(section, names, longest, longest)));
+    }
+
+    /**
+     * A command: {@code run} is a line for the shell or a list of words, {@code env} adds to its environment.
+     *
+     * @param longest that {@code within} may say; zero if the command has no time limit
+     */
+    private CommandTemplate command(YamlSection section, Set<String> names, Duration usual, Duration longest) {
+        Node run = section.require("run");
+        Map<String, Template> all = new HashMap<>(environment);
+        all.putAll(templates(section, "env", VARIABLE, names));
+        Duration within = longest.isZero() ? longest : section.duration("within", usual, longest);
+        boolean shell = run instanceof ScalarNode;
+        List<Node> words = run instanceof SequenceNode list ? list.getValue() : shell ? List.of(run) : List.of();
+        if (words.isEmpty()) {
+            throw YamlFault.at(run, section.name() + ": expected a line for the shell, or a list of words");
+        }
+        return new CommandTemplate(
+                words.stream().map(word -> word(section, word, names)).toList(), shell, all, within);
+    }
+
+    private static Template word(YamlSection section, Node node, Set<String> names) {
+        Template word = Template.of(YamlSection.scalar(section.name(), node), names);
+        if (word.variables().contains(TemplateVariables.SECRET)) {
+            throw YamlFault.at(
+                    node, "every user of the host sees the words of a command; give the secret in env or files");
+        }
+        return word;
+    }
+}

@@ -1,0 +1,79 @@
+package org.bowline.driver.process.provider;
+
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import org.bowline.api.cluster.Assignment;
+import org.bowline.api.cluster.Assignment.Peer;
+import org.bowline.api.cluster.NodeRole;
+
+/**
+ * Where a command runs, and for whom: the values of the variables.
+ *
+ * @param own what is assigned to this host
+ * @param peer the node that comes or goes, if it is about that
+ * @param files the folder with what came with the provider
+ * @param data the folder in which the node keeps what is its own
+ * @param lists of the provider
+ */
+record TemplateVariables(Assignment own, Optional<Peer> peer, Path files, Path data, Map<String, NodeList> lists) {
+    /** Must not be seen by everybody. */
+    static final String SECRET = "cluster.secret";
+
+    private static final Set<String> WORDS = Set.of(
+            "cluster.id",
+            "cluster.name",
+            SECRET,
+            "first",
+            "files",
+            "data",
+            "java",
+            "control-plane.addresses",
+            "worker.addresses");
+
+    /** The names of all variables, those of the provider's lists included. */
+    static Set<String> names(boolean withPeer, Set<String> lists) {
+        Set<String> names = new TreeSet<>(WORDS);
+        names.addAll(lists);
+        NodeProperty.variables("node").forEach(names::add);
+        if (withPeer) {
+            NodeProperty.variables("peer").forEach(names::add);
+        }
+        return names;
+    }
+
+    String value(String variable) {
+        return switch (variable) {
+            case "cluster.id" -> own.cluster();
+            case "cluster.name" -> own.name();
+            case SECRET -> own.secret();
+            case "first" -> String.valueOf(own.first());
+            case "files" -> files.toString();
+            case "data" -> data.toString();
+            case "java" ->
+                Path.of(System.getProperty("java.home"), "bin", "java").toString();
+            case "control-plane.addresses" -> addresses(NodeRole.CONTROL_PLANE);
+            case "worker.addresses" -> addresses(NodeRole.WORKER);
+            default -> ofNode(variable);
+        };
+    }
+
+    private String ofNode(String variable) {
+        if (variable.startsWith("node.")) {
+            return NodeProperty.of(variable, own.self());
+        }
+        return variable.startsWith("peer.")
+                ? NodeProperty.of(variable, peer.orElseThrow())
+                : lists.get(variable).of(own.nodes());
+    }
+
+    private String addresses(NodeRole role) {
+        return own.nodes().stream()
+                .filter(node -> node.role() == role)
+                .map(Peer::address)
+                .collect(Collectors.joining(","));
+    }
+}

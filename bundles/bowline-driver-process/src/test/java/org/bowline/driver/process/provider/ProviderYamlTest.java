@@ -1,0 +1,190 @@
+package org.bowline.driver.process.provider;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.bowline.api.Refusal;
+import org.bowline.api.RefusedException;
+import org.bowline.api.cluster.Assignment;
+import org.bowline.driver.process.run.PreparedCommand;
+import org.bowline.driver.process.run.ProcessSpec;
+import org.bowline.driver.process.run.ProcessSpec.Stop;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class ProviderYamlTest {
+    private static final Path FILES = Path.of("/files");
+    private static final Path DATA = Path.of("/data");
+    private static final String FULL = """
+            name: store
+            version: 3.4
+            description: Keeps things.
+            lists:
+              members:
+                of: control-plane
+                each: ${each.name}=http://${each.host}:2380
+            control-plane:
+              env: {TOKEN: "${cluster.secret}", SHARED: yes}
+              files:
+                etc/members: ${members}
+              prepare: mkdir -p ${data}/db && echo $HOME $${HOME}
+              start:
+                run: [store, --name, "${node.id}", "--first=${first}"]
+                env: {SHARED: no}
+              health: {run: [ask, "${node.host}"], every: 2s, within: 3s, patience: 2m}
+              stop: {signal: INT, within: 20s}
+              admit: [store, add, "${peer.name}"]
+              facts: {url: "http://${node.host}:2379"}
+            worker:
+              start: [proxy, "${control-plane.addresses}"]
+              expel: {run: "forget ${peer.address}", within: 5s}
+            """;
+
+    private static Provider parse(String text) throws RefusedException {
+        return ProviderYaml.parse(text.getBytes(StandardCharsets.UTF_8));
+    }
+
+    private static Assignment on(Assignment.Peer self) {
+        return Nodes.assign(Optional.empty(), self);
+    }
+
+    @Test
+    void saysWhatAControlPlaneNodeRuns() throws Exception {
+        Provider provider = parse(FULL);
+
+        ProcessSpec spec = provider.spec(on(Nodes.B), FILES, DATA).orElseThrow();
+
+        assertThat(provider.title()).isEqualTo("store 3.4");
+        assertThat(spec.start().words()).containsExactly("store", "--name", "b".repeat(26), "--first=false");
+        assertThat(spec.start().environment()).isEqualTo(Map.of("TOKEN", Nodes.SECRET, "SHARED", "no"));
+        assertThat(spec.texts())
+                .isEqualTo(Map.of("etc/members", "edge-a=http://10.0.0.1:2380,edge-b=http://[fd00::2]:2380"));
+        assertThat(spec.health().orElseThrow().command().within()).isEqualTo(Duration.ofSeconds(3));
+        assertThat(spec.health().orElseThrow().patience()).isEqualTo(Duration.ofMinutes(2));
+        assertThat(spec.stop()).isEqualTo(new Stop("INT", Duration.ofSeconds(20)));
+        assertThat(spec.facts()).isEqualTo(Map.of("url", "http://[fd00::2]:2379"));
+    }
+
+    /** A host may be called {@code $(reboot)}. */
+    @Test
+    void aShellFindsValuesInItsEnvironmentAndNeverParsesThem() throws Exception {
+        PreparedCommand prepare = parse(FULL)
+                .spec(on(Nodes.A), FILES, DATA)
+                .orElseThrow()
+                .prepare()
+                .orElseThrow();
+
+        assertThat(prepare.words())
+                .containsExactly("/bin/sh", "-c", "mkdir -p ${BOWLINE_DATA}/db && echo $HOME ${HOME}");
+        assertThat(prepare.environment()).containsEntry("BOWLINE_DATA", "/data");
+    }
+
+    @Test
+    void whatIsDoneForAnotherNodeStandsUnderItsRole() throws Exception {
+        Provider provider = parse(FULL);
+
+        assertThat(provider.admission(on(Nodes.A), Nodes.B, FILES, DATA)
+                        .orElseThrow()
+                        .words())
+                .isEqualTo(List.of("store", "add", "edge-b"));
+        assertThat(provider.admission(on(Nodes.A), Nodes.C, FILES, DATA)).isEmpty();
+        assertThat(provider.expulsion(on(Nodes.A), Nodes.C, FILES, DATA).orElseThrow())
+                .satisfies(command -> {
+                    assertThat(command.within()).isEqualTo(Duration.ofSeconds(5));
+                    assertThat(command.environment()).isEqualTo(Map.of("BOWLINE_PEER_ADDRESS", "10.0.0.3"));
+                });
+    }
+
+    @Test
+    void everyNodeMayDoTheSame() throws Exception {
+        Provider provider = parse("name: x\nversion: 1\nevery-node:\n  start: run ${node.role}\n");
+
+        assertThat(provider.spec(on(Nodes.C), FILES, DATA).orElseThrow().start().environment())
+                .isEqualTo(Map.of("BOWLINE_NODE_ROLE", "worker"));
+    }
+
+    @Test
+    void theDocumentsShowOneThatCanBeRead() throws Exception {
+        String text = Files.readString(Path.of("../../docs/providers.md"));
+        int begin = text.indexOf("name: files\n");
+
+        assertThat(parse(text.substring(begin, text.indexOf("```", begin))).title())
+                .isEqualTo("files 1.0.0");
+    }
+
+    @Test
+    void everyVariableHasAValue() throws Exception {
+        Provider provider = parse(FULL);
+        TemplateVariables values =
+                new TemplateVariables(on(Nodes.A), Optional.of(Nodes.B), FILES, DATA, provider.lists());
+
+        assertThat(TemplateVariables.names(true, Set.of()))
+                .hasSize(19)
+                .allSatisfy(name -> assertThat(values.value(name)).isNotBlank());
+    }
+
+    /** Two lines come before each: {@code name} and {@code version}. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '~', quoteCharacter = '`', textBlock = """
+                    every-node: {strat: x} ~ line 3: every-node: start is missing
+                    every-node:\\n  start: x\\n  strat: x ~ line 5: every-node: unknown key strat; there are env, files, prepare
+                    every-node: {start: } ~ line 3: start has no value
+                    every-node:\\n  start: x\\n  start: y ~ line 5: start is there a second time
+                    every-node:\\n  start: [x, "${nod.name}"] ~ line 4: no variable nod.name here; there are cluster.id
+                    every-node:\\n  start: |\\n    cd\\n    x ${HOME} ~ line 6: no variable HOME here
+                    every-node:\\n  start: x ${node.name ~ line 4: ${node.name has no end
+                    every-node:\\n  start: x ${peer.name} ~ line 4: no variable peer.name here
+                    every-node:\\n  start: [x, "${cluster.secret}"] ~ line 4: every user of the host sees the words
+                    every-node:\\n  start: x ${cluster.secret} ~ line 4: every user of the host sees the words
+                    every-node: {start: x, facts: {a: "${cluster.secret}"}} ~ line 3: no variable cluster.secret here
+                    every-node: {start: []} ~ line 3: start: expected a line for the shell, or a list
+                    every-node: {start: {run: {a: b}}} ~ line 3: start: expected a line for the shell, or a list
+                    every-node: {start: {run: x, within: 5s}} ~ line 3: start: unknown key within; there are run, env
+                    every-node: {start: x, health: {run: x, every: 5}} ~ line 3: every: expected a time such as 10s or 2m
+                    every-node: {start: x, health: {run: x, within: 2m}} ~ line 3: within: expected a time such as 10s or 2m, up to 60s
+                    every-node: {start: x, stop: {signal: KILL}} ~ line 3: signal: expected one of TERM|INT
+                    every-node: {start: x, files: {../a: b}} ~ line 3: files: no name for that: ../a
+                    every-node: {start: x, env: {A-B: b}} ~ line 3: env: no name for that: A-B
+                    every-node: {start: x, env: {BOWLINE_PROCESS: b}} ~ line 3: env: no name for that: BOWLINE_PROCESS
+                    every-node: {start: x, facts: [a]} ~ line 3: facts: expected lines of the form key: value
+                    every-node: {start: x}\\nworker: {start: x} ~ line 4: worker: every-node says it already
+                    lists: {first: {of: worker, each: x}} ~ line 3: lists: no name for that: first
+                    lists: {process: {of: worker, each: x}} ~ line 3: lists: no name for that: process
+                    lists: {a: {of: workers, each: x}} ~ line 3: of: expected one of every-node|control-plane|worker
+                    lists: {a: {of: worker, each: "${node.name}"}} ~ line 3: no variable node.name here; there are each.address
+                    description: none ~ line 1: provider.yaml: every-node is missing
+                    every-node: {start: [x, ${node.name}]} ~ line 3: not YAML: expected ',' or ']', but got {; within
+                    every-node: [ ~ line 4: not YAML
+                    every-node: !!java.net.URL {start: x} ~ line 3: not YAML: Global tag is not allowed
+                    every-node: &a {start: x, env: *a} ~ not YAML
+                    - a ~ line 3: not YAML
+                    """)
+    void namesAMistakeWithItsLine(String lines, String expected) {
+        String text = "name: x\nversion: 1\n" + lines.replace("\\n", "\n") + "\n";
+
+        assertThatThrownBy(() -> parse(text)).isInstanceOfSatisfying(RefusedException.class, e -> {
+            assertThat(e.refusal()).isEqualTo(Refusal.PROVIDER_INVALID);
+            assertThat(e.detail()).contains(expected);
+        });
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "'', empty",
+        "'version: 1', line 1: provider.yaml: name is missing",
+        "'name: X', 'line 1: name: expected lower-case letters'",
+        "'just text', 'line 1: provider.yaml: expected lines of the form key: value'"
+    })
+    void namesWhatIsMissing(String text, String expected) {
+        assertThatThrownBy(() -> parse(text)).hasMessageContaining(expected);
+    }
+}

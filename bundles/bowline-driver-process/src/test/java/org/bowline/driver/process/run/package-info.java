@@ -1,0 +1,4 @@
+@NullMarked
+package org.bowline.driver.process.run;
+
+import org.jspecify.annotations.NullMarked;
