@@ -43,10 +43,10 @@ final class RoleHosts implements AutoCloseable {
     /** One host with its role. */
     record Node(Peer peer, Path data, RoleDriver driver, boolean first) {}
 
-    /** @param name of a folder in {@code itests/providers} */
+    /** @param name of a folder in {@code providers} */
     RoleHosts(String name, Path folder) throws IOException {
         this.folder = folder;
-        Path file = ProviderFile.write(folder.resolve(name), Path.of("providers", name));
+        Path file = ProviderFile.write(folder.resolve(name), Path.of("../providers", name));
         provider = store.put(Files.readAllBytes(file));
     }
 

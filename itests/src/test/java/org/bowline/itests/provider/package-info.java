@@ -1,4 +1,4 @@
-/** The providers in {@code itests/providers}, on several hosts in one JVM. */
+/** The providers in {@code providers}, on several hosts in one JVM. */
 @NullMarked
 package org.bowline.itests.provider;
 
