@@ -98,7 +98,7 @@ public final class ClusterCalls {
     public static long process(Agent agent) throws IOException {
         Path note = agent.base().resolve("data/process/run/process.json");
         return Files.exists(note)
-                ? JSON.readTree(note.toFile()).at("/trace/pid").asLong()
+                ? JSON.readTree(note.toFile()).at("/fingerprint/pid").asLong()
                 : 0;
     }
 

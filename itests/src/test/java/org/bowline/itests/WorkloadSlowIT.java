@@ -98,6 +98,7 @@ class WorkloadSlowIT {
         assertThat(read(page(control))).contains("alpha", "A control plane node of the cluster");
         page = page(worker);
         running = ClusterCalls.process(worker);
+        assertThat(running).isPositive();
         assertThat(read(page)).contains("beta", "A worker node of the cluster");
     }
 
