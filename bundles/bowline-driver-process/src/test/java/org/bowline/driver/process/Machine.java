@@ -62,7 +62,7 @@ final class Machine implements AutoCloseable {
 
     private void nextAgent(boolean stopped) throws IOException {
         driver.close(stopped);
-        driver = agent(folder.getParent().getParent());
+        driver = agent(folder.getParent());
     }
 
     /** What the first node runs if every node does that. */
