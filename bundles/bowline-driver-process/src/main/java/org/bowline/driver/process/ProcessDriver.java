@@ -96,13 +96,15 @@ public final class ProcessDriver implements RoleDriver {
             FileTree.deleteOthers(data);
         }
         Unpacked unpacked = providers.unpacked(required(wanted.content()));
-        FileTree.deleteOthers(unpacked.files());
         Optional<ProcessSpec> spec = unpacked.provider().spec(wanted, unpacked.files(), data);
         if (spec.isEmpty()) {
             supervisor.stop();
-            return RoleState.running(Map.of());
         }
-        return supervisor.run(spec.get());
+        RoleState state = spec.isPresent() ? supervisor.run(spec.get()) : RoleState.running(Map.of());
+        if (state.state() == RoleState.State.RUNNING) { // until then, an old version may need its files
+            providers.keepOnly(unpacked);
+        }
+        return state;
     }
 
     /** The id of a cluster comes from another host, and becomes the name of a folder here. */

@@ -72,7 +72,16 @@ final class Machine implements AutoCloseable {
 
     /** The same if that is for nodes of one role. */
     Assignment of(String role, String does) {
-        String manifest = "name: x\nversion: 1\n" + role + ":\n" + does.indent(2);
+        return provider("name: x\nversion: 1\n" + role + ":\n" + does.indent(2));
+    }
+
+    /** The same for another version of the provider. */
+    Assignment version(int version, String everyNode) {
+        return provider("name: x\nversion: " + version + "\nevery-node:\n" + everyNode.indent(2));
+    }
+
+    /** What the first node runs for that provider.yaml. */
+    Assignment provider(String manifest) {
         return Nodes.assign(Optional.of(store.put(Archive.of(manifest).bytes())), Nodes.A);
     }
 

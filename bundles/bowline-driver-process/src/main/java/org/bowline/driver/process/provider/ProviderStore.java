@@ -26,6 +26,7 @@ public final class ProviderStore {
     /** The first member of the archive. */
     static final String MANIFEST = "provider.yaml";
 
+    private static final String UNFINISHED = "unpacking";
     private static final long RESERVE = 16 << 20; // bytes
 
     private final ContentStore store;
@@ -88,6 +89,17 @@ public final class ProviderStore {
         return last.get();
     }
 
+    /** Deletes the others that are unpacked. Each loses its name first, so that no half of it is ever run. */
+    public synchronized void keepOnly(Unpacked kept) throws IOException {
+        last = Optional.of(kept);
+        Path unfinished = folder.resolve(UNFINISHED);
+        FileTree.delete(unfinished);
+        for (Path other : FileTree.beside(kept.files())) {
+            AtomicFiles.move(other, unfinished);
+            FileTree.delete(unfinished);
+        }
+    }
+
     /** Deletes all that is unpacked. */
     public synchronized void clear() throws IOException {
         last = Optional.empty();
@@ -110,7 +122,7 @@ public final class ProviderStore {
 
     /** Its folder gets its name when all of it is on the disk, so a power cut leaves no part of it there. */
     private void unpack(Digest content, Path files) throws IOException {
-        Path unfinished = folder.resolve("unpacking");
+        Path unfinished = folder.resolve(UNFINISHED);
         FileTree.delete(unfinished);
         Files.createDirectories(unfinished);
         requireSpace(store.size(content).orElse(0L));

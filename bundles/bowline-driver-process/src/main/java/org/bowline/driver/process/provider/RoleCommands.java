@@ -12,6 +12,7 @@ import org.bowline.driver.process.run.ProcessSpec.Stop;
  * What a node of one role does.
  *
  * @param files texts to be written into its folder, by their names
+ * @param snapshot runs before the process of another version is ended for this one
  * @param prepare runs before each start
  * @param start runs as long as the node has its role
  * @param health tells whether that does its work
@@ -22,6 +23,7 @@ import org.bowline.driver.process.run.ProcessSpec.Stop;
  */
 record RoleCommands(
         Map<String, Template> files,
+        Optional<CommandTemplate> snapshot,
         Optional<CommandTemplate> prepare,
         CommandTemplate start,
         Optional<Health> health,
@@ -50,8 +52,10 @@ record RoleCommands(
     ProcessSpec spec(String title, TemplateVariables values) {
         return new ProcessSpec(
                 title,
+                values.own().content().orElseThrow(),
                 values.data(),
                 filled(files, values),
+                snapshot.map(command -> command.fill(values::value)),
                 prepare.map(command -> command.fill(values::value)),
                 start.fill(values::value),
                 health.map(each -> each.fill(values)),

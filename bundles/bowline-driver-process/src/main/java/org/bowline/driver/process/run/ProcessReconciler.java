@@ -13,7 +13,6 @@ import org.bowline.base.thread.Backoff;
 import org.bowline.driver.process.run.OneShotCommand.Outcome;
 import org.bowline.driver.process.run.ProcessRecords.Kept;
 import org.bowline.driver.process.run.ProcessSpec.HealthProbe;
-import org.bowline.driver.process.run.ProcessSpec.Stop;
 import org.bowline.driver.process.run.ProcessStatus.Failure;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -22,8 +21,8 @@ import org.slf4j.LoggerFactory;
  * Brings one process to what its spec says. Each step does what can be done without waiting:
  *
  * <pre>
- * nothing -> prepared -> running -> ending -> nothing
- *    ^ a pause, if it ended by itself |
+ * nothing -> prepared -> running -> snapshot, in an upgrade -> ending -> nothing
+ *    ^ a pause, if it ended by itself                            |
  * </pre>
  *
  * <p>For one thread; {@link #status} is for all.
@@ -37,6 +36,7 @@ final class ProcessReconciler {
     private final SupervisionPolicy limits;
     private final ProcessLog log;
     private final Backoff restarts;
+    private final UpgradeSnapshot snapshot;
     private Optional<RunningProcess> running;
     private Optional<OneShotCommand> preparing = Optional.empty();
     private Optional<ProcessSpec> current = Optional.empty();
@@ -51,6 +51,7 @@ final class ProcessReconciler {
         this.limits = limits;
         this.log = new ProcessLog(new ProcessOutputFile(log), limits);
         this.restarts = new Backoff(System::nanoTime, limits.pause(), limits.longestPause());
+        this.snapshot = new UpgradeSnapshot(records, limits);
         Optional<Kept> kept = records.read();
         running = kept.isPresent() && !kept.get().fingerprint().descendants().isEmpty()
                 ? Optional.of(found(kept.get()))
@@ -61,9 +62,8 @@ final class ProcessReconciler {
         LOG.info("Process {} still runs", kept.fingerprint().pid());
         return new RunningProcess(
                 new DetachedProcess(kept.fingerprint(), Optional.empty()),
-                kept.mark(),
-                new Stop(kept.signal(), Duration.ofSeconds(kept.secondsToEnd())),
-                new LivenessProbe(records, limits.pause(), true),
+                kept,
+                new LivenessProbe(records, limits.pause(), kept.ready()),
                 0);
     }
 
@@ -130,6 +130,7 @@ final class ProcessReconciler {
 
     /** Ends the commands that are under way; the process goes on. */
     void detach() throws IOException {
+        snapshot.close();
         if (preparing.isPresent()) {
             preparing.get().close();
             preparing = Optional.empty();
@@ -140,7 +141,9 @@ final class ProcessReconciler {
     }
 
     private void supervise(RunningProcess now, Optional<ProcessSpec> wanted) throws IOException {
-        if (now.isEnding() || wanted.filter(now::matches).isEmpty()) {
+        if (!now.isEnding() && wanted.filter(now::isReplacedBy).isPresent()) {
+            upgrade(now, wanted.get());
+        } else if (now.isEnding() || wanted.filter(now::matches).isEmpty()) {
             end(now);
         } else if (!now.process().alive()) {
             String last = log.output().lastLine(now.logged(), wanted.get().secret());
@@ -156,7 +159,21 @@ final class ProcessReconciler {
         }
     }
 
+    /** Only a healthy process is kept for want of a snapshot: a broken version must not block a good one. */
+    private void upgrade(RunningProcess old, ProcessSpec next) throws IOException {
+        if (!old.process().alive() || snapshot.step(next)) {
+            end(old);
+            return;
+        }
+        old.probe().poll(old.health(), next.folder(), next.secret());
+        if (snapshot.failure().isPresent() && !old.probe().isHealthy()) {
+            LOG.warn("{} starts without a snapshot: that failed, and the old version is not healthy", next.title());
+            end(old);
+        }
+    }
+
     private void end(RunningProcess now) throws IOException {
+        snapshot.close();
         if (now.end()) {
             Files.deleteIfExists(records.kept());
             running = Optional.empty();
@@ -168,6 +185,7 @@ final class ProcessReconciler {
         probe.poll(spec.health(), spec.folder(), spec.secret());
         Duration patience = spec.health().map(HealthProbe::patience).orElse(Duration.ZERO);
         if (probe.isHealthy()) {
+            now.markReady(spec, records);
             failure = Optional.empty();
         } else if (!patience.isZero() && probe.isUnhealthyFor(patience)) {
             failed(
@@ -204,15 +222,14 @@ final class ProcessReconciler {
 
     private void launch(ProcessSpec spec) throws IOException {
         long logged = log.output().size();
-        Stop stop = spec.stop();
-        DetachedProcess process =
-                DetachedProcess.start(spec.start(), spec.folder(), log.output().redirect(), fingerprint -> {
-                    long seconds = stop.within().toSeconds();
-                    records.write(records.kept(), new Kept(fingerprint, spec.mark(), stop.signal(), seconds));
-                });
+        DetachedProcess process = DetachedProcess.start(
+                spec.start(),
+                spec.folder(),
+                log.output().redirect(),
+                fingerprint -> records.write(records.kept(), Kept.of(fingerprint, spec, false)));
         LOG.info("{} runs as process {}", spec.title(), process.fingerprint().pid());
         LivenessProbe probe = new LivenessProbe(records, restarts.next(), false);
-        running = Optional.of(new RunningProcess(process, spec.mark(), stop, probe, logged));
+        running = Optional.of(new RunningProcess(process, Kept.of(process.fingerprint(), spec, false), probe, logged));
     }
 
     /**
@@ -246,8 +263,9 @@ final class ProcessReconciler {
     }
 
     private ProcessStatus statusOf(ProcessSpec spec) {
-        if (failure.isPresent()) {
-            return ProcessStatus.failed(spec, failure.get());
+        Optional<Failure> wrong = failure.or(snapshot::failure);
+        if (wrong.isPresent()) {
+            return ProcessStatus.failed(spec, wrong.get());
         }
         Optional<LivenessProbe> probe =
                 running.filter(now -> !now.isEnding() && now.matches(spec)).map(RunningProcess::probe);

@@ -9,6 +9,9 @@ import java.nio.file.StandardCopyOption;
 import java.util.Optional;
 import org.bowline.base.json.Json;
 import org.bowline.base.process.FileTree;
+import org.bowline.driver.process.run.ProcessSpec.HealthProbe;
+import org.bowline.driver.process.run.ProcessSpec.Stop;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -25,8 +28,30 @@ final class ProcessRecords {
         this.commands = Files.createDirectories(folder.resolve("commands"));
     }
 
-    /** The process that is kept running, and how it is ended if nobody knows its spec any more. */
-    record Kept(ProcessFingerprint fingerprint, String mark, String signal, long secondsToEnd) {}
+    /**
+     * The process that is kept running, with what is needed of its spec once another one is wanted.
+     *
+     * @param mark of that spec
+     * @param content the digest of its provider
+     * @param ready whether it has been healthy since it was started
+     */
+    record Kept(
+            ProcessFingerprint fingerprint,
+            String mark,
+            String content,
+            Stop stop,
+            @Nullable HealthProbe health,
+            boolean ready) {
+        static Kept of(ProcessFingerprint fingerprint, ProcessSpec spec, boolean ready) {
+            return new Kept(
+                    fingerprint,
+                    spec.mark(),
+                    spec.content().value(),
+                    spec.stop(),
+                    spec.health().orElse(null),
+                    ready);
+        }
+    }
 
     Path kept() {
         return folder.resolve("process" + KIND);

@@ -6,14 +6,17 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import org.bowline.api.content.Digest;
 import org.bowline.base.hash.Sha256;
 
 /**
  * What is to run on this host.
  *
  * @param title for people
+ * @param content the provider that it comes from
  * @param folder where it runs, and where its data is
  * @param texts files to be written there, by their names; they are kept up to date while it runs
+ * @param snapshot what runs before a process of another content is ended for this one
  * @param prepare what has to succeed before each start
  * @param start the process
  * @param health what tells whether the process does its work
@@ -23,8 +26,10 @@ import org.bowline.base.hash.Sha256;
  */
 public record ProcessSpec(
         String title,
+        Digest content,
         Path folder,
         Map<String, String> texts,
+        Optional<PreparedCommand> snapshot,
         Optional<PreparedCommand> prepare,
         PreparedCommand start,
         Optional<HealthProbe> health,
@@ -57,7 +62,7 @@ public record ProcessSpec(
 
     /** Two specs with the same mark are fulfilled by the same process. */
     String mark() {
-        String all = folder + "\n" + start.words() + "\n" + new TreeMap<>(start.environment());
+        String all = content.hex() + "\n" + folder + "\n" + start.words() + "\n" + new TreeMap<>(start.environment());
         return Sha256.hex(all.getBytes(StandardCharsets.UTF_8));
     }
 

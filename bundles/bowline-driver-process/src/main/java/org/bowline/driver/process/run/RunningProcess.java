@@ -2,27 +2,25 @@ package org.bowline.driver.process.run;
 
 import java.io.IOException;
 import java.time.Duration;
+import java.util.Optional;
+import org.bowline.driver.process.run.ProcessRecords.Kept;
+import org.bowline.driver.process.run.ProcessSpec.HealthProbe;
 import org.bowline.driver.process.run.ProcessSpec.Stop;
 
 /** The process that is kept running, from its start, or from when it was found again. */
 final class RunningProcess {
     private final DetachedProcess process;
-    private final String mark;
-    private final Stop stop;
     private final LivenessProbe probe;
     private final long logged;
     private final long since = System.nanoTime();
+    private Kept kept;
     private boolean ending;
     private long killAt; // by System.nanoTime
 
-    /**
-     * @param mark of the spec that it fulfils
-     * @param logged bytes that were in its log before it wrote anything
-     */
-    RunningProcess(DetachedProcess process, String mark, Stop stop, LivenessProbe probe, long logged) {
+    /** @param logged bytes that were in its log before it wrote anything */
+    RunningProcess(DetachedProcess process, Kept kept, LivenessProbe probe, long logged) {
         this.process = process;
-        this.mark = mark;
-        this.stop = stop;
+        this.kept = kept;
         this.probe = probe;
         this.logged = logged;
     }
@@ -44,7 +42,26 @@ final class RunningProcess {
     }
 
     boolean matches(ProcessSpec spec) {
-        return spec.mark().equals(mark);
+        return spec.mark().equals(kept.mark());
+    }
+
+    /** Whether that spec is of another version of the provider. */
+    boolean isReplacedBy(ProcessSpec spec) {
+        return !spec.content().value().equals(kept.content());
+    }
+
+    /** How its own version is asked whether it does its work. */
+    Optional<HealthProbe> health() {
+        return Optional.ofNullable(kept.health());
+    }
+
+    /** Notes that it has become healthy. Until then, the next agent must not say that it runs. */
+    void markReady(ProcessSpec spec, ProcessRecords records) throws IOException {
+        if (!kept.ready()) {
+            Kept ready = Kept.of(process.fingerprint(), spec, true);
+            records.write(records.kept(), ready);
+            kept = ready;
+        }
     }
 
     boolean isEnding() {
@@ -58,6 +75,7 @@ final class RunningProcess {
      * @return whether nothing of it is left
      */
     boolean end() throws IOException {
+        Stop stop = kept.stop();
         boolean first = !ending;
         if (first) {
             ending = true;

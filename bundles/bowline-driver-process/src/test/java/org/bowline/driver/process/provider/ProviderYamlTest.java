@@ -14,6 +14,7 @@ import java.util.Set;
 import org.bowline.api.Refusal;
 import org.bowline.api.RefusedException;
 import org.bowline.api.cluster.Assignment;
+import org.bowline.api.content.Digest;
 import org.bowline.driver.process.run.PreparedCommand;
 import org.bowline.driver.process.run.ProcessSpec;
 import org.bowline.driver.process.run.ProcessSpec.Stop;
@@ -54,7 +55,7 @@ class ProviderYamlTest {
     }
 
     private static Assignment on(Assignment.Peer self) {
-        return Nodes.assign(Optional.empty(), self);
+        return Nodes.assign(Optional.of(new Digest(Digest.PREFIX + "0".repeat(64))), self);
     }
 
     @Test
@@ -136,7 +137,7 @@ class ProviderYamlTest {
     @ParameterizedTest
     @CsvSource(delimiter = '~', quoteCharacter = '`', textBlock = """
                     every-node: {strat: x} ~ line 3: every-node: start is missing
-                    every-node:\\n  start: x\\n  strat: x ~ line 5: every-node: unknown key strat; there are env, files, prepare
+                    every-node:\\n  start: x\\n  strat: x ~ line 5: every-node: unknown key strat; there are env, files, snapshot
                     every-node: {start: } ~ line 3: start has no value
                     every-node:\\n  start: x\\n  start: y ~ line 5: start is there a second time
                     every-node:\\n  start: [x, "${nod.name}"] ~ line 4: no variable nod.name here; there are cluster.id
