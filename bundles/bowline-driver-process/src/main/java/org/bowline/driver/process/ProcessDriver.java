@@ -10,12 +10,15 @@ import java.util.regex.Pattern;
 import org.bowline.api.Refusal;
 import org.bowline.api.RefusedException;
 import org.bowline.api.cluster.Assignment;
+import org.bowline.api.cluster.LogPage;
 import org.bowline.api.cluster.RoleDriver;
 import org.bowline.api.cluster.RoleState;
 import org.bowline.api.content.ContentStore;
 import org.bowline.api.content.Digest;
 import org.bowline.api.identity.Host;
 import org.bowline.api.peers.HealthCheck.Complaint;
+import org.bowline.base.file.StateFile;
+import org.bowline.base.json.Json;
 import org.bowline.base.process.AgentRestart;
 import org.bowline.base.process.FileTree;
 import org.bowline.driver.process.provider.ProviderStore;
@@ -44,6 +47,8 @@ public final class ProcessDriver implements RoleDriver {
     private final Path nodes;
     private final ProviderStore providers;
     private final ProcessSupervisor supervisor;
+    private final StateFile nodeFile;
+    private volatile Optional<NodeRecord> node; // written by the thread that reconciles
 
     @Activate
     public ProcessDriver(@Reference Host host, @Reference ContentStore store) throws IOException {
@@ -57,6 +62,8 @@ public final class ProcessDriver implements RoleDriver {
         nodes = folder.resolve("nodes");
         providers = new ProviderStore(store, folder.resolve("providers"));
         supervisor = new ProcessSupervisor(folder.resolve("run"), limits);
+        nodeFile = new StateFile(folder.resolve("node.json"));
+        node = nodeFile.readOrDrop(bytes -> Json.MAPPER.readValue(bytes, NodeRecord.class));
     }
 
     /** An update, of this module or of the whole agent, is nothing that the process notices. */
@@ -93,10 +100,15 @@ public final class ProcessDriver implements RoleDriver {
         Path data = data(wanted);
         if (!FileTree.beside(data).isEmpty()) {
             supervisor.stop(); // it is another cluster's
+            supervisor.erase();
             FileTree.deleteOthers(data);
         }
         Unpacked unpacked = providers.unpacked(required(wanted.content()));
         Optional<ProcessSpec> spec = unpacked.provider().spec(wanted, unpacked.files(), data);
+        save(new NodeRecord(
+                data.toString(),
+                wanted.secret(),
+                unpacked.provider().credentials(wanted.self().role())));
         if (spec.isEmpty()) {
             supervisor.stop();
         }
@@ -105,6 +117,13 @@ public final class ProcessDriver implements RoleDriver {
             providers.keepOnly(unpacked);
         }
         return state;
+    }
+
+    private void save(NodeRecord next) throws IOException {
+        if (!node.equals(Optional.of(next))) {
+            nodeFile.write(Json.bytes(next));
+            node = Optional.of(next);
+        }
     }
 
     /** The id of a cluster comes from another host, and becomes the name of a folder here. */
@@ -121,37 +140,51 @@ public final class ProcessDriver implements RoleDriver {
     }
 
     @Override
+    public LogPage logs(int lines, String after) throws IOException {
+        Optional<NodeRecord> now = node;
+        return now.isPresent() ? supervisor.logs(lines, after, now.get().secret()) : LogPage.EMPTY;
+    }
+
+    @Override
+    public Map<String, String> credentials() throws IOException {
+        Optional<NodeRecord> now = node;
+        return now.isPresent() ? now.get().readCredentials() : Map.of();
+    }
+
+    @Override
     public void stop(boolean erase) throws IOException {
         supervisor.stop();
         if (erase) {
             FileTree.delete(nodes);
+            nodeFile.delete();
+            node = Optional.empty();
             providers.clear();
             supervisor.erase();
         }
     }
 
     @Override
-    public void admit(Assignment own, Assignment.Peer node) throws IOException {
+    public void admit(Assignment own, Assignment.Peer peer) throws IOException {
         Unpacked unpacked = providers.unpacked(required(own.content()));
-        run("admit", unpacked.provider().admission(own, node, unpacked.files(), data(own)), own, node);
+        run("admit", unpacked.provider().admission(own, peer, unpacked.files(), data(own)), own, peer);
     }
 
     @Override
-    public void expel(Assignment own, Assignment.Peer node) throws IOException {
+    public void expel(Assignment own, Assignment.Peer peer) throws IOException {
         Unpacked unpacked = providers.unpacked(required(own.content()));
-        run("expel", unpacked.provider().expulsion(own, node, unpacked.files(), data(own)), own, node);
+        run("expel", unpacked.provider().expulsion(own, peer, unpacked.files(), data(own)), own, peer);
     }
 
-    private void run(String event, Optional<PreparedCommand> command, Assignment own, Assignment.Peer node)
+    private void run(String event, Optional<PreparedCommand> command, Assignment own, Assignment.Peer peer)
             throws IOException {
         if (command.isEmpty()) {
             return;
         }
         try {
-            supervisor.runCommand(command.get(), data(own), event + "-" + node.host(), own.secret());
+            supervisor.runCommand(command.get(), data(own), event + "-" + peer.host(), own.secret());
         } catch (IOException e) {
             throw new IOException(
-                    "what this host runs could not %s %s: %s".formatted(event, node.name(), e.getMessage()), e);
+                    "what this host runs could not %s %s: %s".formatted(event, peer.name(), e.getMessage()), e);
         }
     }
 }

@@ -277,4 +277,30 @@ class ProcessDriverTest {
         assertThatThrownBy(() -> machine.driver.reconcile(Nodes.assign(Optional.empty(), Nodes.A)))
                 .hasMessageContaining("A provider has to be named");
     }
+
+    @Test
+    void givesOutTheCredentialsThatAreThereAlsoBeforeTheNextAgentReconciles() throws Exception {
+        machine.running(machine.of(STAYS + "\nfiles: {etc/key: abc}\ncredentials: {admin: etc/key, later: other}"));
+        machine.replaceAgent();
+
+        assertThat(machine.driver.credentials()).isEqualTo(Map.of("admin", "abc"));
+
+        Files.write(machine.file("other"), new byte[64 << 10]);
+        assertThatThrownBy(machine.driver::credentials).hasMessageContaining("more than 64 KiB");
+
+        machine.driver.stop(true);
+        assertThat(machine.driver.credentials()).isEmpty();
+    }
+
+    @Test
+    void theLogHasWhatAFailedPreparationWroteWithoutTheSecret() throws Exception {
+        machine.failed(machine.of("""
+                env: {TOKEN: "${cluster.secret}"}
+                prepare: echo trying $TOKEN; printf refused; exit 1
+                start: x
+                """));
+        machine.replaceAgent();
+
+        assertThat(machine.driver.logs(2, "").lines()).containsExactly("trying ***", "refused");
+    }
 }

@@ -40,6 +40,11 @@ public record Provider(String name, String version, Map<String, NodeList> lists,
         return Optional.ofNullable(roles.get(own.self().role())).map(role -> role.spec(title(), values));
     }
 
+    /** The files in the folder of a node that deployers may read, by their names. */
+    public Map<String, String> credentials(NodeRole role) {
+        return roles.containsKey(role) ? roles.get(role).credentials() : Map.of();
+    }
+
     /** What this control-plane node does before that node comes; empty if that is nothing. */
     public Optional<PreparedCommand> admission(Assignment own, Peer node, Path files, Path data) {
         return command(RoleCommands::admit, own, node, files, data);

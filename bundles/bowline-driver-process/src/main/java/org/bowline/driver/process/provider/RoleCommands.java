@@ -20,6 +20,7 @@ import org.bowline.driver.process.run.ProcessSpec.Stop;
  * @param admit runs on a control-plane node before another node gets this role
  * @param expel runs on a control-plane node when another one is to lose this role
  * @param facts what the node publishes
+ * @param credentials files in its folder that deployers may read, by their names
  */
 record RoleCommands(
         Map<String, Template> files,
@@ -30,10 +31,12 @@ record RoleCommands(
         Stop stop,
         Optional<CommandTemplate> admit,
         Optional<CommandTemplate> expel,
-        Map<String, Template> facts) {
+        Map<String, Template> facts,
+        Map<String, String> credentials) {
     RoleCommands {
         files = Map.copyOf(files);
         facts = Map.copyOf(facts);
+        credentials = Map.copyOf(credentials);
     }
 
     /**

@@ -52,7 +52,8 @@ final class RoleYaml {
                 yaml.stop(),
                 yaml.command("admit", withPeer, MINUTE),
                 yaml.command("expel", withPeer, MINUTE),
-                yaml.facts()));
+                yaml.facts(),
+                yaml.credentials()));
     }
 
     private CommandTemplate start() {
@@ -89,6 +90,16 @@ final class RoleYaml {
             throw YamlFault.at(role.require("facts"), "facts: at most " + MOST_FACTS);
         }
         return facts;
+    }
+
+    private Map<String, String> credentials() {
+        Map<String, String> files = new HashMap<>();
+        role.section("credentials").ifPresent(section -> {
+            for (String name : section.all(FACT).keySet()) {
+                files.put(name, section.text(name, TarReader.PATH, "a file below ${data}, such as etc/admin.conf"));
+            }
+        });
+        return files;
     }
 
     private static Map<String, Template> templates(

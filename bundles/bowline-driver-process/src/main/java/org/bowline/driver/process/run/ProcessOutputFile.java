@@ -1,6 +1,7 @@
 package org.bowline.driver.process.run;
 
 import java.io.IOException;
+import java.io.InputStream;
 import java.lang.ProcessBuilder.Redirect;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -36,19 +37,51 @@ final class ProcessOutputFile {
 
     /** Bytes in it. */
     long size() throws IOException {
-        return Files.exists(file) ? Files.size(file) : 0;
+        return size(file);
+    }
+
+    /** Bytes in the older file. */
+    long olderSize() throws IOException {
+        return size(older);
+    }
+
+    private static long size(Path path) throws IOException {
+        return Files.isRegularFile(path) ? Files.size(path) : 0;
+    }
+
+    /**
+     * The bytes between two positions.
+     *
+     * @param from is negative for the last bytes of the older file
+     */
+    byte[] read(long from, long to) throws IOException {
+        ByteBuffer bytes = ByteBuffer.allocate((int) (to - from));
+        if (from < 0) {
+            read(older, olderSize() + from, bytes);
+        }
+        if (to > 0) {
+            read(file, Math.max(0, from), bytes);
+        }
+        return bytes.array();
+    }
+
+    private static void read(Path path, long position, ByteBuffer into) throws IOException {
+        try (InputStream in = Files.newInputStream(path)) {
+            in.skipNBytes(position);
+            into.put(in.readNBytes(into.remaining()));
+        }
     }
 
     /**
      * Moves its last bytes into the older file if there are more than that. What is written at that very moment may be
      * lost, and all of it if it cannot be moved: it may be what fills the disk.
      *
-     * @return whether there were more
+     * @return how many bytes it had; zero if it was not cut
      */
-    boolean cut(long most) throws IOException {
+    long cut(long most) throws IOException {
         long size = size();
         if (size <= most) {
-            return false;
+            return 0;
         }
         try (FileChannel full = FileChannel.open(file, StandardOpenOption.WRITE)) {
             try {
@@ -57,7 +90,7 @@ final class ProcessOutputFile {
                 full.truncate(0);
             }
         }
-        return true;
+        return size;
     }
 
     private void keep(long from, long bytes) throws IOException {

@@ -46,10 +46,10 @@ final class ProcessReconciler {
     private volatile ProcessStatus status = ProcessStatus.NOTHING;
 
     /** Finds what an agent before this one kept running, and leaves it alone. */
-    ProcessReconciler(ProcessRecords records, Path log, SupervisionPolicy limits) throws IOException {
+    ProcessReconciler(ProcessRecords records, ProcessLog log, SupervisionPolicy limits) throws IOException {
         this.records = records;
         this.limits = limits;
-        this.log = new ProcessLog(new ProcessOutputFile(log), limits);
+        this.log = log;
         this.restarts = new Backoff(System::nanoTime, limits.pause(), limits.longestPause());
         this.snapshot = new UpgradeSnapshot(records, limits);
         Optional<Kept> kept = records.read();
@@ -214,6 +214,7 @@ final class ProcessReconciler {
                         "cannot start, its preparation " + outcome.get().message(),
                         records.output(PREPARE),
                         Duration.ZERO);
+                log.append(records.output(PREPARE));
                 return;
             }
         }

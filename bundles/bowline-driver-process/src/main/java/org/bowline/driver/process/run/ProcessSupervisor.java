@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import org.bowline.api.cluster.LogPage;
 import org.bowline.api.cluster.RoleState;
 import org.bowline.api.peers.HealthCheck.Complaint;
 import org.bowline.base.thread.NamedThreads;
@@ -26,6 +27,7 @@ public final class ProcessSupervisor {
     private static final Duration LAST = Duration.ofSeconds(10); // for what is killed to be gone
 
     private final ProcessRecords records;
+    private final ProcessLog log;
     private final ProcessReconciler reconciler; // steps are made by the thread alone
     // Guarded by this.
     private Optional<ProcessSpec> wanted = Optional.empty();
@@ -42,7 +44,8 @@ public final class ProcessSupervisor {
     public ProcessSupervisor(Path folder, SupervisionPolicy limits) throws IOException {
         records = new ProcessRecords(folder);
         records.endCommands();
-        reconciler = new ProcessReconciler(records, folder.resolve("log"), limits);
+        log = new ProcessLog(new ProcessOutputFile(folder.resolve("log")), limits);
+        reconciler = new ProcessReconciler(records, log, limits);
     }
 
     /**
@@ -64,6 +67,11 @@ public final class ProcessSupervisor {
     /** What is wrong now. */
     public Optional<Complaint> complaint() {
         return reconciler.status().complaint();
+    }
+
+    /** The last lines of the log that follow the cursor, without the secret. */
+    public LogPage logs(int lines, String after, String secret) throws IOException {
+        return log.read(lines, after, secret);
     }
 
     /**
@@ -107,6 +115,7 @@ public final class ProcessSupervisor {
     /** Deletes its log, and what commands have said; nothing runs any more. */
     public void erase() throws IOException {
         records.erase();
+        log.erased();
     }
 
     /** Ends the thread; the process runs on. */

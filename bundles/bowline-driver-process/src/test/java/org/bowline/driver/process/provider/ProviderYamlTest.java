@@ -154,6 +154,7 @@ class ProviderYamlTest {
                     every-node: {start: x, health: {run: x, within: 2m}} ~ line 3: within: expected a time such as 10s or 2m, up to 60s
                     every-node: {start: x, stop: {signal: KILL}} ~ line 3: signal: expected one of TERM|INT
                     every-node: {start: x, files: {../a: b}} ~ line 3: files: no name for that: ../a
+                    every-node: {start: x, credentials: {key: ../host.key}} ~ line 3: key: expected a file below
                     every-node: {start: x, env: {A-B: b}} ~ line 3: env: no name for that: A-B
                     every-node: {start: x, env: {BOWLINE_PROCESS: b}} ~ line 3: env: no name for that: BOWLINE_PROCESS
                     every-node: {start: x, facts: [a]} ~ line 3: facts: expected lines of the form key: value

@@ -1,0 +1,66 @@
+package org.bowline.driver.process.run;
+
+import java.io.ByteArrayOutputStream;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayDeque;
+import java.util.BitSet;
+import java.util.Deque;
+import java.util.List;
+import java.util.regex.Pattern;
+
+/** Makes lines for people of a part of a log, without the secret of the cluster. */
+final class LogLines {
+    /** So many characters of the secret in a row are hidden too: a log may be cut or wrapped within it. */
+    private static final int FRAGMENT = 8;
+
+    private static final byte[] HIDDEN = "***".getBytes(StandardCharsets.US_ASCII);
+    private static final Pattern COLOUR = Pattern.compile("\\e\\[[0-9;]*m");
+    private static final Pattern CONTROL = Pattern.compile("[\\p{Cc}&&[^\\t]]");
+
+    private LogLines() {}
+
+    /**
+     * The last lines between two indexes.
+     *
+     * @param log also has what comes before {@code from}, where the secret may begin
+     */
+    static List<String> last(int lines, byte[] log, int from, int to, String secret) {
+        BitSet hidden = occurrences(log, secret);
+        Deque<String> found = new ArrayDeque<>();
+        int end = to;
+        while (end > from && found.size() < lines) {
+            int begin = end - 1;
+            while (begin > from && log[begin - 1] != '\n') {
+                begin--;
+            }
+            found.addFirst(line(log, begin, end, hidden));
+            end = begin;
+        }
+        return List.copyOf(found);
+    }
+
+    private static BitSet occurrences(byte[] log, String secret) {
+        String text = new String(log, StandardCharsets.ISO_8859_1); // one character for each byte
+        BitSet hidden = new BitSet(log.length);
+        for (int i = 0; i + FRAGMENT <= secret.length(); i++) {
+            String fragment = secret.substring(i, i + FRAGMENT);
+            for (int at = text.indexOf(fragment); at >= 0; at = text.indexOf(fragment, at + 1)) {
+                hidden.set(at, at + FRAGMENT);
+            }
+        }
+        return hidden;
+    }
+
+    private static String line(byte[] log, int begin, int end, BitSet hidden) {
+        ByteArrayOutputStream shown = new ByteArrayOutputStream();
+        for (int i = begin; i < end; i++) {
+            if (!hidden.get(i)) {
+                shown.write(log[i]);
+            } else if (i == begin || !hidden.get(i - 1)) {
+                shown.writeBytes(HIDDEN);
+            }
+        }
+        String plain = COLOUR.matcher(shown.toString(StandardCharsets.UTF_8)).replaceAll("");
+        return CONTROL.matcher(plain).replaceAll(" ").stripTrailing();
+    }
+}
