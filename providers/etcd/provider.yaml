@@ -2,12 +2,18 @@ name: etcd
 version: 3.4.23
 description: A key-value store of all control-plane nodes. Needs Debian's etcd-server and etcd-client on every node.
 
+needs:
+  programs: [etcd, etcdctl]
+  ports: [2379]
+
 lists:
   clients:
     of: control-plane
     each: http://${each.host}:2379
 
 control-plane:
+  needs:
+    ports: [2380]
   env:
     ETCD_NAME: ${node.id}
     ETCD_DATA_DIR: db

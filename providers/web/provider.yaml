@@ -1,6 +1,6 @@
 name: web
 version: 1.0.0
-description: A page on every node that says what the node is. Needs the JDK that the agent runs on, no more.
+description: A page on every node that says what the node is. Needs the JDK that the agent runs on.
 
 lists:
   nodes:
@@ -8,6 +8,9 @@ lists:
     each: ${each.role} ${each.name} http://${each.host}:8080/
 
 every-node:
+  needs:
+    programs: [bash]
+    ports: [8080]
   # Read again for each page, so that it need not start again when nodes come and go.
   files:
     nodes.txt: ${nodes}

@@ -1,5 +1,7 @@
 package org.bowline.itests.provider;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -11,6 +13,7 @@ import java.util.concurrent.ThreadLocalRandom;
 import org.bowline.api.cluster.Assignment;
 import org.bowline.api.cluster.Assignment.Peer;
 import org.bowline.api.cluster.NodeRole;
+import org.bowline.api.cluster.Placement;
 import org.bowline.api.cluster.RoleDriver;
 import org.bowline.api.cluster.RoleState;
 import org.bowline.api.content.Digest;
@@ -60,6 +63,9 @@ final class RoleHosts implements AutoCloseable {
         Path data = Files.createDirectories(folder.resolve(peer.name()));
         RoleDriver driver = new ProcessDriver(TestHost.linkable(peer.name(), data), store);
         Node node = new Node(peer, data, driver, nodes.isEmpty());
+        assertThat(driver.check(new Placement(provider, Optional.empty(), peer, List.of(peer)))
+                        .missing())
+                .isEmpty();
         if (!node.first()) {
             nodes.get(0).driver().admit(assignment(nodes.get(0)), peer);
         }
@@ -97,7 +103,7 @@ final class RoleHosts implements AutoCloseable {
                 node.first(),
                 node.peer(),
                 nodes.stream().map(Node::peer).toList(),
- nodes.stream().map(Node::peer).toList());
+                nodes.stream().map(Node::peer).toList());
     }
 
     @Override

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -11,10 +12,13 @@ import org.bowline.api.Refusal;
 import org.bowline.api.RefusedException;
 import org.bowline.api.cluster.Assignment;
 import org.bowline.api.cluster.LogPage;
+import org.bowline.api.cluster.Placement;
+import org.bowline.api.cluster.Preflight;
 import org.bowline.api.cluster.RoleDriver;
 import org.bowline.api.cluster.RoleState;
 import org.bowline.api.content.ContentStore;
 import org.bowline.api.content.Digest;
+import org.bowline.api.content.Images;
 import org.bowline.api.identity.Host;
 import org.bowline.api.peers.HealthCheck.Complaint;
 import org.bowline.base.file.StateFile;
@@ -33,6 +37,8 @@ import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Deactivate;
 import org.osgi.service.component.annotations.Reference;
+import org.osgi.service.component.annotations.ReferencePolicy;
+import org.osgi.service.component.annotations.ReferencePolicyOption;
 
 /**
  * Runs a role as a process on the host, as a provider says: a content bundle with a {@code provider.yaml}. The process
@@ -42,6 +48,9 @@ import org.osgi.service.component.annotations.Reference;
 @Component
 public final class ProcessDriver implements RoleDriver {
     private static final Pattern ID = Pattern.compile("[A-Za-z0-9][A-Za-z0-9_-]{0,63}");
+
+    @Reference(policy = ReferencePolicy.DYNAMIC, policyOption = ReferencePolicyOption.GREEDY)
+    volatile List<Images> images = List.of();
 
     private final Path agentData;
     private final Path nodes;
@@ -93,6 +102,12 @@ public final class ProcessDriver implements RoleDriver {
     private static Digest required(Optional<Digest> content) throws RefusedException {
         return content.orElseThrow(() -> new RefusedException(
                 Refusal.PROVIDER_INVALID, "A provider has to be named: a content bundle with a provider.yaml"));
+    }
+
+    @Override
+    public Preflight check(Placement planned) throws IOException {
+        HostCheck host = new HostCheck(images.stream().findFirst(), Path.of("/proc/net"));
+        return new PlanCheck(providers, host, supervisor.runningContent()).check(planned);
     }
 
     @Override

@@ -39,7 +39,7 @@ final class Machine implements AutoCloseable {
     }
 
     private ProcessDriver agent(Path data) throws IOException {
-        return new ProcessDriver(
+        ProcessDriver next = new ProcessDriver(
                 TestHost.linkable("edge", data),
                 store,
                 new SupervisionPolicy(
@@ -48,6 +48,8 @@ final class Machine implements AutoCloseable {
                         Duration.ofMillis(300),
                         Duration.ofSeconds(20),
                         LOG));
+        next.images = List.of(new OneImage());
+        return next;
     }
 
     /** Another agent is there, as after an update: what runs is none of its business. */

@@ -1,9 +1,12 @@
 package org.bowline.driver.process.provider;
 
+import java.math.BigInteger;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.regex.Pattern;
 import org.bowline.api.cluster.Assignment;
 import org.bowline.api.cluster.Assignment.Peer;
 import org.bowline.api.cluster.NodeRole;
@@ -15,10 +18,20 @@ import org.bowline.driver.process.run.ProcessSpec;
  *
  * @param name of it
  * @param version of it
+ * @param upgrade which versions it may follow
+ * @param needs of every role
  * @param lists texts about the nodes, by the names of their variables
  * @param roles what a node does; a role that is not there runs nothing
  */
-public record Provider(String name, String version, Map<String, NodeList> lists, Map<NodeRole, RoleCommands> roles) {
+public record Provider(
+        String name,
+        String version,
+        UpgradeRule upgrade,
+        Needs needs,
+        Map<String, NodeList> lists,
+        Map<NodeRole, RoleCommands> roles) {
+    private static final Pattern NUMBER = Pattern.compile("\\d+");
+
     public Provider {
         lists = Map.copyOf(lists);
         roles = Map.copyOf(roles);
@@ -27,6 +40,23 @@ public record Provider(String name, String version, Map<String, NodeList> lists,
     /** For people. */
     public String title() {
         return name + " " + version;
+    }
+
+    /** Compares the numbers in the two versions, from left to right. */
+    public boolean isOlderThan(Provider other) {
+        return Arrays.compare(numbers(), other.numbers()) < 0;
+    }
+
+    private BigInteger[] numbers() {
+        return NUMBER.matcher(version)
+                .results()
+                .map(found -> new BigInteger(found.group()))
+                .toArray(BigInteger[]::new);
+    }
+
+    /** All that a host needs for that role; nothing if the role runs nothing. */
+    public Needs needs(NodeRole role) {
+        return roles.containsKey(role) ? needs.and(roles.get(role).needs()) : Needs.NOTHING;
     }
 
     /**

@@ -75,7 +75,20 @@ public final class ProviderStore {
         }
     }
 
-    /** The same, unpacked; that is done once. */
+    /** Reads only the provider.yaml; empty if the provider is neither unpacked nor in the store. */
+    public Optional<Provider> find(Digest content) throws IOException {
+        if (store.size(content).isEmpty()) {
+            Path unpacked = folder.resolve(content.hex()).resolve(MANIFEST);
+            return Files.exists(unpacked)
+                    ? Optional.of(ProviderYaml.parse(Files.readAllBytes(unpacked)))
+                    : Optional.empty();
+        }
+        try (InputStream in = new StoreInputStream(store, content)) {
+            return Optional.of(ProviderYaml.parse(manifest(archive(in))));
+        }
+    }
+
+    /** A provider, unpacked; that is done once. */
     public synchronized Unpacked unpacked(Digest content) throws IOException {
         if (last.filter(one -> one.content().equals(content)).isEmpty()) {
             Path files = folder.resolve(content.hex());

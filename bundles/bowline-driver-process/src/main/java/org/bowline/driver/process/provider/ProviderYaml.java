@@ -27,8 +27,9 @@ final class ProviderYaml {
     /** Bytes that it may have. */
     static final int LONGEST = 256 << 10;
 
+    static final Pattern VERSION = Pattern.compile("[A-Za-z0-9][A-Za-z0-9.+_-]{0,31}");
+
     private static final Pattern NAME = Pattern.compile("[a-z][a-z0-9-]{0,62}");
-    private static final Pattern VERSION = Pattern.compile("[A-Za-z0-9][A-Za-z0-9.+_-]{0,31}");
 
     /** Not what else is a variable, in a shell's line too, where the agent marks its processes. */
     private static final Pattern LIST = Pattern.compile("(?!(first|files|data|java|process)$)[a-z]{1,32}");
@@ -82,7 +83,8 @@ final class ProviderYaml {
         top.section("lists")
                 .ifPresent(section ->
                         section.all(LIST).forEach((key, list) -> lists.put(key, list(new YamlSection(key, list)))));
-        return top.end(new Provider(name, version, lists, roles(top, lists.keySet())));
+        return top.end(
+                new Provider(name, version, UpgradeRule.read(top), Needs.read(top), lists, roles(top, lists.keySet())));
     }
 
     private static Map<NodeRole, RoleCommands> roles(YamlSection top, Set<String> lists) {

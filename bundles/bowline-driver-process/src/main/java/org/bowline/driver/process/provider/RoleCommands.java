@@ -21,6 +21,7 @@ import org.bowline.driver.process.run.ProcessSpec.Stop;
  * @param expel runs on a control-plane node when another one is to lose this role
  * @param facts what the node publishes
  * @param credentials files in its folder that deployers may read, by their names
+ * @param needs of its host, besides those of every role
  */
 record RoleCommands(
         Map<String, Template> files,
@@ -32,7 +33,8 @@ record RoleCommands(
         Optional<CommandTemplate> admit,
         Optional<CommandTemplate> expel,
         Map<String, Template> facts,
-        Map<String, String> credentials) {
+        Map<String, String> credentials,
+        Needs needs) {
     RoleCommands {
         files = Map.copyOf(files);
         facts = Map.copyOf(facts);

@@ -53,7 +53,8 @@ final class RoleYaml {
                 yaml.command("admit", withPeer, MINUTE),
                 yaml.command("expel", withPeer, MINUTE),
                 yaml.facts(),
-                yaml.credentials()));
+                yaml.credentials(),
+                Needs.read(role)));
     }
 
     private CommandTemplate start() {

@@ -1,17 +1,21 @@
 package org.bowline.driver.process.provider;
 
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.yaml.snakeyaml.nodes.MappingNode;
 import org.yaml.snakeyaml.nodes.Node;
 import org.yaml.snakeyaml.nodes.NodeTuple;
 import org.yaml.snakeyaml.nodes.ScalarNode;
+import org.yaml.snakeyaml.nodes.SequenceNode;
 import org.yaml.snakeyaml.nodes.Tag;
 
 /**
@@ -117,6 +121,26 @@ final class YamlSection {
             throw YamlFault.at(value, key + ": expected " + expected);
         }
         return text;
+    }
+
+    /** A list of texts that all look like that; empty if the key is not there. */
+    List<String> texts(String key, Predicate<String> shape, String expected) {
+        Optional<Node> value = find(key);
+        if (value.isEmpty()) {
+            return List.of();
+        }
+        if (!(value.get() instanceof SequenceNode list)) {
+            throw YamlFault.at(value.get(), key + ": expected a list");
+        }
+        List<String> texts = new ArrayList<>();
+        for (Node item : list.getValue()) {
+            String text = scalar(key, item).getValue();
+            if (!shape.test(text)) {
+                throw YamlFault.at(item, key + ": expected " + expected);
+            }
+            texts.add(text);
+        }
+        return texts;
     }
 
     Duration duration(String key, Duration usual, Duration longest) {

@@ -24,7 +24,6 @@ import java.util.UUID;
  */
 record DetachedProcess(ProcessFingerprint fingerprint, Optional<Process> own) {
     private static final Path SETSID = Path.of("/usr/bin/setsid");
-    private static final String USUAL_PATH = "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin";
 
     /**
      * Waits for a line before it becomes the program. Whoever starts it records first what it started; if the agent
@@ -56,9 +55,8 @@ record DetachedProcess(ProcessFingerprint fingerprint, Optional<Process> own) {
                 .redirectErrorStream(true)
                 .redirectOutput(output);
         Map<String, String> environment = builder.environment();
-        String path = environment.getOrDefault("PATH", USUAL_PATH);
         environment.clear(); // the agent's own is nobody else's business
-        environment.putAll(Map.of("PATH", path, "HOME", folder.toString(), "LANG", "C.UTF-8"));
+        environment.putAll(Map.of("PATH", PreparedCommand.PATH, "HOME", folder.toString(), "LANG", "C.UTF-8"));
         environment.putAll(command.environment());
         String mark = UUID.randomUUID().toString();
         environment.put(ProcessFingerprint.VARIABLE, mark);

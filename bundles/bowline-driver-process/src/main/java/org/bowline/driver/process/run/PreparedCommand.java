@@ -12,6 +12,10 @@ import java.util.Map;
  * @param within how long it may take; for a process that is to stay it says nothing
  */
 public record PreparedCommand(List<String> words, Map<String, String> environment, Duration within) {
+    /** Where programs are looked for, unless the environment of a command says otherwise. */
+    public static final String PATH =
+            System.getenv().getOrDefault("PATH", "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin");
+
     public PreparedCommand {
         words = List.copyOf(words);
         environment = Map.copyOf(environment);

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.Optional;
@@ -80,7 +81,9 @@ final class ProcessRecords {
     /** A record that a power cut damaged is about a process that went with the machine. */
     private static <T> Optional<T> read(Path record, Class<T> type) throws IOException {
         try {
-            return Files.exists(record) ? Optional.of(Json.MAPPER.readValue(record.toFile(), type)) : Optional.empty();
+            return Optional.of(Json.MAPPER.readValue(Files.readAllBytes(record), type));
+        } catch (NoSuchFileException e) {
+            return Optional.empty();
         } catch (JsonProcessingException e) {
             LOG.info("{} is damaged: the machine went down while it was written", record);
             Files.delete(record);

@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import org.bowline.api.cluster.LogPage;
 import org.bowline.api.cluster.RoleState;
+import org.bowline.api.content.Digest;
 import org.bowline.api.peers.HealthCheck.Complaint;
 import org.bowline.base.thread.NamedThreads;
 import org.bowline.driver.process.run.OneShotCommand.Outcome;
@@ -67,6 +68,11 @@ public final class ProcessSupervisor {
     /** What is wrong now. */
     public Optional<Complaint> complaint() {
         return reconciler.status().complaint();
+    }
+
+    /** The provider of the process that was started last; empty if that is known to have ended. */
+    public Optional<Digest> runningContent() throws IOException {
+        return records.read().map(kept -> new Digest(kept.content()));
     }
 
     /** The last lines of the log that follow the cursor, without the secret. */

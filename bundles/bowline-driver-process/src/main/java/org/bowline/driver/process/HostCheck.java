@@ -1,0 +1,100 @@
+package org.bowline.driver.process;
+
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.bowline.api.Reason;
+import org.bowline.api.Refusal;
+import org.bowline.api.content.Image;
+import org.bowline.api.content.Images;
+import org.bowline.base.process.LocalPorts;
+import org.bowline.driver.process.provider.Needs;
+import org.bowline.driver.process.run.PreparedCommand;
+
+/** Compares what a role needs with what this host has. Changes nothing, and starts no program. */
+final class HostCheck {
+    private static final String UDP = "/udp";
+
+    // Lines of /proc/net/route and ipv6_route. Linux lists a default route through lo that rejects everything.
+    private static final Pattern DEFAULT_IPV4 = Pattern.compile("\\S+\\s+0{8}(\\s+\\S+){5}\\s+0{8}\\s.*");
+    private static final Pattern DEFAULT_IPV6 = Pattern.compile("0{32} 00 .*\\s(?!lo$)\\S+");
+
+    private final Optional<Images> images;
+    private final Path network;
+
+    /**
+     * @param images empty while their module is away
+     * @param network the folder {@code /proc/net}
+     */
+    HostCheck(Optional<Images> images, Path network) {
+        this.images = images;
+        this.network = network;
+    }
+
+    /** All that is missing, apart from ports. */
+    List<Reason> missing(Needs needs) throws IOException {
+        List<Reason> missing = new ArrayList<>();
+        for (String condition : needs.host()) {
+            unfit(condition).ifPresent(why -> missing.add(new Reason(Refusal.HOST_UNFIT, why)));
+        }
+        for (String program : needs.programs()) {
+            if (!isOnPath(program)) {
+                missing.add(new Reason(Refusal.HOST_UNFIT, "The program " + program + " is not on the agent's PATH"));
+            }
+        }
+        for (String image : needs.images()) {
+            images.orElseThrow(() -> new IOException("this host cannot look at its images now; try again"))
+                    .cannotRun(image)
+                    .ifPresent(missing::add);
+        }
+        return missing;
+    }
+
+    /** Those of the ports that cannot be opened at the address of the node. */
+    static List<Reason> taken(List<String> ports, String address) throws IOException {
+        List<Reason> taken = new ArrayList<>();
+        for (String port : ports) {
+            InetSocketAddress socket = new InetSocketAddress(address, Integer.parseInt(port.replace(UDP, "")));
+            LocalPorts.problem(socket, port.endsWith(UDP))
+                    .ifPresent(why -> taken.add(new Reason(
+                            Refusal.PORT_TAKEN, "Port %s cannot be opened at %s: %s".formatted(port, address, why))));
+        }
+        return taken;
+    }
+
+    private Optional<String> unfit(String condition) throws IOException {
+        String user = System.getProperty("user.name");
+        return switch (condition) {
+            case Needs.ROOT -> unless(user.equals("root"), "It needs root, but the agent runs as " + user);
+            case Needs.DEFAULT_ROUTE ->
+                unless(
+                        hasRoute("route", DEFAULT_IPV4) || hasRoute("ipv6_route", DEFAULT_IPV6),
+                        "It needs a default route; one that leads nowhere is enough");
+            default ->
+                unless(
+                        condition.equals(Image.hostPlatform()),
+                        "It is for " + condition + ", but this host is " + Image.hostPlatform());
+        };
+    }
+
+    private static Optional<String> unless(boolean holds, String wrong) {
+        return holds ? Optional.empty() : Optional.of(wrong);
+    }
+
+    private boolean hasRoute(String table, Pattern route) throws IOException {
+        Path file = network.resolve(table);
+        return Files.exists(file) && Files.readAllLines(file).stream().anyMatch(route.asMatchPredicate());
+    }
+
+    private static boolean isOnPath(String program) {
+        return Stream.of(PreparedCommand.PATH.split(":"))
+                .map(folder -> Path.of(folder, program))
+                .anyMatch(file -> Files.isRegularFile(file) && Files.isExecutable(file));
+    }
+}

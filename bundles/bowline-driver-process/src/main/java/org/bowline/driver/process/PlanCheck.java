@@ -1,0 +1,76 @@
+package org.bowline.driver.process;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.bowline.api.Reason;
+import org.bowline.api.Refusal;
+import org.bowline.api.RefusedException;
+import org.bowline.api.cluster.Placement;
+import org.bowline.api.cluster.Preflight;
+import org.bowline.api.content.Digest;
+import org.bowline.driver.process.provider.Needs;
+import org.bowline.driver.process.provider.Provider;
+import org.bowline.driver.process.provider.ProviderStore;
+import org.bowline.driver.process.provider.UpgradeRule;
+
+/**
+ * Answers whether this host could run what a plan says.
+ *
+ * @param running the provider whose process runs here; during an upgrade it is not always the one that a plan replaces
+ */
+record PlanCheck(ProviderStore providers, HostCheck host, Optional<Digest> running) {
+    Preflight check(Placement planned) throws IOException {
+        Provider next = providers
+                .find(planned.content())
+                .orElseThrow(() ->
+                        new RefusedException(Refusal.CONTENT_NOT_HERE, "The provider has not reached this host yet"));
+        Needs needs = next.needs(planned.self().role());
+        List<Reason> missing = new ArrayList<>(host.missing(needs));
+        missing.addAll(HostCheck.taken(newPorts(needs, planned), planned.self().address()));
+        List<String> warnings = new ArrayList<>();
+        if (planned.replaces().isPresent()) {
+            providers
+                    .find(planned.replaces().get())
+                    .ifPresentOrElse(
+                            old -> compare(old, next, missing, warnings),
+                            () -> warnings.add("The old version is not here, so this host cannot tell whether "
+                                    + next.title() + " may follow it"));
+        }
+        return new Preflight("", missing, warnings);
+    }
+
+    /** The ports that the running version does not hold. One that names no ports may hold any. */
+    private List<String> newPorts(Needs needs, Placement planned) throws IOException {
+        Optional<Digest> holder = running.or(planned::replaces);
+        if (holder.isEmpty()) {
+            return needs.ports();
+        }
+        List<String> held = providers
+                .find(holder.get())
+                .map(provider -> provider.needs(planned.self().role()).ports())
+                .orElse(List.of());
+        return held.isEmpty()
+                ? List.of()
+                : needs.ports().stream().filter(port -> !held.contains(port)).toList();
+    }
+
+    /** The rule of the higher version counts in both directions, so a step that was allowed can be taken back. */
+    private static void compare(Provider old, Provider next, List<Reason> missing, List<String> warnings) {
+        if (!old.name().equals(next.name())) {
+            missing.add(new Reason(Refusal.UPGRADE_REFUSED, next.title() + " is no version of " + old.name()));
+            return;
+        }
+        Provider higher = next.isOlderThan(old) ? old : next;
+        Provider lower = next.isOlderThan(old) ? next : old;
+        UpgradeRule rule = higher.upgrade();
+        if (lower.isOlderThan(higher) && !rule.follows(lower.version())) {
+            missing.add(new Reason(
+                    Refusal.UPGRADE_REFUSED,
+                    "There is no step between %s and %s, which follows only %s"
+                            .formatted(lower.title(), higher.title(), String.join(", ", rule.from()))));
+        }
+        rule.warning().ifPresent(warnings::add);
+    }
+}

@@ -1,0 +1,68 @@
+package org.bowline.driver.process.provider;
+
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * What a host must have for a role. It is only data, so a plan can check it without running the provider.
+ *
+ * @param programs on the {@code PATH}
+ * @param ports that are free, such as {@code 80} or {@code 53/udp}
+ * @param images in the content of the group
+ * @param host {@link #ROOT}, {@link #DEFAULT_ROUTE}, or a platform such as {@code linux/amd64}
+ */
+public record Needs(List<String> programs, List<String> ports, List<String> images, List<String> host) {
+    /** The agent runs as root. */
+    public static final String ROOT = "root";
+
+    /** The host has a default route. */
+    public static final String DEFAULT_ROUTE = "default-route";
+
+    static final Needs NOTHING = new Needs(List.of(), List.of(), List.of(), List.of());
+
+    private static final Pattern PROGRAM = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._+-]{0,63}");
+    private static final Pattern PORT = Pattern.compile("([1-9]\\d{0,4})(/udp)?");
+    private static final Pattern IMAGE = Pattern.compile("[a-z0-9][A-Za-z0-9._:/@-]{0,254}");
+    private static final Pattern HOST = Pattern.compile(ROOT + "|" + DEFAULT_ROUTE + "|linux/[a-z0-9]{1,16}");
+    private static final int LAST_PORT = 65_535;
+
+    public Needs {
+        programs = List.copyOf(programs);
+        ports = List.copyOf(ports);
+        images = List.copyOf(images);
+        host = List.copyOf(host);
+    }
+
+    /** Reads the key {@code needs} of a section. */
+    static Needs read(YamlSection outer) {
+        return outer.section("needs")
+                .map(section -> section.end(new Needs(
+                        section.texts("programs", PROGRAM.asMatchPredicate(), "the name of a program"),
+                        section.texts("ports", Needs::isPort, "a port such as 80 or 53/udp"),
+                        section.texts("images", IMAGE.asMatchPredicate(), "the name of an image"),
+                        section.texts(
+                                "host",
+                                HOST.asMatchPredicate(),
+                                "root, default-route, or a platform such as linux/amd64"))))
+                .orElse(NOTHING);
+    }
+
+    private static boolean isPort(String text) {
+        Matcher port = PORT.matcher(text);
+        return port.matches() && Integer.parseInt(port.group(1)) <= LAST_PORT;
+    }
+
+    Needs and(Needs more) {
+        return new Needs(
+                both(programs, more.programs),
+                both(ports, more.ports),
+                both(images, more.images),
+                both(host, more.host));
+    }
+
+    private static List<String> both(List<String> one, List<String> other) {
+        return Stream.concat(one.stream(), other.stream()).distinct().toList();
+    }
+}
