@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What the driver keeps of its last assignment, for the calls that come without one. It is on the disk, because the
@@ -14,9 +15,10 @@ import java.util.TreeMap;
  *
  * @param folder of the node's data
  * @param secret of the cluster
+ * @param registry the address of the registry, which must not change while its module is away
  * @param credentials files below the folder, by the names under which they are given out
  */
-record NodeRecord(String folder, String secret, Map<String, String> credentials) {
+record NodeRecord(String folder, String secret, @Nullable String registry, Map<String, String> credentials) {
     private static final int CREDENTIALS = 64 << 10; // bytes in all
 
     /** The texts of those credentials that are there by now. */

@@ -1,6 +1,7 @@
 package org.bowline.driver.process;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -18,6 +19,7 @@ import org.bowline.api.cluster.RoleDriver;
 import org.bowline.api.cluster.RoleState;
 import org.bowline.api.content.ContentStore;
 import org.bowline.api.content.Digest;
+import org.bowline.api.content.ImageRegistry;
 import org.bowline.api.content.Images;
 import org.bowline.api.identity.Host;
 import org.bowline.api.peers.HealthCheck.Complaint;
@@ -25,6 +27,8 @@ import org.bowline.base.file.StateFile;
 import org.bowline.base.json.Json;
 import org.bowline.base.process.AgentRestart;
 import org.bowline.base.process.FileTree;
+import org.bowline.driver.process.provider.NodeContext;
+import org.bowline.driver.process.provider.Provider;
 import org.bowline.driver.process.provider.ProviderStore;
 import org.bowline.driver.process.provider.ProviderStore.Unpacked;
 import org.bowline.driver.process.run.PreparedCommand;
@@ -51,6 +55,9 @@ public final class ProcessDriver implements RoleDriver {
 
     @Reference(policy = ReferencePolicy.DYNAMIC, policyOption = ReferencePolicyOption.GREEDY)
     volatile List<Images> images = List.of();
+
+    @Reference(policy = ReferencePolicy.DYNAMIC, policyOption = ReferencePolicyOption.GREEDY)
+    volatile List<ImageRegistry> registries = List.of();
 
     private final Path agentData;
     private final Path nodes;
@@ -119,11 +126,7 @@ public final class ProcessDriver implements RoleDriver {
             FileTree.deleteOthers(data);
         }
         Unpacked unpacked = providers.unpacked(required(wanted.content()));
-        Optional<ProcessSpec> spec = unpacked.provider().spec(wanted, unpacked.files(), data);
-        save(new NodeRecord(
-                data.toString(),
-                wanted.secret(),
-                unpacked.provider().credentials(wanted.self().role())));
+        Optional<ProcessSpec> spec = install(wanted, unpacked);
         if (spec.isEmpty()) {
             supervisor.stop();
         }
@@ -132,6 +135,31 @@ public final class ProcessDriver implements RoleDriver {
             providers.keepOnly(unpacked);
         }
         return state;
+    }
+
+    /** Fills in the variables, and saves what later calls need. */
+    private Optional<ProcessSpec> install(Assignment wanted, Unpacked unpacked) throws IOException {
+        Provider provider = unpacked.provider();
+        NodeContext context = context(wanted, unpacked);
+        try {
+            Optional<ProcessSpec> spec = provider.spec(wanted, context);
+            save(new NodeRecord(
+                    context.data().toString(),
+                    wanted.secret(),
+                    context.registry().orElse(null),
+                    provider.credentials(wanted.self().role())));
+            return spec;
+        } catch (UncheckedIOException e) {
+            throw e.getCause();
+        }
+    }
+
+    private NodeContext context(Assignment own, Unpacked unpacked) {
+        Optional<String> registry = registries.stream()
+                .findFirst()
+                .map(found -> found.view().address())
+                .or(() -> node.map(NodeRecord::registry));
+        return new NodeContext(unpacked.files(), data(own), registry);
     }
 
     private void save(NodeRecord next) throws IOException {
@@ -181,13 +209,13 @@ public final class ProcessDriver implements RoleDriver {
     @Override
     public void admit(Assignment own, Assignment.Peer peer) throws IOException {
         Unpacked unpacked = providers.unpacked(required(own.content()));
-        run("admit", unpacked.provider().admission(own, peer, unpacked.files(), data(own)), own, peer);
+        run("admit", unpacked.provider().admission(own, peer, context(own, unpacked)), own, peer);
     }
 
     @Override
     public void expel(Assignment own, Assignment.Peer peer) throws IOException {
         Unpacked unpacked = providers.unpacked(required(own.content()));
-        run("expel", unpacked.provider().expulsion(own, peer, unpacked.files(), data(own)), own, peer);
+        run("expel", unpacked.provider().expulsion(own, peer, context(own, unpacked)), own, peer);
     }
 
     private void run(String event, Optional<PreparedCommand> command, Assignment own, Assignment.Peer peer)

@@ -303,4 +303,21 @@ class ProcessDriverTest {
 
         assertThat(machine.driver.logs(2, "").lines()).containsExactly("trying ***", "refused");
     }
+
+    @Test
+    void theAddressOfTheRegistryStaysWhileItsModuleIsAway() throws Exception {
+        Assignment wanted = machine.of("start: echo ${registry} >address; echo $$ >pid; exec sleep 1000");
+        assertThatThrownBy(() -> machine.driver.reconcile(wanted))
+                .isInstanceOf(IOException.class)
+                .hasMessageContaining("needs the registry");
+        machine.driver.registries = List.of(new FakeRegistry("127.0.0.1:5081"));
+        machine.running(wanted);
+        long process = machine.process("pid");
+
+        machine.replaceAgent();
+
+        machine.running(wanted);
+        assertThat(process).matches(Machine::runs);
+        assertThat(machine.file("address")).hasContent("127.0.0.1:5081");
+    }
 }

@@ -1,7 +1,6 @@
 package org.bowline.driver.process.provider;
 
 import java.math.BigInteger;
-import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Map;
 import java.util.Optional;
@@ -59,14 +58,9 @@ public record Provider(
         return roles.containsKey(role) ? needs.and(roles.get(role).needs()) : Needs.NOTHING;
     }
 
-    /**
-     * What that assignment means on this host; empty if its role runs nothing.
-     *
-     * @param files what came with the provider
-     * @param data the node's own folder
-     */
-    public Optional<ProcessSpec> spec(Assignment own, Path files, Path data) {
-        TemplateVariables values = new TemplateVariables(own, Optional.empty(), files, data, lists);
+    /** What that assignment means on this host; empty if its role runs nothing. */
+    public Optional<ProcessSpec> spec(Assignment own, NodeContext context) {
+        TemplateVariables values = new TemplateVariables(own, Optional.empty(), context, lists);
         return Optional.ofNullable(roles.get(own.self().role())).map(role -> role.spec(title(), values));
     }
 
@@ -76,18 +70,18 @@ public record Provider(
     }
 
     /** What this control-plane node does before that node comes; empty if that is nothing. */
-    public Optional<PreparedCommand> admission(Assignment own, Peer node, Path files, Path data) {
-        return command(RoleCommands::admit, own, node, files, data);
+    public Optional<PreparedCommand> admission(Assignment own, Peer node, NodeContext context) {
+        return command(RoleCommands::admit, own, node, context);
     }
 
     /** What this control-plane node does when that node goes; empty if that is nothing. */
-    public Optional<PreparedCommand> expulsion(Assignment own, Peer node, Path files, Path data) {
-        return command(RoleCommands::expel, own, node, files, data);
+    public Optional<PreparedCommand> expulsion(Assignment own, Peer node, NodeContext context) {
+        return command(RoleCommands::expel, own, node, context);
     }
 
     private Optional<PreparedCommand> command(
-            Function<RoleCommands, Optional<CommandTemplate>> which, Assignment own, Peer node, Path files, Path data) {
-        TemplateVariables values = new TemplateVariables(own, Optional.of(node), files, data, lists);
+            Function<RoleCommands, Optional<CommandTemplate>> which, Assignment own, Peer node, NodeContext context) {
+        TemplateVariables values = new TemplateVariables(own, Optional.of(node), context, lists);
         return Optional.ofNullable(roles.get(node.role())).flatMap(which).map(command -> command.fill(values::value));
     }
 }

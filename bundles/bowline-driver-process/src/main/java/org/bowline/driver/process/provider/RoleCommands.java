@@ -58,7 +58,7 @@ record RoleCommands(
         return new ProcessSpec(
                 title,
                 values.own().content().orElseThrow(),
-                values.data(),
+                values.context().data(),
                 filled(files, values),
                 snapshot.map(command -> command.fill(values::value)),
                 prepare.map(command -> command.fill(values::value)),

@@ -1,5 +1,7 @@
 package org.bowline.driver.process.provider;
 
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
@@ -15,11 +17,10 @@ import org.bowline.api.cluster.NodeRole;
  *
  * @param own what is assigned to this host
  * @param peer the node that comes or goes, if it is about that
- * @param files the folder with what came with the provider
- * @param data the folder in which the node keeps what is its own
+ * @param context of this host
  * @param lists of the provider
  */
-record TemplateVariables(Assignment own, Optional<Peer> peer, Path files, Path data, Map<String, NodeList> lists) {
+record TemplateVariables(Assignment own, Optional<Peer> peer, NodeContext context, Map<String, NodeList> lists) {
     /** Must not be seen by everybody. */
     static final String SECRET = "cluster.secret";
 
@@ -31,6 +32,7 @@ record TemplateVariables(Assignment own, Optional<Peer> peer, Path files, Path d
             "files",
             "data",
             "java",
+            "registry",
             "control-plane.addresses",
             "worker.addresses");
 
@@ -45,14 +47,19 @@ record TemplateVariables(Assignment own, Optional<Peer> peer, Path files, Path d
         return names;
     }
 
+    /** @throws UncheckedIOException if the host has no value for it now */
     String value(String variable) {
         return switch (variable) {
             case "cluster.id" -> own.cluster();
             case "cluster.name" -> own.name();
             case SECRET -> own.secret();
             case "first" -> String.valueOf(own.first());
-            case "files" -> files.toString();
-            case "data" -> data.toString();
+            case "files" -> context.files().toString();
+            case "data" -> context.data().toString();
+            case "registry" ->
+                context.registry()
+                        .orElseThrow(() -> new UncheckedIOException(
+                                new IOException("The provider needs the registry of this host, which is not there")));
             case "java" ->
                 Path.of(System.getProperty("java.home"), "bin", "java").toString();
             case "control-plane.addresses" -> addresses(NodeRole.CONTROL_PLANE);

@@ -23,8 +23,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class ProviderYamlTest {
-    private static final Path FILES = Path.of("/files");
-    private static final Path DATA = Path.of("/data");
+    private static final NodeContext CONTEXT =
+            new NodeContext(Path.of("/files"), Path.of("/data"), Optional.of("127.0.0.1:5081"));
     private static final String FULL = """
             name: store
             version: 3.4
@@ -62,7 +62,7 @@ class ProviderYamlTest {
     void saysWhatAControlPlaneNodeRuns() throws Exception {
         Provider provider = parse(FULL);
 
-        ProcessSpec spec = provider.spec(on(Nodes.B), FILES, DATA).orElseThrow();
+        ProcessSpec spec = provider.spec(on(Nodes.B), CONTEXT).orElseThrow();
 
         assertThat(provider.title()).isEqualTo("store 3.4");
         assertThat(spec.start().words()).containsExactly("store", "--name", "b".repeat(26), "--first=false");
@@ -78,11 +78,8 @@ class ProviderYamlTest {
     /** A host may be called {@code $(reboot)}. */
     @Test
     void aShellFindsValuesInItsEnvironmentAndNeverParsesThem() throws Exception {
-        PreparedCommand prepare = parse(FULL)
-                .spec(on(Nodes.A), FILES, DATA)
-                .orElseThrow()
-                .prepare()
-                .orElseThrow();
+        PreparedCommand prepare =
+                parse(FULL).spec(on(Nodes.A), CONTEXT).orElseThrow().prepare().orElseThrow();
 
         assertThat(prepare.words())
                 .containsExactly("/bin/sh", "-c", "mkdir -p ${BOWLINE_DATA}/db && echo $HOME ${HOME}");
@@ -93,12 +90,12 @@ class ProviderYamlTest {
     void whatIsDoneForAnotherNodeStandsUnderItsRole() throws Exception {
         Provider provider = parse(FULL);
 
-        assertThat(provider.admission(on(Nodes.A), Nodes.B, FILES, DATA)
+        assertThat(provider.admission(on(Nodes.A), Nodes.B, CONTEXT)
                         .orElseThrow()
                         .words())
                 .isEqualTo(List.of("store", "add", "edge-b"));
-        assertThat(provider.admission(on(Nodes.A), Nodes.C, FILES, DATA)).isEmpty();
-        assertThat(provider.expulsion(on(Nodes.A), Nodes.C, FILES, DATA).orElseThrow())
+        assertThat(provider.admission(on(Nodes.A), Nodes.C, CONTEXT)).isEmpty();
+        assertThat(provider.expulsion(on(Nodes.A), Nodes.C, CONTEXT).orElseThrow())
                 .satisfies(command -> {
                     assertThat(command.within()).isEqualTo(Duration.ofSeconds(5));
                     assertThat(command.environment()).isEqualTo(Map.of("BOWLINE_PEER_ADDRESS", "10.0.0.3"));
@@ -109,7 +106,7 @@ class ProviderYamlTest {
     void everyNodeMayDoTheSame() throws Exception {
         Provider provider = parse("name: x\nversion: 1\nevery-node:\n  start: run ${node.role}\n");
 
-        assertThat(provider.spec(on(Nodes.C), FILES, DATA).orElseThrow().start().environment())
+        assertThat(provider.spec(on(Nodes.C), CONTEXT).orElseThrow().start().environment())
                 .isEqualTo(Map.of("BOWLINE_NODE_ROLE", "worker"));
     }
 
@@ -125,11 +122,10 @@ class ProviderYamlTest {
     @Test
     void everyVariableHasAValue() throws Exception {
         Provider provider = parse(FULL);
-        TemplateVariables values =
-                new TemplateVariables(on(Nodes.A), Optional.of(Nodes.B), FILES, DATA, provider.lists());
+        TemplateVariables values = new TemplateVariables(on(Nodes.A), Optional.of(Nodes.B), CONTEXT, provider.lists());
 
         assertThat(TemplateVariables.names(true, Set.of()))
-                .hasSize(19)
+                .hasSize(20)
                 .allSatisfy(name -> assertThat(values.value(name)).isNotBlank());
     }
 
