@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.TreeMap;
+import org.bowline.driver.process.run.PreparedCommand;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,8 +18,14 @@ import org.jspecify.annotations.Nullable;
  * @param secret of the cluster
  * @param registry the address of the registry, which must not change while its module is away
  * @param credentials files below the folder, by the names under which they are given out
+ * @param cleanup runs before the folder is deleted
  */
-record NodeRecord(String folder, String secret, @Nullable String registry, Map<String, String> credentials) {
+record NodeRecord(
+        String folder,
+        String secret,
+        @Nullable String registry,
+        Map<String, String> credentials,
+        @Nullable PreparedCommand cleanup) {
     private static final int CREDENTIALS = 64 << 10; // bytes in all
 
     /** The texts of those credentials that are there by now. */

@@ -43,6 +43,8 @@ import org.osgi.service.component.annotations.Deactivate;
 import org.osgi.service.component.annotations.Reference;
 import org.osgi.service.component.annotations.ReferencePolicy;
 import org.osgi.service.component.annotations.ReferencePolicyOption;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Runs a role as a process on the host, as a provider says: a content bundle with a {@code provider.yaml}. The process
@@ -51,6 +53,7 @@ import org.osgi.service.component.annotations.ReferencePolicyOption;
  */
 @Component
 public final class ProcessDriver implements RoleDriver {
+    private static final Logger LOG = LoggerFactory.getLogger(ProcessDriver.class);
     private static final Pattern ID = Pattern.compile("[A-Za-z0-9][A-Za-z0-9_-]{0,63}");
 
     @Reference(policy = ReferencePolicy.DYNAMIC, policyOption = ReferencePolicyOption.GREEDY)
@@ -122,6 +125,7 @@ public final class ProcessDriver implements RoleDriver {
         Path data = data(wanted);
         if (!FileTree.beside(data).isEmpty()) {
             supervisor.stop(); // it is another cluster's
+            cleanUp();
             supervisor.erase();
             FileTree.deleteOthers(data);
         }
@@ -147,7 +151,8 @@ public final class ProcessDriver implements RoleDriver {
                     context.data().toString(),
                     wanted.secret(),
                     context.registry().orElse(null),
-                    provider.credentials(wanted.self().role())));
+                    provider.credentials(wanted.self().role()),
+                    provider.cleanup(wanted, context).orElse(null)));
             return spec;
         } catch (UncheckedIOException e) {
             throw e.getCause();
@@ -198,12 +203,26 @@ public final class ProcessDriver implements RoleDriver {
     public void stop(boolean erase) throws IOException {
         supervisor.stop();
         if (erase) {
+            cleanUp();
             FileTree.delete(nodes);
             nodeFile.delete();
             node = Optional.empty();
             providers.clear();
             supervisor.erase();
         }
+    }
+
+    /** A failure does not keep the host in the cluster. What is still mounted does, and then this runs again. */
+    private void cleanUp() {
+        node.filter(last -> Files.isDirectory(Path.of(last.folder()))).ifPresent(last -> {
+            try {
+                if (last.cleanup() != null) {
+                    supervisor.runCommand(last.cleanup(), Path.of(last.folder()), "cleanup", last.secret());
+                }
+            } catch (IOException e) {
+                LOG.warn("The provider may have left something on this host: {}", e.getMessage());
+            }
+        });
     }
 
     @Override

@@ -320,4 +320,24 @@ class ProcessDriverTest {
         assertThat(process).matches(Machine::runs);
         assertThat(machine.file("address")).hasContent("127.0.0.1:5081");
     }
+
+    @Test
+    void childrenMayStayUntilTheCleanupWhichTheNextAgentKnowsAndWhichMayFail() throws Exception {
+        machine.running(machine.of("""
+                start: sleep 1000 & echo $! >child; trap '' TERM; echo $$ >pid; wait
+                stop: {children: stay, within: 1s}
+                cleanup: kill $(cat child); exit 1
+                """));
+        long process = machine.process("pid");
+        long child = machine.process("child");
+
+        machine.driver.stop(false);
+        assertThat(Machine.runs(process)).isFalse();
+        assertThat(child).matches(Machine::runs);
+
+        machine.replaceAgent();
+        machine.driver.stop(true);
+        Machine.awaitEnd(child);
+        assertThat(machine.file("child")).doesNotExist();
+    }
 }

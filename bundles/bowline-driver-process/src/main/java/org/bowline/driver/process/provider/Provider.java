@@ -64,6 +64,11 @@ public record Provider(
         return Optional.ofNullable(roles.get(own.self().role())).map(role -> role.spec(title(), values));
     }
 
+    /** What this node does when it has left; empty if that is nothing. */
+    public Optional<PreparedCommand> cleanup(Assignment own, NodeContext context) {
+        return command(RoleCommands::cleanup, own, own.self(), context);
+    }
+
     /** The files in the folder of a node that deployers may read, by their names. */
     public Map<String, String> credentials(NodeRole role) {
         return roles.containsKey(role) ? roles.get(role).credentials() : Map.of();

@@ -17,6 +17,7 @@ import org.bowline.driver.process.run.ProcessSpec.Stop;
  * @param start runs as long as the node has its role
  * @param health tells whether that does its work
  * @param stop how it ends
+ * @param cleanup runs when the node has left and its process has ended, before its folder is deleted
  * @param admit runs on a control-plane node before another node gets this role
  * @param expel runs on a control-plane node when another one is to lose this role
  * @param facts what the node publishes
@@ -30,6 +31,7 @@ record RoleCommands(
         CommandTemplate start,
         Optional<Health> health,
         Stop stop,
+        Optional<CommandTemplate> cleanup,
         Optional<CommandTemplate> admit,
         Optional<CommandTemplate> expel,
         Map<String, Template> facts,

@@ -21,7 +21,8 @@ final class RoleYaml {
     private static final Duration HOUR = Duration.ofHours(1);
     private static final Duration HEALTH_PAUSE = Duration.ofSeconds(5);
     private static final Duration HEALTH_TIMEOUT = Duration.ofSeconds(10);
-    private static final Stop STOP = new Stop("TERM", Duration.ofSeconds(10));
+    private static final Stop STOP = new Stop("TERM", Duration.ofSeconds(10), false);
+    private static final Pattern CHILDREN = Pattern.compile("end|stay");
     private static final Pattern SIGNAL = Pattern.compile("TERM|INT|QUIT|HUP|USR1|USR2");
     private static final Pattern FACT = Pattern.compile("[a-z][a-z0-9-]{0,31}");
     private static final int MOST_FACTS = 4;
@@ -50,6 +51,7 @@ final class RoleYaml {
                 yaml.start(),
                 yaml.health(),
                 yaml.stop(),
+                yaml.command("cleanup", yaml.variables, MINUTE),
                 yaml.command("admit", withPeer, MINUTE),
                 yaml.command("expel", withPeer, MINUTE),
                 yaml.facts(),
@@ -79,7 +81,9 @@ final class RoleYaml {
         boolean named = section.find("signal").isPresent();
         return section.end(new Stop(
                 named ? section.text("signal", SIGNAL, "one of " + SIGNAL) : STOP.signal(),
-                section.duration("within", STOP.within(), Stop.LONGEST)));
+                section.duration("within", STOP.within(), Stop.LONGEST),
+                section.find("children").isPresent()
+                        && section.text("children", CHILDREN, "end or stay").equals("stay")));
     }
 
     /** Everybody who may look at the cluster sees them. */

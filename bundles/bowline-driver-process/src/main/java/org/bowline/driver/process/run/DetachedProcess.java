@@ -78,11 +78,11 @@ record DetachedProcess(ProcessFingerprint fingerprint, Optional<Process> own) {
         return own.stream().mapToInt(Process::exitValue).findFirst();
     }
 
-    /** Sends a signal to it and to all that it started. */
-    void signal(String name) throws IOException {
+    /** Sends a signal to those processes. */
+    static void signal(String name, List<Long> pids) throws IOException {
         List<String> words = new ArrayList<>(List.of("/bin/sh", "-c", "kill -s \"$@\"", "bowline"));
         words.add(name);
-        fingerprint.descendants().forEach(pid -> words.add(pid.toString()));
+        pids.forEach(pid -> words.add(pid.toString()));
         new ProcessBuilder(words)
                 .redirectErrorStream(true)
                 .redirectOutput(new File("/dev/null"))

@@ -54,8 +54,9 @@ public record ProcessSpec(
      *
      * @param signal its name, such as {@code TERM}
      * @param within how long it may take before it is killed, at most {@link #LONGEST}
+     * @param childrenStay whether what it started is left running, as the containers of an engine are
      */
-    public record Stop(String signal, Duration within) {
+    public record Stop(String signal, Duration within, boolean childrenStay) {
         /** An agent that is stopped waits for it, and systemd waits 90 s for the agent. */
         public static final Duration LONGEST = Duration.ofMinutes(1);
     }

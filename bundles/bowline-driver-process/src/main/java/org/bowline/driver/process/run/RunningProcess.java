@@ -2,6 +2,7 @@ package org.bowline.driver.process.run;
 
 import java.io.IOException;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import org.bowline.driver.process.run.ProcessRecords.Kept;
 import org.bowline.driver.process.run.ProcessSpec.HealthProbe;
@@ -69,10 +70,10 @@ final class RunningProcess {
     }
 
     /**
-     * Sends its signal to it and to all that it started, and kills what is left after a while. Does what is next each
-     * time.
+     * Sends its signal to it and, unless they stay, to its children, and kills what is left after a while. Does what is
+     * next each time.
      *
-     * @return whether nothing of it is left
+     * @return whether all of these have ended
      */
     boolean end() throws IOException {
         Stop stop = kept.stop();
@@ -82,14 +83,31 @@ final class RunningProcess {
             killAt = System.nanoTime() + stop.within().toNanos();
             probe.close();
         }
-        if (!process.alive() && process.fingerprint().descendants().isEmpty()) {
+        List<Long> left = left();
+        if (!process.alive() && left.isEmpty()) {
             return true;
         }
         if (first) {
-            process.signal(stop.signal());
+            DetachedProcess.signal(stop.signal(), left);
         } else if (System.nanoTime() - killAt >= 0) {
-            process.kill();
+            kill(left);
         }
         return false;
+    }
+
+    private List<Long> left() throws IOException {
+        ProcessFingerprint main = process.fingerprint();
+        if (kept.stop().childrenStay()) {
+            return main.alive() ? List.of(main.pid()) : List.of();
+        }
+        return main.descendants();
+    }
+
+    private void kill(List<Long> left) throws IOException {
+        if (kept.stop().childrenStay()) {
+            left.forEach(pid -> ProcessHandle.of(pid).ifPresent(ProcessHandle::destroyForcibly));
+        } else {
+            process.kill();
+        }
     }
 }

@@ -71,7 +71,7 @@ class ProviderYamlTest {
                 .isEqualTo(Map.of("etc/members", "edge-a=http://10.0.0.1:2380,edge-b=http://[fd00::2]:2380"));
         assertThat(spec.health().orElseThrow().command().within()).isEqualTo(Duration.ofSeconds(3));
         assertThat(spec.health().orElseThrow().patience()).isEqualTo(Duration.ofMinutes(2));
-        assertThat(spec.stop()).isEqualTo(new Stop("INT", Duration.ofSeconds(20)));
+        assertThat(spec.stop()).isEqualTo(new Stop("INT", Duration.ofSeconds(20), false));
         assertThat(spec.facts()).isEqualTo(Map.of("url", "http://[fd00::2]:2379"));
     }
 
