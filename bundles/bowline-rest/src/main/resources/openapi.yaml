@@ -837,6 +837,85 @@ paths:
         '200': {$ref: '#/components/responses/ClusterPlan'}
         '202': {$ref: '#/components/responses/ClusterBegun'}
         default: {$ref: '#/components/responses/Problem'}
+  /cluster/nodes/{id}/restart:
+    parameters:
+      - {name: id, in: path, required: true, schema: {$ref: '#/components/schemas/HostId'}}
+      - {$ref: '#/components/parameters/dryRun'}
+    post:
+      summary: A node ends what it runs and starts it again. Its data stays.
+      operationId: restartNode
+      x-bowline-role: operator
+      responses:
+        '200': {$ref: '#/components/responses/ClusterPlan'}
+        '202': {$ref: '#/components/responses/ClusterBegun'}
+        default: {$ref: '#/components/responses/Problem'}
+  /cluster/nodes/{id}/logs:
+    parameters:
+      - {name: id, in: path, required: true, schema: {$ref: '#/components/schemas/HostId'}}
+    get:
+      summary: |
+        The last lines that the programs of a node have written. To follow them, ask again with the cursor of the answer.
+        A control-plane node answers for every node, a worker only for itself.
+      operationId: showNodeLogs
+      x-bowline-role: operator
+      parameters:
+        - {name: lines, in: query, schema: {type: integer, minimum: 0, maximum: 1000, default: 100}}
+        - {name: after, in: query, description: The cursor of an earlier answer., schema: {type: string}}
+      responses:
+        '200':
+          description: The oldest line first.
+          content: {application/json: {schema: {$ref: '#/components/schemas/LogPage'}}}
+        default: {$ref: '#/components/responses/Problem'}
+  /cluster/nodes/{id}/credentials:
+    parameters:
+      - {name: id, in: path, required: true, schema: {$ref: '#/components/schemas/HostId'}}
+    get:
+      summary: Secrets by which you reach what a node runs, such as a kubeconfig. The audit notes who read them.
+      operationId: showNodeCredentials
+      x-bowline-role: deployer
+      responses:
+        '200':
+          description: Texts by their names; none if the node has none.
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [credentials]
+                properties:
+                  credentials: {type: object, additionalProperties: {type: string}}
+        default: {$ref: '#/components/responses/Problem'}
+  /cluster/upgrade:
+    parameters:
+      - {$ref: '#/components/parameters/dryRun'}
+    post:
+      summary: The nodes change to another version, one after the other, and keep their data. It stops at a node that fails.
+      operationId: upgradeCluster
+      x-bowline-role: deployer
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              required: [content]
+              properties:
+                content: {$ref: '#/components/schemas/Digest'}
+                workersFirst: {type: boolean, default: false}
+      responses:
+        '200': {$ref: '#/components/responses/ClusterPlan'}
+        '202': {$ref: '#/components/responses/ClusterBegun'}
+        default: {$ref: '#/components/responses/Problem'}
+  /cluster/rollback:
+    parameters:
+      - {$ref: '#/components/parameters/dryRun'}
+    post:
+      summary: The nodes go back to the version before the last upgrade, one after the other.
+      operationId: rollBackCluster
+      x-bowline-role: deployer
+      responses:
+        '200': {$ref: '#/components/responses/ClusterPlan'}
+        '202': {$ref: '#/components/responses/ClusterBegun'}
+        default: {$ref: '#/components/responses/Problem'}
   /config:
     get:
       summary: What can be set, for the whole group and for this host, with what is set now.
@@ -1863,10 +1942,11 @@ components:
       properties:
         id: {type: string}
         name: {type: string}
-        state: {enum: [forming, running, scaling, deleting]}
+        state: {enum: [forming, running, scaling, upgrading, upgrade-stopped, deleting]}
         provider: {type: string, description: What its roles run, for people.}
         driver: {type: string}
         content: {oneOf: [{type: 'null'}, {$ref: '#/components/schemas/Digest'}]}
+        previous: {type: [string, 'null'], description: The version to which a rollback goes.}
         by: {$ref: '#/components/schemas/HostId', description: 'The host that created it, or that deletes it.'}
         since: {type: string, format: date-time}
         warning: {type: string, description: What an even number of control-plane nodes costs; empty if it is odd.}
@@ -1879,12 +1959,19 @@ components:
         name: {type: string}
         address: {type: string}
         role: {$ref: '#/components/schemas/NodeRole'}
-        state: {enum: [waiting, joining, running, failed, away, leaving]}
+        state: {enum: [waiting, joining, starting, upgrading, running, failed, away, leaving]}
         reason: {type: string}
         fix: {type: string}
         facts: {type: object, description: 'What its role publishes, such as the address of a service.', additionalProperties: {type: string}}
+        outdated: {type: [string, 'null'], description: The version that it runs until its turn in an upgrade.}
         deciding: {type: boolean, description: Whether it takes part in decisions already.}
         cannotRemove: {$ref: '#/components/schemas/MaybeReason'}
+    LogPage:
+      type: object
+      required: [lines, cursor]
+      properties:
+        lines: {type: array, items: {type: string}}
+        cursor: {type: string, description: Asks for the lines that follow these.}
     State:
       type: object
       required: [identity, group, slices]

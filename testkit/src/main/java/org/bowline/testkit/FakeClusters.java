@@ -20,6 +20,7 @@ import org.bowline.api.cluster.ClusterView.NodeState;
 import org.bowline.api.cluster.ClusterView.Running;
 import org.bowline.api.cluster.ClusterView.State;
 import org.bowline.api.cluster.Clusters;
+import org.bowline.api.cluster.LogPage;
 import org.bowline.api.cluster.NodeRole;
 import org.bowline.api.content.Digest;
 import org.bowline.api.identity.HostId;
@@ -54,6 +55,9 @@ public final class FakeClusters implements Clusters {
 
     public final List<Given> orders = new CopyOnWriteArrayList<>();
     public final List<Runnable> watchers = new CopyOnWriteArrayList<>();
+
+    /** What the programs of every node have written. */
+    public final List<String> log = new CopyOnWriteArrayList<>(List.of("one", "two", "three"));
 
     /** What stands in the way of every change. */
     public volatile List<ClusterPlan.Missing> missing = List.of();
@@ -172,6 +176,7 @@ public final class FakeClusters implements Clusters {
                 change.content().isPresent() ? "etcd 3.4" : "Roles only",
                 change.driver(),
                 change.content(),
+                Optional.empty(),
                 ALPHA,
                 Instant.parse("2026-11-25T04:30:00Z"),
                 "",
@@ -189,6 +194,7 @@ public final class FakeClusters implements Clusters {
                 "",
                 "",
                 Map.of("client", "https://" + address(host) + ":2379"),
+                Optional.empty(),
                 role == NodeRole.CONTROL_PLANE,
                 last ? Optional.of(new Reason(Refusal.CONTROL_PLANE_LAST, "alpha is the last.")) : Optional.empty());
     }
@@ -204,6 +210,7 @@ public final class FakeClusters implements Clusters {
                 was.provider(),
                 was.driver(),
                 was.content(),
+                was.previous(),
                 was.by(),
                 was.since(),
                 was.warning(),
@@ -220,8 +227,22 @@ public final class FakeClusters implements Clusters {
                 reason,
                 reason.isEmpty() ? "" : "Look at its log.",
                 was.facts(),
+                was.outdated(),
                 was.deciding(),
                 was.cannotRemove());
+    }
+
+    /** The cursor is the number of lines that were there. */
+    @Override
+    public LogPage logs(HostId node, int lines, String after) {
+        List<String> all = List.copyOf(log);
+        int from = Math.max(all.size() - lines, after.isEmpty() ? 0 : Integer.parseInt(after));
+        return new LogPage(all.subList(from, all.size()), Integer.toString(all.size()));
+    }
+
+    @Override
+    public Map<String, String> credentials(HostId node, Actor actor) {
+        return node.equals(ALPHA) ? Map.of("kubeconfig", "kind: Config\n") : Map.of();
     }
 
     @Override

@@ -122,6 +122,7 @@ final class ClusterProgress {
         return switch (state) {
             case FORMING -> "Create";
             case SCALING -> SCALE;
+            case UPGRADING, UPGRADE_STOPPED -> "Upgrade";
             case DELETING -> DELETE;
             case RUNNING -> scaled ? SCALE : verb;
         };
@@ -135,7 +136,8 @@ final class ClusterProgress {
             Step before = steps.get(node.host());
             boolean done = before != null && before.status() == Status.COMPLETED;
             if (ended.isEmpty() || !done) {
-                step(node.host(), node.name(), status(node.state()), node.reason());
+                Status status = node.outdated().isPresent() ? Status.PENDING : status(node.state());
+                step(node.host(), node.name(), status, node.reason());
             }
         }
         gone.forEach(host -> step(host, Status.COMPLETED, LEFT));
@@ -144,7 +146,7 @@ final class ClusterProgress {
     private static Status status(NodeState state) {
         return switch (state) {
             case WAITING, AWAY -> Status.PENDING;
-            case JOINING, LEAVING -> Status.IN_PROGRESS;
+            case JOINING, STARTING, UPGRADING, LEAVING -> Status.IN_PROGRESS;
             case RUNNING -> Status.COMPLETED;
             case FAILED -> Status.FAILED;
         };

@@ -17,7 +17,7 @@ import org.bowline.api.cluster.ClusterView.NodeState;
 import org.bowline.api.cluster.ClusterView.Running;
 import org.bowline.api.cluster.RoleState;
 import org.bowline.api.group.Member;
-import org.bowline.cluster.host.RoleReport;
+import org.bowline.api.identity.HostId;
 import org.bowline.cluster.leader.ClusterHosts;
 import org.bowline.cluster.plan.ClusterChangeChecks;
 import org.bowline.cluster.plan.PlanTexts;
@@ -53,20 +53,29 @@ record ClusterViews(Snapshot snapshot, ClusterChangeChecks checks, ClusterHosts 
     }
 
     private Running running(Cluster cluster) {
+        List<ClusterView.Node> nodes =
+                cluster.nodes().stream().map(node -> node(cluster, node)).toList();
         return new Running(
                 cluster.id(),
                 cluster.name(),
-                state(cluster),
+                state(cluster, nodes),
                 cluster.provider().title(),
                 cluster.provider().driver(),
                 Optional.ofNullable(cluster.provider().content()),
+                Optional.ofNullable(cluster.upgrade().previous()).map(Cluster.Provider::title),
                 cluster.by(),
                 cluster.since(),
                 cluster.phase() == Phase.DELETING ? "" : PlanTexts.warning(cluster),
-                cluster.nodes().stream().map(node -> node(cluster, node)).toList());
+                nodes);
     }
 
-    private static ClusterView.State state(Cluster cluster) {
+    private static ClusterView.State state(Cluster cluster, List<ClusterView.Node> nodes) {
+        Optional<HostId> upgrading = cluster.upgrading();
+        if (upgrading.isPresent() && cluster.phase() != Phase.DELETING) {
+            boolean failed = nodes.stream()
+                    .anyMatch(node -> node.host().equals(upgrading.get()) && node.state() == NodeState.FAILED);
+            return failed ? ClusterView.State.UPGRADE_STOPPED : ClusterView.State.UPGRADING;
+        }
         boolean scaling = cluster.nodes().stream().anyMatch(node -> node.stage() != Stage.JOINED);
         return switch (cluster.phase()) {
             case FORMING -> ClusterView.State.FORMING;
@@ -76,9 +85,7 @@ record ClusterViews(Snapshot snapshot, ClusterChangeChecks checks, ClusterHosts 
     }
 
     private ClusterView.Node node(Cluster cluster, Node node) {
-        Optional<RoleState> role = hosts.report(node.host())
-                .filter(report -> report.cluster().equals(cluster.id()))
-                .map(RoleReport::role);
+        Optional<RoleState> role = hosts.role(cluster, node);
         NodeState state = state(cluster, node, role);
         Reason away = new Reason(Refusal.PEER_UNREACHABLE, "It has not been heard of for a while");
         boolean isAway = state == NodeState.AWAY;
@@ -92,6 +99,9 @@ record ClusterViews(Snapshot snapshot, ClusterChangeChecks checks, ClusterHosts 
                 isAway ? away.detail() : why,
                 isAway ? away.fix() : role.map(RoleState::fix).orElse(""),
                 role.map(RoleState::facts).orElse(Map.of()),
+                Optional.of(cluster.providerOf(node.host()))
+                        .filter(runs -> !runs.equals(cluster.provider()))
+                        .map(Cluster.Provider::title),
                 snapshot.view().voters().contains(node.host()),
                 checks.toChange().or(() -> checks.toRelease(node.host())));
     }
@@ -106,8 +116,10 @@ record ClusterViews(Snapshot snapshot, ClusterChangeChecks checks, ClusterHosts 
         if (node.stage() == Stage.WAITING) {
             return node.why().isEmpty() ? NodeState.WAITING : NodeState.FAILED;
         }
+        boolean upgrading = cluster.upgrading().equals(Optional.of(node.host()));
+        NodeState starting = node.stage() == Stage.JOINED ? NodeState.STARTING : NodeState.JOINING;
         return switch (role.map(RoleState::state).orElse(RoleState.State.STARTING)) {
-            case STARTING -> NodeState.JOINING;
+            case STARTING -> upgrading ? NodeState.UPGRADING : starting;
             case RUNNING -> NodeState.RUNNING;
             case FAILED -> NodeState.FAILED;
         };

@@ -9,7 +9,9 @@ import java.time.Duration;
 import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeSet;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -24,6 +26,7 @@ import org.bowline.api.cluster.ClusterChange;
 import org.bowline.api.cluster.ClusterPlan;
 import org.bowline.api.cluster.ClusterView;
 import org.bowline.api.cluster.Clusters;
+import org.bowline.api.cluster.LogPage;
 import org.bowline.api.cluster.RoleDriver;
 import org.bowline.api.cluster.RoleState;
 import org.bowline.api.content.Catalog;
@@ -31,6 +34,7 @@ import org.bowline.api.group.Attempt;
 import org.bowline.api.group.Group;
 import org.bowline.api.group.GroupView;
 import org.bowline.api.identity.Host;
+import org.bowline.api.identity.HostId;
 import org.bowline.api.operation.Operation;
 import org.bowline.api.operation.Operations;
 import org.bowline.api.pairing.HostRow;
@@ -52,6 +56,7 @@ import org.bowline.cluster.leader.ClusterReconciler;
 import org.bowline.cluster.plan.ClusterChangeChecks;
 import org.bowline.cluster.plan.ClusterChangePlanner;
 import org.bowline.cluster.plan.ClusterChangePlanner.Draft;
+import org.bowline.cluster.query.NodeQueries;
 import org.bowline.cluster.state.ClusterSlices;
 import org.bowline.cluster.state.ClusterSlices.Snapshot;
 import org.osgi.service.component.annotations.Activate;
@@ -98,6 +103,7 @@ public final class GroupClusters implements Clusters, Operations, ProtocolHandle
     private final ClusterSecrets secrets;
     private final ClusterWriter writer;
     private final RoleReconciler hostRole;
+    private final NodeQueries queries;
     private final WorkloadChoices choices;
     private final ClusterHistory history = new ClusterHistory(Clock.tickMillis(ZoneOffset.UTC));
     private final ChangeListeners listeners = new ChangeListeners();
@@ -154,6 +160,7 @@ public final class GroupClusters implements Clusters, Operations, ProtocolHandle
         slices = new ClusterSlices(group);
         secrets = new ClusterSecrets(folder, slices, peers);
         writer = new ClusterWriter(group, slices, secrets);
+        queries = new NodeQueries(peers, availableDrivers);
         choices = new WorkloadChoices(() -> drivers, catalog);
         hostRole = new RoleReconciler(slices, presence, audit, availableDrivers, secrets, folder, nanos);
         ActingHostFailover failover = new ActingHostFailover(writer, GroupClusters::newId, nanos);
@@ -216,8 +223,7 @@ public final class GroupClusters implements Clusters, Operations, ProtocolHandle
 
     private Draft draft(Snapshot snapshot, ClusterChange change) throws IOException {
         ClusterChangeChecks checks = new ClusterChangeChecks(snapshot, hosts.get());
-        return new ClusterChangePlanner(snapshot, checks, availableDrivers, slices::listed, GroupClusters::newId)
-                .draft(change);
+        return new ClusterChangePlanner(snapshot, checks, queries, slices::listed, GroupClusters::newId).draft(change);
     }
 
     private static String newId() {
@@ -249,11 +255,14 @@ public final class GroupClusters implements Clusters, Operations, ProtocolHandle
             RefusedException.throwIf(draft.plan().refused());
             return writer.commit(draft.next().orElseThrow(), draft.leaving(), draft.preconditions(), actor);
         });
-        audit.during(actor, action, subject(change), work, this::detail);
+        audit.during(actor, action, subject(change), work, next -> detail(change, next));
     }
 
-    /** The host that is scaled down; empty if the change is about the cluster. */
+    /** The host that is scaled down or restarted; empty if the change is about the cluster. */
     private static String subject(ClusterChange change) {
+        if (change instanceof ClusterChange.Restart restart) {
+            return restart.node().value();
+        }
         if (change instanceof ClusterChange.Remove remove) {
             return remove.node().value();
         }
@@ -261,8 +270,15 @@ public final class GroupClusters implements Clusters, Operations, ProtocolHandle
     }
 
     /** The cluster as it is wanted after the change, in one sentence. */
-    private String detail(Cluster next) {
+    private String detail(ClusterChange change, Cluster next) {
         GroupView view = group.view();
+        if (change instanceof ClusterChange.Upgrade || change instanceof ClusterChange.Rollback) {
+            return next.name() + " goes to " + next.provider().title();
+        }
+        if (change instanceof ClusterChange.Restart restart) {
+            return view.name(restart.node()) + " restarts "
+                    + next.providerOf(restart.node()).title();
+        }
         return next.nodes().stream()
                 .map(node -> {
                     boolean leaves = next.phase() == Cluster.Phase.DELETING || node.stage() == Cluster.Stage.LEAVING;
@@ -270,6 +286,21 @@ public final class GroupClusters implements Clusters, Operations, ProtocolHandle
                             + (leaves ? "back to Ready" : node.role().word());
                 })
                 .collect(Collectors.joining(", ", next.name() + ": ", ""));
+    }
+
+    @Override
+    public LogPage logs(HostId node, int lines, String after) throws IOException {
+        return queries.logs(slices.snapshot(), node, lines, after);
+    }
+
+    @Override
+    public Map<String, String> credentials(HostId node, Actor actor) throws IOException {
+        return audit.during(
+                actor,
+                "cluster.credentials",
+                node.value(),
+                () -> queries.credentials(slices.snapshot(), node),
+                found -> "Of " + group.view().name(node) + ": " + new TreeSet<>(found.keySet()));
     }
 
     /** How far the cluster is with the last change, and those before it. */

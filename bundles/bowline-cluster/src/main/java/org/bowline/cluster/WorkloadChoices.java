@@ -17,13 +17,12 @@ import org.bowline.api.cluster.RoleDriver;
 import org.bowline.api.content.Catalog;
 import org.bowline.api.content.CatalogItem;
 import org.bowline.api.content.Digest;
-import org.bowline.api.content.Kind;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * What a new cluster could run: each driver that needs no content, and each provider among the group's content. Read in
- * advance, since reading takes a while.
+ * What a new cluster could run: each driver that needs no content, and the content of the kinds that drivers run. Read
+ * in advance, since reading takes a while.
  */
 final class WorkloadChoices {
     private static final Logger LOG = LoggerFactory.getLogger(WorkloadChoices.class);
@@ -60,7 +59,7 @@ final class WorkloadChoices {
             }
         }
         List<CatalogItem> providers = catalog.items().stream()
-                .filter(item -> item.kind() == Kind.PROVIDER)
+                .filter(item -> withContent.stream().anyMatch(driver -> driver.kind() == item.kind()))
                 .toList();
         providers.forEach(item -> choices.addAll(choices(withContent, item)));
         Set<Digest> there = providers.stream().map(CatalogItem::digest).collect(Collectors.toSet());
@@ -72,8 +71,10 @@ final class WorkloadChoices {
 
     /** By whom it can be run; if by nobody, why the first of them cannot. */
     private List<Choice> choices(List<RoleDriver> drivers, CatalogItem item) {
-        List<Choice> all =
-                drivers.stream().map(driver -> inspected(driver, item)).toList();
+        List<Choice> all = drivers.stream()
+                .filter(driver -> driver.kind() == item.kind())
+                .map(driver -> inspected(driver, item))
+                .toList();
         List<Choice> fit =
                 all.stream().filter(choice -> choice.unfit().isEmpty()).toList();
         return fit.isEmpty() ? all.stream().limit(1).toList() : fit;

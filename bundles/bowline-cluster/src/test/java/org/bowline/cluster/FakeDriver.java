@@ -7,6 +7,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.bowline.api.cluster.Assignment;
+import org.bowline.api.cluster.LogPage;
+import org.bowline.api.cluster.Placement;
+import org.bowline.api.cluster.Preflight;
 import org.bowline.api.cluster.RoleDriver;
 import org.bowline.api.cluster.RoleState;
 import org.bowline.api.content.Digest;
@@ -19,6 +22,9 @@ final class FakeDriver implements RoleDriver {
     final List<String> calls = new CopyOnWriteArrayList<>();
     volatile Optional<Assignment> running = Optional.empty();
     volatile boolean broken;
+    volatile Set<Digest> bad = Set.of(); // versions that do not run
+    volatile Preflight found = Preflight.PASSED;
+    volatile boolean inOrder = true;
     volatile boolean slow;
     volatile boolean stuck;
     volatile Set<String> keeps = Set.of(); // names of nodes that it does not let go
@@ -31,12 +37,32 @@ final class FakeDriver implements RoleDriver {
 
     @Override
     public String inspect(Optional<Digest> content) {
-        return "fake 1.0";
+        return content.map(digest -> "fake " + digest.hex().charAt(0)).orElse("fake 1.0");
+    }
+
+    @Override
+    public boolean joinsInOrder() {
+        return inOrder;
+    }
+
+    @Override
+    public Preflight check(Placement planned) {
+        return found;
+    }
+
+    @Override
+    public LogPage logs(int lines, String after) {
+        return new LogPage(List.of(running.orElseThrow().self().name() + " \u001B[31mwrote " + lines), after + "+");
+    }
+
+    @Override
+    public Map<String, String> credentials() {
+        return Map.of("key", "of " + running.orElseThrow().self().name());
     }
 
     @Override
     public RoleState reconcile(Assignment wanted) {
-        if (broken) {
+        if (broken || wanted.content().filter(bad::contains).isPresent()) {
             return RoleState.failed("It is broken", "Mend it.");
         }
         if (slow) {

@@ -20,9 +20,11 @@ import org.bowline.api.identity.Endpoint;
 import org.bowline.api.identity.HostId;
 import org.bowline.api.pairing.HostRow;
 import org.bowline.api.pairing.HostRow.Cell;
+import org.bowline.api.peers.Peers;
 import org.bowline.api.peers.PresenceReport;
 import org.bowline.api.peers.ProtocolHandler;
 import org.bowline.api.transport.Channel;
+import org.bowline.cluster.query.NodeQueryHandler;
 import org.bowline.testkit.LoopbackPeers;
 import org.bowline.testkit.MemoryAudit;
 import org.bowline.testkit.MemoryGroup;
@@ -94,6 +96,7 @@ final class TestAgent implements Closeable {
                 clusters.handle(channel);
             }
         });
+        peers.host(new NodeQueryHandler(group, List.of(driver)));
         on = true;
         group.away(false);
         fleet.board.reachable(id(), true);
@@ -133,6 +136,10 @@ final class TestAgent implements Closeable {
 
     ClusterView view() {
         return clusters.view();
+    }
+
+    Peers peers() {
+        return peers;
     }
 
     GroupClusters clusters() {

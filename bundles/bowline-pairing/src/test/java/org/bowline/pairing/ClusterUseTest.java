@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -21,6 +22,7 @@ import org.bowline.api.cluster.Cluster.Node;
 import org.bowline.api.cluster.Cluster.Phase;
 import org.bowline.api.cluster.NodeRole;
 import org.bowline.api.cluster.PendingRoleRemoval;
+import org.bowline.api.cluster.UpgradeProgress;
 import org.bowline.api.group.Commit;
 import org.bowline.api.operation.Operation.Status;
 import org.bowline.api.pairing.HostRow;
@@ -68,17 +70,19 @@ class ClusterUseTest {
                         host == a || host == b ? NodeRole.CONTROL_PLANE : NodeRole.WORKER,
                         host == a,
                         Cluster.Stage.JOINED,
-                        ""))
+                        "",
+                        0))
                 .toList();
         Cluster cluster = new Cluster(
                 "abc",
                 "edge",
-                new Cluster.Provider("roles-only", null, "nothing"),
+                new Cluster.Provider("roles-only", null, "nothing", Map.of()),
                 by.id(),
                 phase,
                 "",
                 Instant.EPOCH,
-                nodes);
+                nodes,
+                UpgradeProgress.NONE);
         by.group.commit(Commit.of(
                 TestAgent.OPERATOR, by.group.slice(Cluster.SLICE, Cluster.class).put(Cluster.KEY, cluster)));
     }

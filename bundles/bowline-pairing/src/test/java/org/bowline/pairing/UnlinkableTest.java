@@ -7,12 +7,14 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import org.bowline.api.Reason;
 import org.bowline.api.Refusal;
 import org.bowline.api.RefusedException;
 import org.bowline.api.cluster.Cluster;
 import org.bowline.api.cluster.Cluster.Node;
 import org.bowline.api.cluster.NodeRole;
+import org.bowline.api.cluster.UpgradeProgress;
 import org.bowline.api.group.Commit;
 import org.bowline.api.identity.HostFacts;
 import org.bowline.api.operation.Operation.Status;
@@ -61,12 +63,13 @@ class UnlinkableTest {
         Cluster cluster = new Cluster(
                 "abc",
                 "edge",
-                new Cluster.Provider("roles-only", null, "nothing"),
+                new Cluster.Provider("roles-only", null, "nothing", Map.of()),
                 a.id(),
                 Cluster.Phase.RUNNING,
                 "",
                 Instant.EPOCH,
-                List.of(new Node(a.id(), 1, NodeRole.CONTROL_PLANE, true, Cluster.Stage.JOINED, "")));
+                List.of(new Node(a.id(), 1, NodeRole.CONTROL_PLANE, true, Cluster.Stage.JOINED, "", 0)),
+                UpgradeProgress.NONE);
         a.group.commit(Commit.of(
                 TestAgent.OPERATOR, a.group.slice(Cluster.SLICE, Cluster.class).put(Cluster.KEY, cluster)));
         a.pairing().leaderRound();

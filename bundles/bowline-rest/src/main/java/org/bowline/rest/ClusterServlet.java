@@ -12,6 +12,7 @@ import org.bowline.api.RefusedException;
 import org.bowline.api.cluster.ClusterChange;
 import org.bowline.api.cluster.ClusterView;
 import org.bowline.api.cluster.Clusters;
+import org.bowline.api.cluster.LogPage;
 import org.bowline.api.cluster.NodeRole;
 import org.bowline.api.content.Digest;
 import org.bowline.api.identity.HostId;
@@ -29,8 +30,8 @@ import org.osgi.service.component.annotations.Reference;
  * {@code /api/v1/cluster}: the group's cluster and its nodes. Every order can be asked for by a dry run first; a real
  * one goes on in the background.
  *
- * <p>An operator gives orders. Creating a cluster that runs programs installs code on its hosts, so it needs the role
- * deployer.
+ * <p>An operator gives orders. Creating or upgrading a cluster that runs programs installs code on its hosts, so it
+ * needs the role deployer.
  */
 @Component(service = Servlet.class)
 @RestServlet(servlet_pattern = {"/cluster", "/cluster/*"})
@@ -84,6 +85,9 @@ public final class ClusterServlet extends ApiServlet {
 
     private record Successor(@Nullable String by) {}
 
+    private record Version(
+            @Nullable String content, @Nullable Boolean workersFirst) {}
+
     private final Clusters clusters;
 
     @Activate
@@ -97,6 +101,14 @@ public final class ClusterServlet extends ApiServlet {
                 Route.of("GET", "/cluster", Role.VIEWER, this::show),
                 Route.of("POST", "/cluster", Role.OPERATOR, this::create).withDryRun(),
                 Route.of("DELETE", "/cluster", Role.OPERATOR, this::delete).withDryRun(),
+                Route.of("POST", "/cluster/upgrade", Role.DEPLOYER, this::upgrade)
+                        .withDryRun(),
+                Route.of("POST", "/cluster/rollback", Role.DEPLOYER, this::rollback)
+                        .withDryRun(),
+                Route.of("POST", "/cluster/nodes/{id}/restart", Role.OPERATOR, this::restart)
+                        .withDryRun(),
+                Route.of("GET", "/cluster/nodes/{id}/logs", Role.OPERATOR, this::logs),
+                Route.of("GET", "/cluster/nodes/{id}/credentials", Role.DEPLOYER, this::credentials),
                 Route.of("POST", "/cluster/nodes", Role.OPERATOR, this::add).withDryRun(),
                 Route.of("DELETE", "/cluster/nodes/{id}", Role.OPERATOR, this::remove)
                         .withDryRun(),
@@ -146,6 +158,40 @@ public final class ClusterServlet extends ApiServlet {
             throw Exchange.invalid("A node is replaced by another host, whose id is needed");
         }
         order(exchange, new ClusterChange.Replace(exchange.host("id"), Exchange.hostId(by)));
+    }
+
+    private void upgrade(Exchange exchange) throws IOException {
+        Version wanted = exchange.body(Version.class);
+        if (wanted.content() == null) {
+            throw Exchange.invalid("An upgrade names the content of the new version, by its digest");
+        }
+        order(
+                exchange,
+                new ClusterChange.Upgrade(
+                        ContentServlet.digest(wanted.content()), Boolean.TRUE.equals(wanted.workersFirst())));
+    }
+
+    private void rollback(Exchange exchange) throws IOException {
+        order(exchange, new ClusterChange.Rollback());
+    }
+
+    private void restart(Exchange exchange) throws IOException {
+        order(exchange, new ClusterChange.Restart(exchange.host("id")));
+    }
+
+    private void logs(Exchange exchange) throws IOException {
+        String lines = exchange.query("lines").orElse("100");
+        if (!lines.matches("[0-9]{1,4}") || Integer.parseInt(lines) > LogPage.MAX_LINES) {
+            throw Exchange.invalid("lines is " + lines + ", expected 0 to " + LogPage.MAX_LINES);
+        }
+        exchange.answer(clusters.logs(
+                exchange.host("id"),
+                Integer.parseInt(lines),
+                exchange.query("after").orElse("")));
+    }
+
+    private void credentials(Exchange exchange) throws IOException {
+        exchange.answer(Map.of("credentials", clusters.credentials(exchange.host("id"), exchange.actor())));
     }
 
     private void order(Exchange exchange, ClusterChange order) throws IOException {

@@ -97,6 +97,42 @@ class ClusterTest {
         assertThat(TestApi.json(begun).at("/cluster/content").asText()).isEqualTo(FakeClusters.PROVIDER.value());
     }
 
+    @Test
+    void aDeployerUpgradesAndAnOperatorRestarts() throws Exception {
+        api.clusters.change(CREATE, ANN);
+        String version = "{\"content\":\"%s\",\"workersFirst\":true}".formatted(FakeClusters.PROVIDER);
+        assertThat(refused("operator", "POST", "/cluster/upgrade", version)).isEqualTo("forbidden");
+        assertThat(refused("deployer", "POST", "/cluster/upgrade", "{}")).isEqualTo("request-invalid");
+
+        api.send("deployer", "POST", "/cluster/upgrade", version);
+        api.send("deployer", "POST", "/cluster/rollback", "{}");
+        api.send("operator", "POST", "/cluster/nodes/" + FakeClusters.BETA + "/restart", "{}");
+
+        assertThat(api.clusters.orders)
+                .extracting(Given::change)
+                .containsExactly(
+                        CREATE,
+                        new ClusterChange.Upgrade(FakeClusters.PROVIDER, true),
+                        new ClusterChange.Rollback(),
+                        new ClusterChange.Restart(FakeClusters.BETA));
+    }
+
+    @Test
+    void logsAreFollowedByTheirCursorAndCredentialsNeedADeployer() throws Exception {
+        String node = "/cluster/nodes/" + FakeClusters.ALPHA;
+        var first = TestApi.json(api.get("operator", node + "/logs?lines=2"));
+        api.clusters.log.add("four");
+
+        var next = TestApi.json(
+                api.get("operator", node + "/logs?after=" + first.path("cursor").asText()));
+
+        assertThat(first.path("lines")).hasToString("[\"two\",\"three\"]");
+        assertThat(next.path("lines")).hasToString("[\"four\"]");
+        assertThat(api.get("operator", node + "/logs?lines=1001").statusCode()).isEqualTo(400);
+        assertThat(api.get("operator", node + "/credentials").statusCode()).isEqualTo(403);
+        assertThat(api.get("deployer", node + "/credentials").body()).contains("kind: Config");
+    }
+
     private String refused(String role, String method, String path, String body) throws Exception {
         return TestApi.problem(api.send(role, method, path, body));
     }

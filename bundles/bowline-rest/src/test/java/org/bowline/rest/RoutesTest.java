@@ -20,6 +20,7 @@ import org.bowline.rest.http.ApiServlet;
 import org.bowline.rest.http.RestServlet;
 import org.bowline.rest.http.Role;
 import org.bowline.rest.http.Route;
+import org.bowline.testkit.FakeClusters;
 import org.bowline.testkit.MemorySettings;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -70,6 +71,8 @@ class RoutesTest {
             Map<String, String> ids = Map.of(
                     "hosts",
                     FakePairing.SELF.value(),
+                    "cluster",
+                    FakeClusters.ALPHA.value(),
                     "operations",
                     "op1",
                     "content",

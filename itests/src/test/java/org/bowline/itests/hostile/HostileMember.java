@@ -122,6 +122,7 @@ final class HostileMember implements AutoCloseable {
         ByteArrayOutputStream cluster = new ByteArrayOutputStream();
         new DataOutputStream(cluster).writeUTF("edge");
         valid.put("cluster/1", new byte[][] {cluster.toByteArray()});
+        valid.put("node/1", new byte[][] {framed("{\"driver\":\"process\",\"logs\":{\"lines\":5,\"after\":\"\"}}")});
         valid.put("update/1", new byte[][] {{1}});
         return valid;
     }

@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ThreadLocalRandom;
 import org.bowline.api.cluster.Assignment;
@@ -63,7 +64,7 @@ final class RoleHosts implements AutoCloseable {
         Path data = Files.createDirectories(folder.resolve(peer.name()));
         RoleDriver driver = new ProcessDriver(TestHost.linkable(peer.name(), data), store);
         Node node = new Node(peer, data, driver, nodes.isEmpty());
-        assertThat(driver.check(new Placement(provider, Optional.empty(), peer, List.of(peer)))
+        assertThat(driver.check(new Placement(provider, Map.of(), Optional.empty(), peer, List.of(peer)))
                         .missing())
                 .isEmpty();
         if (!node.first()) {
@@ -99,6 +100,7 @@ final class RoleHosts implements AutoCloseable {
                 "c1",
                 "site",
                 Optional.of(provider),
+                Map.of(),
                 SECRET,
                 node.first(),
                 node.peer(),

@@ -1,6 +1,7 @@
 package org.bowline.api.cluster;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.bowline.api.content.Digest;
 import org.bowline.api.identity.HostId;
@@ -11,6 +12,7 @@ import org.bowline.api.identity.HostId;
  * @param cluster the cluster's id: another one is another cluster, whose data must not be used
  * @param name what people call the cluster
  * @param content the content bundle that is run; empty if the driver needs none
+ * @param images the digests for its image names; see {@link RoleDriver#images}
  * @param secret known to the nodes of this cluster alone: 64 hex digits; never to be logged
  * @param first whether this host is the one that begins the cluster; all others join it
  * @param self this host
@@ -21,12 +23,14 @@ public record Assignment(
         String cluster,
         String name,
         Optional<Digest> content,
+        Map<String, Digest> images,
         String secret,
         boolean first,
         Peer self,
         List<Peer> nodes,
         List<Peer> planned) {
     public Assignment {
+        images = Map.copyOf(images);
         nodes = List.copyOf(nodes);
         planned = List.copyOf(planned);
     }

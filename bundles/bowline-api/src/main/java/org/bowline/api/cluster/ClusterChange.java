@@ -36,6 +36,20 @@ public sealed interface ClusterChange {
     /** Another host takes the role of one that goes back to Ready. */
     record Replace(HostId node, HostId by) implements ClusterChange {}
 
+    /**
+     * The nodes change to another version, one after the other, and keep their data.
+     *
+     * @param content what the cluster's driver is to run
+     * @param workersFirst whether the workers go before the control-plane nodes
+     */
+    record Upgrade(Digest content, boolean workersFirst) implements ClusterChange {}
+
+    /** The nodes go back to the version before the last upgrade, in the same way. */
+    record Rollback() implements ClusterChange {}
+
+    /** One node ends what it runs and starts it again; its data stays. */
+    record Restart(HostId node) implements ClusterChange {}
+
     /** All hosts go back to Ready and stay linked; the host that is asked leads them from then on. */
     record Delete() implements ClusterChange {}
 }

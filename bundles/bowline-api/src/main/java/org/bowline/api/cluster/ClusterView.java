@@ -33,12 +33,11 @@ public record ClusterView(
     }
 
     /**
-     * Whether no host comes or goes any more. One that cannot be reached is not waited for: it ends its part when it
-     * returns.
+     * Whether no node comes, goes, starts or is upgraded any more. One that cannot be reached is not waited for, unless
+     * it has its turn in an upgrade.
      */
     public boolean rests() {
-        return cluster.stream().allMatch(running -> running.state() == State.RUNNING)
-                && hosts.stream().noneMatch(Candidate::leaves);
+        return cluster.stream().allMatch(Running::rests) && hosts.stream().noneMatch(Candidate::leaves);
     }
 
     /**
@@ -48,6 +47,7 @@ public record ClusterView(
      * @param provider title of what its roles run
      * @param driver name of what runs it
      * @param content the content bundle that it runs; empty if it needs none
+     * @param previous title of the version to which a rollback goes; empty if there is none
      * @param by the host that created it, or that deletes it
      * @param warning what its number of control-plane nodes costs; empty if that is odd
      */
@@ -58,12 +58,18 @@ public record ClusterView(
             String provider,
             String driver,
             Optional<Digest> content,
+            Optional<String> previous,
             HostId by,
             Instant since,
             String warning,
             List<Node> nodes) {
         public Running {
             nodes = List.copyOf(nodes);
+        }
+
+        private boolean rests() {
+            return state == State.UPGRADE_STOPPED
+                    || state == State.RUNNING && nodes.stream().noneMatch(node -> node.state() == NodeState.STARTING);
         }
     }
 
@@ -78,6 +84,12 @@ public record ClusterView(
         /** Nodes come or go. */
         @JsonProperty("scaling")
         SCALING,
+        /** Its nodes change to another version. */
+        @JsonProperty("upgrading")
+        UPGRADING,
+        /** The new version does not run on one node; the others wait until it does, or for another version. */
+        @JsonProperty("upgrade-stopped")
+        UPGRADE_STOPPED,
         /** Its hosts go back to Ready. */
         @JsonProperty("deleting")
         DELETING
@@ -94,6 +106,7 @@ public record ClusterView(
      * @param reason why it does not run; empty if it does
      * @param fix what to do about it; empty if nothing has to be done
      * @param facts what its role publishes
+     * @param outdated title of the version that it runs until its turn in an upgrade; empty if it has the cluster's
      * @param deciding whether it takes part in decisions already: control-plane nodes do
      * @param cannotRemove why it cannot be scaled down here; empty if it can
      */
@@ -106,6 +119,7 @@ public record ClusterView(
             String reason,
             String fix,
             Map<String, String> facts,
+            Optional<String> outdated,
             boolean deciding,
             Optional<Reason> cannotRemove) {
         public Node {
@@ -121,6 +135,12 @@ public record ClusterView(
         /** It starts what its role runs. */
         @JsonProperty("joining")
         JOINING,
+        /** It has joined before, and starts what its role runs again. */
+        @JsonProperty("starting")
+        STARTING,
+        /** It changes to the cluster's version. */
+        @JsonProperty("upgrading")
+        UPGRADING,
         /** Its role runs. */
         @JsonProperty("running")
         RUNNING,

@@ -1,8 +1,10 @@
 package org.bowline.api.cluster;
 
 import java.io.IOException;
+import java.util.Map;
 import org.bowline.api.Actor;
 import org.bowline.api.Subscription;
+import org.bowline.api.identity.HostId;
 import org.osgi.annotation.versioning.ProviderType;
 
 /**
@@ -10,8 +12,8 @@ import org.osgi.annotation.versioning.ProviderType;
  * the group as much as the others. A change is one entry of the log; whatever it takes after that is done by whoever
  * leads then, also after a crash.
  *
- * <p>Safe for use by any thread. {@link #view} does not wait; {@link #plan} may read content; {@link #change} also
- * waits for the group's commit, never for what the hosts make of it.
+ * <p>Safe for use by any thread. {@link #view} does not wait; {@link #plan} may read content and ask other hosts;
+ * {@link #change} also waits for the group's commit, never for what the hosts make of it.
  */
 @ProviderType
 public interface Clusters {
@@ -30,6 +32,22 @@ public interface Clusters {
      * @throws org.bowline.api.RefusedException the first of what {@link #plan} misses, or as the group's commit
      */
     void change(ClusterChange change, Actor actor) throws IOException;
+
+    /**
+     * What the programs of a node have written; waits for that node, ten seconds at most. A control-plane node may ask
+     * for any node, a worker only for itself.
+     *
+     * @param lines how many at most, up to {@link LogPage#MAX_LINES}: the last ones
+     * @param after the cursor of an earlier page, to get only what came since; else empty
+     * @throws org.bowline.api.RefusedException {@code NO_CLUSTER}, {@code HOST_UNKNOWN}, {@code USE_THE_LEADER},
+     *     {@code PEER_UNREACHABLE}
+     */
+    LogPage logs(HostId node, int lines, String after) throws IOException;
+
+    /**
+     * The {@link RoleDriver#credentials} of a node; the audit notes who read them. Waits and fails as {@link #logs}.
+     */
+    Map<String, String> credentials(HostId node, Actor actor) throws IOException;
 
     /** Calls back after something changed; folded, and must not block. */
     Subscription watch(Runnable changed);

@@ -1,10 +1,10 @@
 package org.bowline.api.cluster;
 
-import java.util.Map;
-import org.bowline.api.content.Kind;
 import java.io.IOException;
+import java.util.Map;
 import java.util.Optional;
 import org.bowline.api.content.Digest;
+import org.bowline.api.content.Kind;
 import org.bowline.api.peers.HealthCheck;
 import org.osgi.annotation.versioning.ConsumerType;
 
@@ -42,8 +42,28 @@ public interface RoleDriver {
     String inspect(Optional<Digest> content) throws IOException;
 
     /**
-     * Looks whether this host could run content that {@link #inspect} has accepted. Called for a plan, on each host that
-     * it concerns, so it changes nothing, runs no code of the content, and takes a few seconds at most.
+     * The digests for which the image names in that content stand now; names without an image are left out. They become
+     * part of the cluster's version, so a later upload under the same tag changes nothing until an upgrade.
+     *
+     * @since 2.0
+     */
+    default Map<String, Digest> images(Digest content) throws IOException {
+        return Map.of();
+    }
+
+    /**
+     * Whether a node joins only after a control-plane node runs and has {@linkplain #admit admitted} it, as the members
+     * of a database do. Such a node is expelled and erased if it does not come up in time. If not, all start at once.
+     *
+     * @since 2.0
+     */
+    default boolean joinsInOrder() {
+        return true;
+    }
+
+    /**
+     * Looks whether this host could run content that {@link #inspect} has accepted. Called for a plan, on each host
+     * that it concerns, so it changes nothing, runs no code of the content, and takes a few seconds at most.
      *
      * @throws org.bowline.api.RefusedException is shown as something that is missing
      * @since 2.0
@@ -54,8 +74,8 @@ public interface RoleDriver {
 
     /**
      * Makes this host match. Called again and again, also when nothing has changed: it starts what is missing, ends
-     * what is too much, and leaves alone what is right. In an upgrade the content changes: the driver keeps the data, and
-     * answers that it runs only once the new version does.
+     * what is too much, and leaves alone what is right. In an upgrade the content changes: the driver keeps the data,
+     * and answers that it runs only once the new version does.
      *
      * @return how far it is
      * @throws IOException if it cannot be made to match now; it is called again
@@ -69,8 +89,8 @@ public interface RoleDriver {
      * Reads what the programs on this host have written; does not wait for more.
      *
      * @param lines how many at most: the last ones
-     * @param after the cursor of an earlier page, to get only what came since. It comes from a client; one that is empty
-     *     or makes no sense asks for the last lines
+     * @param after the cursor of an earlier page, to get only what came since. It comes from a client; one that is
+     *     empty or makes no sense asks for the last lines
      * @since 2.0
      */
     default LogPage logs(int lines, String after) throws IOException {
@@ -88,7 +108,8 @@ public interface RoleDriver {
     }
 
     /**
-     * Ends all that this driver runs here, and returns once it has ended; nothing to end is no error.
+     * Ends all that this driver runs here, and returns once it has ended; nothing to end is no error. Without
+     * {@code erase}, a provider may ask to leave the children of its process running.
      *
      * @param erase whether what it kept on the disk goes too, as when the host has left the cluster
      */

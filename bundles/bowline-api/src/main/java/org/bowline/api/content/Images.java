@@ -1,12 +1,12 @@
 package org.bowline.api.content;
 
-import org.bowline.api.Reason;
-import org.bowline.api.Refusal;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.bowline.api.Reason;
+import org.bowline.api.Refusal;
 import org.osgi.annotation.versioning.ProviderType;
 
 /**
@@ -21,8 +21,9 @@ public interface Images {
     List<CatalogItem> archives();
 
     /**
-     * The image that the registry serves under a name, as a manifest has it: {@code nginx}, {@code quay.io/team/app:1.0}
-     * or {@code app@sha256:…}. For the digest of one platform's manifest it is the image of which that is a part.
+     * The image that the registry serves under a name, as a manifest has it: {@code nginx},
+     * {@code quay.io/team/app:1.0} or {@code app@sha256:…}. For the digest of one platform's manifest it is the image
+     * of which that is a part.
      *
      * @since 3.1
      */
@@ -37,11 +38,15 @@ public interface Images {
                 if (parts.length == 1 && image.names().contains(tagged)) {
                     return Optional.of(image);
                 }
-                if (parts.length == 2 && image.names().stream().map(Image::repository).anyMatch(repository::equals)) {
+                if (parts.length == 2
+                        && image.names().stream().map(Image::repository).anyMatch(repository::equals)) {
                     if (image.digest().value().equals(parts[1])) {
                         return Optional.of(image);
                     }
-                    if (withPart.isEmpty() && blobs(archive).keySet().stream().map(Digest::value).anyMatch(parts[1]::equals)) {
+                    if (withPart.isEmpty()
+                            && blobs(archive).keySet().stream()
+                                    .map(Digest::value)
+                                    .anyMatch(parts[1]::equals)) {
                         withPart = Optional.of(image);
                     }
                 }
@@ -64,7 +69,10 @@ public interface Images {
                 .map(found -> new Reason(
                         Refusal.IMAGE_MISSING,
                         "%s is for %s, but this host is %s"
-                                .formatted(name, String.join(", ", found.platforms()), Image.hostPlatform())));
+                                .formatted(
+                                        name.split("@")[0],
+                                        String.join(", ", found.platforms()),
+                                        Image.hostPlatform())));
     }
 
     /**

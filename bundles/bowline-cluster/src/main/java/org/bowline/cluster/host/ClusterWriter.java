@@ -58,6 +58,6 @@ public record ClusterWriter(Group group, ClusterSlices slices, ClusterSecrets se
 
     private static Node begun(Node node, boolean first) {
         Stage stage = first ? Stage.JOINING : Stage.WAITING;
-        return new Node(node.host(), node.link(), node.role(), first, stage, "");
+        return new Node(node.host(), node.link(), node.role(), first, stage, "", node.restarts());
     }
 }

@@ -14,7 +14,6 @@ import org.bowline.api.cluster.Cluster;
 import org.bowline.api.cluster.Cluster.Node;
 import org.bowline.api.cluster.RoleDriver;
 import org.bowline.api.cluster.RoleState;
-import org.bowline.api.group.GroupView;
 import org.bowline.api.group.Member;
 import org.bowline.api.identity.HostId;
 import org.bowline.api.peers.Presence;
@@ -34,6 +33,9 @@ public final class RoleReconciler {
 
     /** Between two looks at what runs, and two tries of what does not. */
     private static final Duration WHILE_RUNNING = Duration.ofSeconds(2);
+
+    /** Somebody waits for what starts. */
+    private static final Duration WHILE_STARTING = Duration.ofMillis(500);
 
     /** Drivers come and go, and nobody tells. */
     private static final Duration IDLE = Duration.ofSeconds(15);
@@ -123,8 +125,10 @@ public final class RoleReconciler {
             return WHILE_RUNNING;
         }
         if (node.isPresent()) {
-            run(snapshot, snapshot.cluster().orElseThrow(), role);
-            return WHILE_RUNNING;
+            run(snapshot, AssignedRole.of(snapshot, node.get()), role);
+            boolean starts =
+                    state.filter(now -> now.state() == RoleState.State.STARTING).isPresent();
+            return starts ? WHILE_STARTING : WHILE_RUNNING;
         }
         if (role.isPresent()) {
             end(role.get(), isAgreed(snapshot, role.get()));
@@ -153,29 +157,30 @@ public final class RoleReconciler {
                         .filter(node -> node.stage() != Cluster.Stage.WAITING);
     }
 
-    private void run(Snapshot snapshot, Cluster cluster, Optional<AssignedRole> before) throws IOException {
+    private void run(Snapshot snapshot, AssignedRole now, Optional<AssignedRole> before) throws IOException {
+        Cluster cluster = snapshot.cluster().orElseThrow();
         if (before.filter(role -> !role.cluster().equals(cluster.id())).isPresent()) {
             end(before.get(), true);
         }
         Optional<RoleDriver> there = drivers.find(cluster.provider().driver());
         if (there.isEmpty()) {
-            report(cluster.id(), withoutDriver(cluster.provider().driver()));
+            report(now, withoutDriver(cluster.provider().driver()));
             return;
         }
         driverMissingSince = null;
         RoleDriver driver = there.get();
         if (isCutOff(snapshot, cluster)) {
             driver.stop(false);
-            report(cluster.id(), RoleState.starting("It waits for the other control-plane nodes"));
+            report(now, RoleState.starting("It waits for the other control-plane nodes"));
             return;
         }
         RoleState next;
         try {
             Assignment wanted = assignment(snapshot, cluster, secrets.get(cluster));
             if (before.filter(role -> role.cluster().equals(cluster.id())).isEmpty()) {
-                begin(snapshot, cluster, wanted);
-            } else if (!before.get().group().equals(snapshot.view().id())) {
-                save(snapshot, cluster); // the group was taken over, with the cluster
+                begin(now, cluster, wanted);
+            } else if (!before.get().isLike(now)) {
+                change(driver, before.get(), now);
             }
             assignment = Optional.of(wanted);
             next = withHealth(driver, driver.reconcile(wanted));
@@ -183,7 +188,7 @@ public final class RoleReconciler {
             LOG.debug("The role does not run yet", e);
             next = RoleState.failed(String.valueOf(e.getMessage()), "It is tried again.");
         }
-        report(cluster.id(), next);
+        report(now, next);
     }
 
     /**
@@ -217,28 +222,36 @@ public final class RoleReconciler {
                         .orElse(said);
     }
 
-    private void begin(Snapshot snapshot, Cluster cluster, Assignment wanted) throws IOException {
+    private void begin(AssignedRole now, Cluster cluster, Assignment wanted) throws IOException {
         String word = wanted.self().role().word();
-        save(snapshot, cluster);
+        now.write(roleFile);
         secrets.keepOnly(cluster.id());
-        report(cluster.id(), RoleState.starting("")); // what comes now may take a while
+        report(now, RoleState.starting("")); // what comes now may take a while
         String detail = word + " of " + cluster.name() + ", running "
                 + cluster.provider().title();
         LOG.info("This host is {}", detail);
         audit.record(AuditEvent.done(Actor.SYSTEM, "cluster.join", cluster.id(), detail));
     }
 
-    private void save(Snapshot snapshot, Cluster cluster) throws IOException {
-        GroupView view = snapshot.view();
-        new AssignedRole(cluster.id(), cluster.provider().driver(), view.id(), view.revision()).write(roleFile);
+    /**
+     * The role has another version or other nodes, is to restart, or its group was taken over. This is on the disk
+     * before the driver hears of it: an agent that starts reads the log from its beginning, and must not go back to an
+     * older state.
+     */
+    private void change(RoleDriver driver, AssignedRole before, AssignedRole now) throws IOException {
+        if (now.restarts() > before.restarts()) {
+            report(now, RoleState.starting("It restarts"));
+            driver.stop(false);
+        }
+        now.write(roleFile);
     }
 
-    private void report(String cluster, RoleState next) {
-        presence.say(RoleReport.KEY, new RoleReport(cluster, 0, next).bytes());
+    private void report(AssignedRole role, RoleState next) {
+        presence.say(RoleReport.KEY, new RoleReport(role.cluster(), 0, next, role.version(), role.restarts()).bytes());
         boolean news = !state.map(RoleState::state).equals(Optional.of(next.state()));
         state = Optional.of(next);
         if (news && next.state() == RoleState.State.FAILED) {
-            LOG.warn("The role of this host does not run: {} {}", next.reason(), next.fix());
+            LOG.warn("The role of this host does not run: {}. {}", next.reason(), next.fix());
         } else if (news) {
             LOG.info("The role of this host is {}", next.state().name().toLowerCase());
         }
@@ -258,7 +271,7 @@ public final class RoleReconciler {
             }
         } catch (IOException e) {
             String why = "What it ran for a cluster cannot be ended: " + e.getMessage();
-            report(role.cluster(), RoleState.failed(why, "It is tried again; see the agent's log."));
+            report(role, RoleState.failed(why, "It is tried again; see the agent's log."));
             throw e;
         }
         roleFile.delete();
@@ -284,7 +297,8 @@ public final class RoleReconciler {
         return new Assignment(
                 cluster.id(),
                 cluster.name(),
-                Optional.ofNullable(cluster.provider().content()),
+                Optional.ofNullable(cluster.providerOf(self).content()),
+                cluster.providerOf(self).images(),
                 secret,
                 cluster.node(self).filter(Node::first).isPresent(),
                 nodes.stream()

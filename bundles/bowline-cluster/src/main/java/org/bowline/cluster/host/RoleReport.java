@@ -3,7 +3,9 @@ package org.bowline.cluster.host;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import org.bowline.api.UntrustedText;
+import org.bowline.api.cluster.Cluster;
 import org.bowline.api.cluster.RoleState;
 import org.bowline.api.peers.Presence;
 import org.bowline.api.peers.PresenceReport;
@@ -16,9 +18,11 @@ import org.jspecify.annotations.Nullable;
  * @param cluster id of the cluster whose role runs here; empty if none does
  * @param left revision of the {@link org.bowline.api.cluster.PendingRoleRemoval} that this host has finished; 0 if none
  * @param role how the role is; null if none runs
+ * @param version a hash of the version that it describes; 0 from a release that knows no upgrades
+ * @param restarts how many of the restarts that were asked for it has begun
  */
 public record RoleReport(
-        String cluster, long left, @Nullable RoleState role) {
+        String cluster, long left, @Nullable RoleState role, int version, int restarts) {
     /** The key in presence. */
     public static final String KEY = "cluster";
 
@@ -26,7 +30,7 @@ public record RoleReport(
 
     /** Nothing runs here. */
     public static RoleReport idle(long left) {
-        return new RoleReport("", left, null);
+        return new RoleReport("", left, null, 0, 0);
     }
 
     /** Whether the role of that cluster runs here. */
@@ -43,10 +47,31 @@ public record RoleReport(
         return cluster.equals(id) && role != null && role.state() == state;
     }
 
-    /** As it is said; facts that do not fit are left out. */
+    /** Whether it is about what that node is to run now, and not about the time before an upgrade or a restart. */
+    public boolean isCurrent(Cluster wanted, Cluster.Node node) {
+        return cluster.equals(wanted.id())
+                && restarts == node.restarts()
+                && (version == 0 || version == version(wanted.providerOf(node.host())));
+    }
+
+    /** Short enough for presence, and the same on every host. */
+    static int version(Cluster.Provider provider) {
+        return (provider.content() + " " + new TreeMap<>(provider.images())).hashCode();
+    }
+
+    /** As it is said. The last facts are left out if not all fit, and a fact says so. */
     public byte[] bytes() {
-        byte[] whole = write(role == null ? null : cut(role, role.facts()));
-        return whole.length <= Presence.MAX_VALUE || role == null ? whole : write(cut(role, Map.of()));
+        if (role == null) {
+            return write(null);
+        }
+        TreeMap<String, String> kept = new TreeMap<>(role.facts());
+        byte[] said = write(cut(role, kept));
+        while (said.length > Presence.MAX_VALUE && kept.pollLastEntry() != null) {
+            Map<String, String> shown = new TreeMap<>(kept);
+            shown.put("…", role.facts().size() - kept.size() + " more");
+            said = write(cut(role, shown));
+        }
+        return said.length <= Presence.MAX_VALUE ? said : write(new RoleState(role.state(), "", "", Map.of()));
     }
 
     private static RoleState cut(RoleState role, Map<String, String> facts) {
@@ -58,7 +83,7 @@ public record RoleReport(
     }
 
     private byte[] write(@Nullable RoleState shown) {
-        return Json.bytes(new RoleReport(cluster, left, shown));
+        return Json.bytes(new RoleReport(cluster, left, shown, version, restarts));
     }
 
     /** What that host says; empty if it says nothing that this release understands. */

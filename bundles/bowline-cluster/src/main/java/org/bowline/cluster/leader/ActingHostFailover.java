@@ -118,6 +118,7 @@ public final class ActingHostFailover {
                 cluster.phase(),
                 "",
                 cluster.since(),
-                ClusterWriter.begunBy(successor, cluster.nodes()));
+                ClusterWriter.begunBy(successor, cluster.nodes()),
+                cluster.upgrade());
     }
 }

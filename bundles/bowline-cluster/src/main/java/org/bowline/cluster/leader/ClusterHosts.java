@@ -2,6 +2,8 @@ package org.bowline.cluster.leader;
 
 import java.util.Map;
 import java.util.Optional;
+import org.bowline.api.cluster.Cluster;
+import org.bowline.api.cluster.RoleState;
 import org.bowline.api.identity.HostId;
 import org.bowline.api.peers.PresenceReport;
 import org.bowline.cluster.host.RoleReport;
@@ -21,6 +23,20 @@ public record ClusterHosts(HostId self, Map<HostId, PresenceReport> heard) {
     public boolean starts(HostId host, String cluster) {
         return reachable(host)
                 && report(host).filter(report -> report.starts(cluster)).isPresent();
+    }
+
+    /** How that node is with what it is to run now; empty if it has not said so yet. */
+    public Optional<RoleState> role(Cluster cluster, Cluster.Node node) {
+        return report(node.host())
+                .filter(report -> report.isCurrent(cluster, node))
+                .map(RoleReport::role);
+    }
+
+    /** Whether that node says that it runs what it is to run now. */
+    public boolean runsAsWanted(Cluster cluster, Cluster.Node node) {
+        return role(cluster, node)
+                .filter(role -> role.state() == RoleState.State.RUNNING)
+                .isPresent();
     }
 
     /** Whether that host says that its role in that cluster runs. */

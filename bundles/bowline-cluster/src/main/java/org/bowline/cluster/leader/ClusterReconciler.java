@@ -142,12 +142,14 @@ public final class ClusterReconciler {
         if (cluster.phase() == Phase.DELETING) {
             return delete(snapshot, cluster);
         }
-        Cluster next = transitions.caughtUp();
+        Optional<RoleDriver> driver = drivers.find(cluster.provider().driver());
+        Cluster next = transitions.caughtUp(
+                driver.filter(found -> !found.joinsInOrder()).isPresent());
         if (!next.equals(cluster)) {
             commit(snapshot, slices.put(next));
             return Duration.ZERO;
         }
-        boolean moved = giveUp(snapshot, transitions, hosts)
+        boolean moved = driver.filter(RoleDriver::joinsInOrder).isPresent() && giveUp(snapshot, transitions, hosts)
                 || leave(snapshot, transitions, hosts)
                 || join(snapshot, transitions);
         boolean atRest = cluster.nodes().stream().allMatch(node -> node.stage() == Stage.JOINED);

@@ -12,8 +12,10 @@ import org.bowline.api.cluster.Cluster.Node;
 import org.bowline.api.cluster.Cluster.Phase;
 import org.bowline.api.cluster.Cluster.Stage;
 import org.bowline.api.cluster.NodeRole;
+import org.bowline.api.cluster.RoleState;
 import org.bowline.api.group.GroupView;
 import org.bowline.api.identity.HostId;
+import org.bowline.cluster.state.RollingUpgrade;
 
 /**
  * What comes next for a cluster: the rules alone, without a clock or a thread.
@@ -60,16 +62,22 @@ record ClusterTransitions(Cluster cluster, GroupView view, ClusterHosts hosts) {
         return voters;
     }
 
-    /** The cluster with all that the hosts have come to by themselves. */
-    Cluster caughtUp() {
+    /**
+     * The cluster with all that the hosts have come to by themselves.
+     *
+     * @param atOnce whether nodes start without being admitted
+     */
+    Cluster caughtUp(boolean atOnce) {
         List<Node> nodes = new ArrayList<>();
         for (Node node : cluster.nodes()) {
-            boolean up = node.stage() == Stage.JOINING && hosts.runs(node.host(), cluster.id());
-            nodes.add(up ? node.to(Stage.JOINED, "") : node);
+            boolean up = node.stage() == Stage.JOINING && hosts.runsAsWanted(cluster, node);
+            boolean starts = atOnce && node.stage() == Stage.WAITING && hosts.reachable(node.host());
+            nodes.add(up ? node.to(Stage.JOINED, "") : starts ? node.to(Stage.JOINING, "") : node);
         }
         boolean formed = nodes.stream().allMatch(node -> node.stage() == Stage.JOINED);
         Phase next = cluster.phase() == Phase.FORMING && formed ? Phase.RUNNING : cluster.phase();
-        return cluster.with(next, nodes);
+        return RollingUpgrade.advance(
+                cluster.with(next, nodes), node -> hosts.role(cluster, node).map(RoleState::state), hosts::reachable);
     }
 
     /**

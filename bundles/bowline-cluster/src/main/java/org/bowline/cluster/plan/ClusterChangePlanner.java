@@ -13,6 +13,7 @@ import java.util.regex.Pattern;
 import org.bowline.api.Reason;
 import org.bowline.api.Refusal;
 import org.bowline.api.RefusedException;
+import org.bowline.api.cluster.Assignment;
 import org.bowline.api.cluster.Cluster;
 import org.bowline.api.cluster.Cluster.Node;
 import org.bowline.api.cluster.Cluster.Phase;
@@ -22,17 +23,21 @@ import org.bowline.api.cluster.ClusterChange;
 import org.bowline.api.cluster.ClusterPlan;
 import org.bowline.api.cluster.NodeRole;
 import org.bowline.api.cluster.PendingRoleRemoval;
+import org.bowline.api.cluster.Placement;
+import org.bowline.api.cluster.RoleDriver;
+import org.bowline.api.cluster.UpgradeProgress;
 import org.bowline.api.content.Digest;
 import org.bowline.api.group.GroupView;
 import org.bowline.api.group.Precondition;
 import org.bowline.api.identity.HostId;
 import org.bowline.cluster.host.ClusterWriter;
-import org.bowline.cluster.host.RoleDrivers;
+import org.bowline.cluster.query.NodeQueries;
 import org.bowline.cluster.state.ClusterSlices.Snapshot;
+import org.bowline.cluster.state.RollingUpgrade;
 
 /**
  * Plans a change of the cluster: what it does, what it costs, what is missing for it. Changes nothing. Reads content
- * where a change names some.
+ * where a change names some, and asks the hosts that are to run it.
  */
 public final class ClusterChangePlanner {
     /**
@@ -55,10 +60,12 @@ public final class ClusterChangePlanner {
     private final GroupView view;
     private final ClusterChangeChecks checks;
     private final PlanTexts texts;
-    private final RoleDrivers drivers;
+    private final NodeQueries queries;
     private final Supplier<String> ids;
     private final Function<Digest, Optional<Precondition>> listed;
     private final List<ClusterPlan.Missing> missing = new ArrayList<>();
+    private boolean rollsBack;
+    private final List<String> warnings = new ArrayList<>();
     private final List<Precondition> preconditions = new ArrayList<>();
 
     /**
@@ -70,7 +77,7 @@ public final class ClusterChangePlanner {
     public ClusterChangePlanner(
             Snapshot snapshot,
             ClusterChangeChecks checks,
-            RoleDrivers drivers,
+            NodeQueries queries,
             Function<Digest, Optional<Precondition>> listed,
             Supplier<String> ids) {
         this.snapshot = snapshot;
@@ -78,7 +85,7 @@ public final class ClusterChangePlanner {
         this.checks = checks;
         this.texts = new PlanTexts(snapshot, checks);
         this.listed = listed;
-        this.drivers = drivers;
+        this.queries = queries;
         this.ids = ids;
     }
 
@@ -100,7 +107,17 @@ public final class ClusterChangePlanner {
         if (change instanceof ClusterChange.Add add) {
             List<Node> joining = nodes(add.nodes());
             Cluster next = with(cluster, joining);
-            return draft(next, List.of(), texts.add(next, joining));
+            return draft(next, List.of(), texts.add(next, joining, check(next, joining)));
+        }
+        if (change instanceof ClusterChange.Upgrade upgrade) {
+            Provider target = provider(cluster.provider().driver(), Optional.of(upgrade.content()));
+            return upgrade(cluster, target, upgrade.workersFirst());
+        }
+        if (change instanceof ClusterChange.Rollback) {
+            return rollback(cluster);
+        }
+        if (change instanceof ClusterChange.Restart restart) {
+            return restart(cluster, restart.node());
         }
         return change instanceof ClusterChange.Replace replace
                 ? replace(cluster, replace)
@@ -125,28 +142,108 @@ public final class ClusterChangePlanner {
         Cluster next = new Cluster(
                 ids.get(),
                 change.name(),
-                provider(change),
+                provider(change.driver(), change.content()),
                 self,
                 Phase.FORMING,
                 "",
                 Instant.now(),
-                ClusterWriter.begunBy(self, nodes(change.nodes())));
-        return draft(next, List.of(), texts.create(next));
+                ClusterWriter.begunBy(self, nodes(change.nodes())),
+                UpgradeProgress.NONE);
+        return draft(next, List.of(), texts.create(next, check(next, next.nodes())));
     }
 
-    private Provider provider(ClusterChange.Create change) throws IOException {
+    /** Its title is empty if it cannot be run. */
+    private Provider provider(String driver, Optional<Digest> content) throws IOException {
         String title = "";
+        Map<String, Digest> images = Map.of();
         try {
-            if (change.content().isPresent()) {
-                Digest content = change.content().get();
-                preconditions.add(listed.apply(content) // nobody may retire it while the cluster is created
-                        .orElseThrow(() -> new RefusedException(Refusal.CONTENT_UNKNOWN, "No content " + content)));
+            if (content.isPresent()) {
+                preconditions.add(listed.apply(content.get()) // nobody may retire it while the change is made
+                        .orElseThrow(
+                                () -> new RefusedException(Refusal.CONTENT_UNKNOWN, "No content " + content.get())));
             }
-            title = drivers.get(change.driver()).inspect(change.content());
+            RoleDriver found = queries.drivers().get(driver);
+            title = found.inspect(content);
+            images = content.isPresent() ? found.images(content.get()) : images;
         } catch (RefusedException e) {
             addMissing("", Optional.of(e.reason()));
         }
-        return new Provider(change.driver(), change.content().orElse(null), title);
+        return new Provider(driver, content.orElse(null), title, images);
+    }
+
+    /** Asks these nodes whether they could run the cluster's version, if they can be asked; notes what they miss. */
+    private HostFindings check(Cluster next, List<Node> nodes) throws IOException {
+        Digest content = next.provider().content();
+        if (content == null || next.provider().title().isEmpty() || !snapshot.decides()) {
+            return new HostFindings(view, Map.of());
+        }
+        List<Assignment.Peer> all = next.nodes().stream()
+                .filter(node -> node.stage() != Stage.LEAVING)
+                .map(snapshot::peer)
+                .toList();
+        List<Placement> planned = nodes.stream()
+                .filter(node -> node.stage() != Stage.LEAVING && checks.reachable(node.host()))
+                .map(node -> new Placement(
+                        content, next.provider().images(), runsNow(node.host()), snapshot.peer(node), all))
+                .toList();
+        HostFindings found =
+                new HostFindings(view, queries.check(view, next.provider().driver(), planned));
+        for (ClusterPlan.Missing one : found.missing()) {
+            if (rollsBack && one.reason().refusal() != Refusal.UPGRADE_REFUSED) { // no single host bars the way back
+                warnings.add((one.host().isEmpty() ? "" : one.host() + ": ")
+                        + one.reason().detail());
+            } else {
+                missing.add(one);
+            }
+        }
+        warnings.addAll(found.warnings());
+        return found;
+    }
+
+    private Optional<Digest> runsNow(HostId host) {
+        return snapshot.cluster()
+                .filter(now ->
+                        now.node(host).filter(ClusterChangePlanner::mayRun).isPresent())
+                .map(now -> now.providerOf(host).content());
+    }
+
+    private Draft upgrade(Cluster cluster, Provider target, boolean workersFirst) throws IOException {
+        if (target.title().isEmpty()) {
+            return refused();
+        }
+        if (target.equals(cluster.provider())) {
+            addMissing("", Refusal.UPGRADE_REFUSED, "The cluster already has " + target.title());
+            return refused();
+        }
+        Cluster next = RollingUpgrade.begin(cluster, target, workersFirst, checks::reachable);
+        List<Node> changing = next.nodes().stream()
+                .filter(node -> !cluster.providerOf(node.host()).equals(target))
+                .toList();
+        return draft(next, List.of(), texts.upgrade(cluster, next, check(next, changing)));
+    }
+
+    private Draft rollback(Cluster cluster) throws IOException {
+        Provider previous = cluster.upgrade().previous();
+        if (previous == null) {
+            addMissing("", Refusal.UPGRADE_REFUSED, "It has no earlier version to go back to");
+            return refused();
+        }
+        boolean runnable = !provider(previous.driver(), Optional.ofNullable(previous.content()))
+                .title()
+                .isEmpty();
+        rollsBack = true;
+        return runnable ? upgrade(cluster, previous, false) : refused();
+    }
+
+    private Draft restart(Cluster cluster, HostId host) {
+        if (cluster.node(host).isEmpty()) {
+            addMissing(view.name(host), checks.toRelease(host));
+            return refused();
+        }
+        List<Node> nodes = cluster.nodes().stream()
+                .map(node -> node.host().equals(host) ? node.restarted() : node)
+                .toList();
+        return draft(cluster.with(cluster.phase(), nodes), List.of(), texts.restart(host));
     }
 
     private Draft remove(Cluster cluster, HostId host) {
@@ -155,7 +252,7 @@ public final class ClusterChangePlanner {
         return draft(next, List.of(), texts.remove(next, host));
     }
 
-    private Draft replace(Cluster cluster, ClusterChange.Replace change) {
+    private Draft replace(Cluster cluster, ClusterChange.Replace change) throws IOException {
         HostId host = change.node();
         Optional<Node> old = cluster.node(host);
         if (old.isEmpty()) {
@@ -165,7 +262,8 @@ public final class ClusterChangePlanner {
         addMissing(view.name(host), checks.toReplace(old.get()));
         List<Node> joining = nodes(Map.of(change.by(), old.get().role()));
         Cluster next = with(without(cluster, host), joining);
-        return draft(next, List.of(), texts.add(next, joining).and(texts.remove(next, host)));
+        return draft(
+                next, List.of(), texts.add(next, joining, check(next, joining)).and(texts.remove(next, host)));
     }
 
     private Draft delete() {
@@ -213,13 +311,14 @@ public final class ClusterChangePlanner {
         wanted.forEach((host, role) -> {
             addMissing(view.name(host), checks.toTake(host));
             long link = view.member(host).map(member -> member.link()).orElse(0L);
-            nodes.add(new Node(host, link, role, false, Stage.WAITING, ""));
+            nodes.add(new Node(host, link, role, false, Stage.WAITING, "", 0));
         });
         nodes.sort(Comparator.comparing(Node::role).thenComparing(node -> view.name(node.host())));
         return nodes;
     }
 
     private Draft draft(Cluster next, List<PendingRoleRemoval> leaving, PlanTexts.Texts told) {
+        warnings.addAll(told.warnings());
         preconditions.add(snapshot.unchanged());
         for (Node node : next.nodes()) {
             if (snapshot.cluster().flatMap(now -> now.node(node.host())).isEmpty()) {
@@ -229,7 +328,7 @@ public final class ClusterChangePlanner {
             }
         }
         return new Draft(
-                new ClusterPlan(told.changes(), told.stays(), told.warnings(), missing),
+                new ClusterPlan(told.changes(), told.stays(), warnings, missing),
                 missing.isEmpty() ? Optional.of(next) : Optional.empty(),
                 leaving,
                 preconditions);

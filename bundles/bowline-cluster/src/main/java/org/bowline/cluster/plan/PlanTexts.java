@@ -1,8 +1,11 @@
 package org.bowline.cluster.plan;
 
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.bowline.api.cluster.Cluster;
@@ -32,29 +35,31 @@ public record PlanTexts(Snapshot snapshot, ClusterChangeChecks checks) {
         return Stream.concat(one.stream(), other.stream()).distinct().toList();
     }
 
-    Texts create(Cluster next) {
+    Texts create(Cluster next, HostFindings found) {
         return new Texts(
-                joins(next, next.nodes()),
+                joins(next, next.nodes(), found),
                 List.of("Hosts that were not chosen stay linked and Ready", CONTENT_STAYS),
                 sharedAddresses(next));
     }
 
-    Texts add(Cluster next, List<Node> joining) {
+    Texts add(Cluster next, List<Node> joining, HostFindings found) {
         return new Texts(
-                joins(next, joining),
+                joins(next, joining, found),
                 List.of("All other hosts stay as they are", CONTENT_STAYS),
                 join(warnings(next), sharedAddresses(next)));
     }
 
-    private List<Change> joins(Cluster next, List<Node> joining) {
+    private List<Change> joins(Cluster next, List<Node> joining, HostFindings found) {
         String title = next.provider().title(); // empty if it cannot be run
         String runs = title.isEmpty() ? "" : " (" + title + ")";
         return joining.stream()
                 .map(node -> new Change(
                         name(node.host()),
-                        node.role() == NodeRole.WORKER
-                                ? "becomes a worker" + runs
-                                : "becomes a control-plane node" + runs + " and leads the group like the others"))
+                        (node.role() == NodeRole.WORKER
+                                        ? "becomes a worker" + runs
+                                        : "becomes a control-plane node" + runs
+                                                + " and leads the group like the others")
+                                + found.runs(node.host())))
                 .toList();
     }
 
@@ -64,8 +69,48 @@ public record PlanTexts(Snapshot snapshot, ClusterChangeChecks checks) {
                 ? "goes back to Ready; what it ran for the cluster ends and is erased"
                 : "goes back to Ready at once, since it cannot be reached; when it returns,"
                         + " what it ran for the cluster ends and is erased";
+        boolean holdsUpgrade = snapshot.cluster().flatMap(Cluster::upgrading).equals(Optional.of(host));
+        List<String> upgrade = holdsUpgrade
+                ? List.of("The upgrade waits for " + name + ". Without it, the next node gets the new version")
+                : List.of();
         return new Texts(
-                List.of(new Change(name, what)), List.of(name + " stays linked", CONTENT_STAYS), warnings(next));
+                List.of(new Change(name, what)),
+                List.of(name + " stays linked", CONTENT_STAYS),
+                join(warnings(next), upgrade));
+    }
+
+    /** The nodes in the order in which they change. */
+    Texts upgrade(Cluster now, Cluster next, HostFindings found) {
+        Set<HostId> order = new LinkedHashSet<>();
+        next.upgrade().steps().forEach(step -> order.add(step.host()));
+        next.nodes().forEach(node -> order.add(node.host()));
+        order.removeIf(host -> now.providerOf(host).equals(next.provider()));
+        List<Change> changes = new ArrayList<>();
+        for (HostId host : order) {
+            String versions = "from " + now.providerOf(host).title() + " to "
+                    + next.provider().title();
+            String when = checks.reachable(host) ? "" : " when it returns";
+            changes.add(new Change(name(host), "goes " + versions + when + found.runs(host)));
+        }
+        List<String> warnings = next.nodes().stream()
+                .filter(node -> node.leads() && !checks.reachable(node.host()))
+                .map(node -> name(node.host())
+                        + " cannot be reached. What the cluster runs may lose its majority during the upgrade")
+                .toList();
+        return new Texts(
+                changes,
+                List.of(
+                        "Every node keeps its data",
+                        "The nodes change one by one, in this order. If one fails, those after it keep their version"),
+                warnings);
+    }
+
+    Texts restart(HostId host) {
+        String when = checks.reachable(host) ? "" : " when it returns";
+        return new Texts(
+                List.of(new Change(name(host), "ends what it runs and starts it again" + when)),
+                List.of("It keeps its data and its role", "All other hosts stay as they are"),
+                List.of());
     }
 
     Texts delete(Cluster next) {

@@ -19,6 +19,7 @@ import org.bowline.api.Actor;
 import org.bowline.api.cluster.Cluster;
 import org.bowline.api.cluster.NodeRole;
 import org.bowline.api.cluster.RoleState;
+import org.bowline.api.cluster.UpgradeProgress;
 import org.bowline.api.group.Commit;
 import org.bowline.api.group.Member;
 import org.bowline.api.identity.HostId;
@@ -52,12 +53,13 @@ class ClusterSecretsTest {
         cluster = new Cluster(
                 ID,
                 "edge",
-                new Cluster.Provider("web", null, "Web"),
+                new Cluster.Provider("web", null, "Web", Map.of()),
                 self.id(),
                 Cluster.Phase.RUNNING,
                 secrets(new byte[0]).create(ID),
                 Instant.EPOCH,
-                List.of(new Cluster.Node(node, 1, NodeRole.WORKER, false, Cluster.Stage.JOINED, "")));
+                List.of(new Cluster.Node(node, 1, NodeRole.WORKER, false, Cluster.Stage.JOINED, "", 0)),
+                UpgradeProgress.NONE);
         group.commit(Commit.of(Actor.SYSTEM, slices.put(cluster)));
     }
 
@@ -113,7 +115,7 @@ class ClusterSecretsTest {
 
     @Test
     void anyReportOfAnotherHost() {
-        byte[] report = new RoleReport(ID, 7, RoleState.running(Map.of("address", "192.0.2.1"))).bytes();
+        byte[] report = new RoleReport(ID, 7, RoleState.running(Map.of("address", "192.0.2.1")), 0, 0).bytes();
 
         Fuzz.feed(
                 json -> RoleReport.of(new PresenceReport("boot", Map.of(RoleReport.KEY, json), Duration.ZERO, true)),

@@ -35,6 +35,11 @@ final class ContentInUse {
         if (names(cluster.map(entry -> entry.value().path("provider")), item)) {
             throw inUse(cluster.orElseThrow().value().path("name").asText() + " runs " + item.name());
         }
+        Optional<JsonNode> upgrade = cluster.map(entry -> entry.value().path("upgrade"));
+        if (names(upgrade.filter(progress -> !progress.path("steps").isEmpty()), item)) {
+            throw inUse(cluster.orElseThrow().value().path("name").asText() + " needs " + item.name()
+                    + " until its upgrade has ended");
+        }
         if (names(wanted.map(Entry::value), item)) {
             throw inUse("The hosts of this group run " + item.name() + ", and one that is linked later will");
         }

@@ -6,6 +6,7 @@ import org.bowline.api.Actor;
 import org.bowline.api.Refusal;
 import org.bowline.api.RefusedException;
 import org.bowline.api.content.ImageRegistry;
+import org.bowline.api.content.ImageRegistry.Mirror;
 
 /** A registry that has only an address. */
 record FakeRegistry(String address) implements ImageRegistry {

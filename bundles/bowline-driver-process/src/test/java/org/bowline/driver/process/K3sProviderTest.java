@@ -86,7 +86,8 @@ class K3sProviderTest {
     private Assignment assignment(Peer peer, byte[] provider) {
         List<Peer> nodes = List.copyOf(machines.keySet());
         Optional<Digest> content = Optional.of(machines.get(peer).store.put(provider));
-        return new Assignment("c1", "site", content, Nodes.SECRET, peer.equals(PEERS.get(0)), peer, nodes, nodes);
+        return new Assignment(
+                "c1", "site", content, Map.of(), Nodes.SECRET, peer.equals(PEERS.get(0)), peer, nodes, nodes);
     }
 
     private void create(byte[] provider) throws IOException {
@@ -188,7 +189,7 @@ class K3sProviderTest {
         Digest old = machine.store.put(pack("1.30.2+k3s1", "k3s-images.txt"));
         Digest next = machine.store.put(pack("1.32.0+k3s1", "images.tar"));
 
-        Preflight found = machine.driver.check(new Placement(next, Optional.of(old), self, List.of(self)));
+        Preflight found = machine.driver.check(new Placement(next, Map.of(), Optional.of(old), self, List.of(self)));
 
         assertThat(found.missing())
                 .filteredOn(reason -> reason.refusal() != Refusal.HOST_UNFIT) // as the machine of this test is

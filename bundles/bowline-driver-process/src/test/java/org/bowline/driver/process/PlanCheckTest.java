@@ -8,6 +8,7 @@ import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.bowline.api.Reason;
@@ -53,7 +54,8 @@ class PlanCheckTest {
 
     private Preflight check(Assignment next, Assignment... old) throws IOException {
         Optional<Digest> replaces = Stream.of(old).findFirst().flatMap(Assignment::content);
-        return machine.driver.check(new Placement(next.content().orElseThrow(), replaces, SELF, List.of(SELF)));
+        return machine.driver.check(
+                new Placement(next.content().orElseThrow(), Map.of(), replaces, SELF, List.of(SELF)));
     }
 
     @Test

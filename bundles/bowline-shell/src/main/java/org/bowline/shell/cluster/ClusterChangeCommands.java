@@ -17,12 +17,14 @@ import org.bowline.api.cluster.ClusterView;
 import org.bowline.api.cluster.Clusters;
 import org.bowline.api.cluster.NodeRole;
 import org.bowline.api.content.Catalog;
+import org.bowline.api.content.CatalogItem;
 import org.bowline.api.identity.HostId;
 import org.bowline.api.pairing.HostRow;
 import org.bowline.shell.command.CommandOutput;
 import org.bowline.shell.command.Completers;
 import org.bowline.shell.command.ConfirmedCommand;
 import org.bowline.shell.command.UsageException;
+import org.bowline.shell.content.ContentLookup;
 
 /** The commands that change the group's cluster: each shows its plan first, and then asks. */
 public final class ClusterChangeCommands {
@@ -30,7 +32,9 @@ public final class ClusterChangeCommands {
 
     /** The base of these commands. */
     abstract static class ClusterChangeCommand extends ConfirmedCommand {
-        @Option(name = "--wait", description = "Seconds to wait until no host comes or goes; then exit code 8.")
+        @Option(
+                name = "--wait",
+                description = "Seconds to wait until the nodes have settled; exit code 8 if the time runs out.")
         String wait = "0";
 
         /** @param begun what is true once the change was ordered */
@@ -114,7 +118,7 @@ public final class ClusterChangeCommands {
 
         @Option(
                 name = "--provider",
-                description = "What its roles run: the name or digest of a provider, or roles-only.",
+                description = "What its roles run: the name or digest of a manifest or a provider, or roles-only.",
                 valueToShowInHelp = "")
         @Completion(Completers.Provider.class)
         String provider = "";
@@ -215,6 +219,67 @@ public final class ClusterChangeCommands {
                     new ClusterChange.Replace(old.id(), next.id()),
                     "Replace " + old.name() + " by " + next.name() + "?",
                     next.name() + " takes the role of " + old.name() + ".");
+        }
+    }
+
+    /** {@code cluster:upgrade}: the nodes change to another version, one after the other. */
+    @Service
+    @Command(
+            scope = "cluster",
+            name = "upgrade",
+            description = "Brings the cluster to another version, node by node; exit code 9 if it stops at one.")
+    public static final class UpgradeClusterCommand extends ClusterChangeCommand {
+        @Argument(
+                name = "content",
+                description = "The name or digest of a manifest or a provider.",
+                multiValued = true,
+                valueToShowInHelp = "")
+        @Completion(Completers.Provider.class)
+        List<String> words = List.of();
+
+        @Option(name = "--workers-first", description = "Upgrades the workers before the control-plane nodes.")
+        boolean workersFirst;
+
+        @Override
+        protected int run(CommandOutput out) throws Exception {
+            CatalogItem item = ContentLookup.find(service(Catalog.class), required(words, "content"));
+            return order(
+                    out,
+                    new ClusterChange.Upgrade(item.digest(), workersFirst),
+                    "Upgrade the cluster to %s, revision %d?".formatted(item.name(), item.revision()),
+                    "The upgrade has begun.");
+        }
+    }
+
+    /** {@code cluster:rollback}: the nodes go back to the version before the last upgrade. */
+    @Service
+    @Command(
+            scope = "cluster",
+            name = "rollback",
+            description = "Brings the cluster back to the version before the last upgrade.")
+    public static final class RollbackClusterCommand extends ClusterChangeCommand {
+        @Override
+        protected int run(CommandOutput out) throws Exception {
+            return order(out, new ClusterChange.Rollback(), "Roll the cluster back?", "The rollback has begun.");
+        }
+    }
+
+    /** {@code cluster:restart}: one node ends what it runs and starts it again. */
+    @Service
+    @Command(scope = "cluster", name = "restart", description = "Restarts what one node runs; its data stays.")
+    public static final class RestartNodeCommand extends ClusterChangeCommand {
+        @Argument(name = "host", description = "Its name, address or id.", multiValued = true, valueToShowInHelp = "")
+        @Completion(Completers.NodeName.class)
+        List<String> words = List.of();
+
+        @Override
+        protected int run(CommandOutput out) throws Exception {
+            HostRow host = hosts().named(required(words, "host"));
+            return order(
+                    out,
+                    new ClusterChange.Restart(host.id()),
+                    "Restart what " + host.name() + " runs?",
+                    "The workload of " + host.name() + " restarts.");
         }
     }
 

@@ -15,11 +15,14 @@ import org.bowline.shell.command.CommandOutput;
 import org.bowline.shell.command.LinkedHosts;
 
 /**
- * Follows the cluster until no host comes or goes, and prints each new state of a node.
+ * Follows the cluster until its nodes have settled, and prints each new state of a node.
  *
  * @param hosts tells which hosts have not left the cluster yet
  */
 record ClusterFollower(CommandOutput out, Clusters clusters, Supplier<LinkedHosts> hosts) {
+    static final String STOPPED =
+            "The upgrade has stopped at the node that failed. Look at its cluster:logs, or go back with cluster:rollback.";
+
     /**
      * Waits for the end.
      *
@@ -33,6 +36,10 @@ record ClusterFollower(CommandOutput out, Clusters clusters, Supplier<LinkedHost
         ClusterView view = clusters.view();
         if (view.cluster().isEmpty()) {
             return deleted();
+        }
+        if (view.cluster().get().state() == ClusterView.State.UPGRADE_STOPPED) {
+            out.warn(STOPPED);
+            return BowlineCommand.PARTLY;
         }
         int nodes = view.cluster().get().nodes().size();
         out.progress("%s has %d node%s.", view.cluster().get().name(), nodes, nodes == 1 ? "" : "s");
@@ -83,7 +90,7 @@ record ClusterFollower(CommandOutput out, Clusters clusters, Supplier<LinkedHost
 
     private static boolean isChanging(Node node) {
         return switch (node.state()) {
-            case WAITING, JOINING, LEAVING -> true;
+            case WAITING, JOINING, STARTING, UPGRADING, LEAVING -> true;
             case RUNNING, FAILED, AWAY -> false;
         };
     }

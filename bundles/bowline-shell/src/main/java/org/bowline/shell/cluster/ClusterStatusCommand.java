@@ -33,6 +33,7 @@ public final class ClusterStatusCommand extends ListingCommand {
             HostId id, String name, String address, Optional<Node> node, ColouredText state, String problem) {
         static Row of(Node node) {
             String problem = node.reason().isEmpty() ? "" : (node.reason() + ". " + node.fix()).strip();
+            problem = (node.outdated().map(title -> "Still on " + title + ". ").orElse("") + problem).strip();
             return new Row(
                     node.host(), node.name(), node.address(), Optional.of(node), ClusterFollower.state(node), problem);
         }
@@ -44,7 +45,9 @@ public final class ClusterStatusCommand extends ListingCommand {
         }
     }
 
-    @Option(name = "--wait", description = "Seconds to wait until no host comes or goes; then exit code 8.")
+    @Option(
+            name = "--wait",
+            description = "Seconds to wait until the nodes have settled; exit code 8 if the time runs out.")
     String wait = "0";
 
     @Override
@@ -86,6 +89,9 @@ public final class ClusterStatusCommand extends ListingCommand {
                 .collect(Collectors.joining(", "));
         if (cluster.state() != ClusterView.State.DELETING) {
             out.line("Any control-plane node is leader now: %s", leaders);
+        }
+        if (cluster.state() == ClusterView.State.UPGRADE_STOPPED) {
+            out.line(ClusterFollower.STOPPED);
         }
         if (!cluster.warning().isEmpty()) {
             out.line(cluster.warning());

@@ -39,7 +39,7 @@ final class Providers {
                 .findFirst()
                 .orElseThrow(() -> new RefusedException(
                         Refusal.PROVIDER_UNKNOWN,
-                        "%s is none of %s. A provider is an uncompressed tar whose first member is provider.yaml."
+                        "%s is none of %s. A cluster runs a Kubernetes manifest, or an uncompressed tar whose first member is provider.yaml."
                                 .formatted(wanted, all(view))));
     }
 

@@ -105,6 +105,33 @@ class ClusterCommandsTest {
     }
 
     @Test
+    void upgradeRollbackAndRestartAreOrdered() throws Exception {
+        clusters.change(PAIR, LOCAL);
+
+        run("cluster:upgrade etcd.tar --workers-first -y");
+        run("cluster:rollback -y");
+        run("cluster:restart beta -y");
+        clusters.stands(State.UPGRADE_STOPPED, NodeState.FAILED, "It ended");
+
+        assertThat(orders())
+                .containsExactly(
+                        PAIR,
+                        new ClusterChange.Upgrade(FakeClusters.PROVIDER, true),
+                        new ClusterChange.Rollback(),
+                        new ClusterChange.Restart(FakeClusters.BETA));
+        Ran status = run("cluster:status --wait 60");
+        assertThat(status.code()).isEqualTo(9);
+        assertThat(status.out()).contains("cluster:rollback");
+    }
+
+    @Test
+    void logsAndCredentialsArePrintedAsTheyAre() throws Exception {
+        assertThat(run("cluster:logs beta -n 2").out()).isEqualTo("two\nthree\n");
+        assertThat(run("cluster:credentials").out()).isEqualTo("kind: Config\n");
+        assertThat(run("cluster:credentials beta").code()).isEqualTo(4);
+    }
+
+    @Test
     void planShowsAllThatIsMissingAndNeverAsks() throws Exception {
         String line = " demo --control-plane alpha --worker beta,gamma --provider roles-only";
         Ran good = run("cluster:plan" + line);

@@ -1,6 +1,7 @@
 package org.bowline.driver.process.provider;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.bowline.api.cluster.Assignment;
 import org.bowline.api.cluster.Assignment.Peer;
@@ -27,6 +28,7 @@ public final class Nodes {
     }
 
     public static Assignment assign(String cluster, Optional<Digest> content, Peer self, List<Peer> nodes) {
-        return new Assignment(cluster, "site", content, SECRET, self.equals(nodes.get(0)), self, nodes, nodes);
+        return new Assignment(
+                cluster, "site", content, Map.of(), SECRET, self.equals(nodes.get(0)), self, nodes, nodes);
     }
 }

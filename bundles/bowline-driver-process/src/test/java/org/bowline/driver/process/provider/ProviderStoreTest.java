@@ -17,6 +17,7 @@ import java.util.stream.Stream;
 import org.bowline.api.Refusal;
 import org.bowline.api.RefusedException;
 import org.bowline.api.content.ContentStore;
+import org.bowline.api.content.ContentStore.Space;
 import org.bowline.api.content.Digest;
 import org.bowline.driver.process.provider.ProviderStore.Unpacked;
 import org.bowline.testkit.MemoryContentStore;

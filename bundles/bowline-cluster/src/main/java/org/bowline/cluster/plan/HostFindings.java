@@ -1,0 +1,45 @@
+package org.bowline.cluster.plan;
+
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+import org.bowline.api.cluster.ClusterPlan;
+import org.bowline.api.cluster.Preflight;
+import org.bowline.api.group.GroupView;
+import org.bowline.api.identity.HostId;
+
+/**
+ * What the hosts of a plan have found, ready to be shown: what all of them say alike is about the content and is said
+ * once, the rest under the name of its host.
+ */
+record HostFindings(GroupView view, Map<HostId, Preflight> byHost) {
+    /** What that host would run, to be put behind a sentence; empty if it has not said. */
+    String runs(HostId host) {
+        String runs = byHost.getOrDefault(host, Preflight.PASSED).runs();
+        return runs.isEmpty() ? "" : ". " + runs;
+    }
+
+    List<ClusterPlan.Missing> missing() {
+        return named(Preflight::missing, ClusterPlan.Missing::new);
+    }
+
+    List<String> warnings() {
+        return named(Preflight::warnings, (host, warning) -> host.isEmpty() ? warning : host + ": " + warning);
+    }
+
+    private <T, R> List<R> named(Function<Preflight, List<T>> part, BiFunction<String, T, R> line) {
+        Set<R> lines = new LinkedHashSet<>();
+        byHost.forEach((host, found) -> {
+            for (T one : part.apply(found)) {
+                boolean everywhere = byHost.size() > 1
+                        && byHost.values().stream()
+                                .allMatch(other -> part.apply(other).contains(one));
+                lines.add(line.apply(everywhere ? "" : view.name(host), one));
+            }
+        });
+        return List.copyOf(lines);
+    }
+}

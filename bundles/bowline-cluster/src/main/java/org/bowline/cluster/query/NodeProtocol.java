@@ -1,0 +1,118 @@
+package org.bowline.cluster.query;
+
+import java.io.EOFException;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import org.bowline.api.Reason;
+import org.bowline.api.Refusal;
+import org.bowline.api.UntrustedText;
+import org.bowline.api.cluster.Assignment;
+import org.bowline.api.cluster.LogPage;
+import org.bowline.api.cluster.Placement;
+import org.bowline.api.cluster.Preflight;
+import org.bowline.api.content.Digest;
+import org.bowline.api.transport.Channel;
+import org.bowline.api.transport.DeadlineInput;
+import org.bowline.api.transport.Frames;
+import org.bowline.base.json.Json;
+import org.jspecify.annotations.Nullable;
+
+/** The protocol {@code node/1}: one question and one answer, each a frame of JSON. No question changes anything. */
+final class NodeProtocol {
+    static final String NAME = "node/1";
+    static final Duration TIMEOUT = Duration.ofSeconds(10);
+    static final int MAX_QUESTION = 256 << 10; // bytes
+    static final int MAX_ANSWER = 4 << 20; // bytes; a full page of a log
+
+    private NodeProtocol() {}
+
+    /** Asks a driver for a check or for logs; with neither, for credentials. */
+    record Question(
+            String driver, @Nullable Check check, @Nullable Logs logs) {}
+
+    /** A {@link Placement}. */
+    record Check(
+            Digest content,
+            Map<String, Digest> images,
+            @Nullable Digest replaces,
+            Assignment.Peer self,
+            List<Assignment.Peer> nodes) {
+        static Check of(Placement planned) {
+            return new Check(
+                    planned.content(),
+                    planned.images(),
+                    planned.replaces().orElse(null),
+                    planned.self(),
+                    planned.nodes());
+        }
+
+        Placement placement() {
+            return new Placement(content, images, Optional.ofNullable(replaces), self, nodes);
+        }
+    }
+
+    record Logs(int lines, String after) {}
+
+    /** @param problems what a check has missed, or why a question has no answer */
+    record Answer(
+            List<Problem> problems, String runs, List<String> warnings, LogPage log, Map<String, String> credentials) {
+        Answer {
+            problems = List.copyOf(problems);
+            runs = UntrustedText.wellFormed(runs);
+            warnings = warnings.stream().map(UntrustedText::wellFormed).toList();
+            Objects.requireNonNull(log);
+            credentials = Map.copyOf(credentials);
+        }
+
+        static Answer of(Preflight found) {
+            List<Problem> problems = found.missing().stream()
+                    .map(why -> new Problem(why.refusal(), why.detail()))
+                    .toList();
+            return new Answer(problems, found.runs(), found.warnings(), LogPage.EMPTY, Map.of());
+        }
+
+        static Answer of(LogPage log, Map<String, String> credentials) {
+            return new Answer(List.of(), "", List.of(), log, credentials);
+        }
+
+        static Answer refused(Refusal refusal, String detail) {
+            return of(new Preflight("", List.of(new Reason(refusal, detail)), List.of()));
+        }
+
+        List<Reason> reasons() {
+            return problems.stream()
+                    .map(one -> new Reason(one.refusal(), one.detail()))
+                    .toList();
+        }
+    }
+
+    record Problem(Refusal refusal, String detail) {
+        Problem {
+            Objects.requireNonNull(refusal);
+            detail = UntrustedText.wellFormed(detail);
+        }
+    }
+
+    static void send(Channel channel, Object message) throws IOException {
+        byte[] json = Json.bytes(message);
+        channel.output()
+                .write(ByteBuffer.allocate(Integer.BYTES + json.length)
+                        .putInt(json.length)
+                        .put(json)
+                        .array());
+        channel.output().flush();
+    }
+
+    static <T> T receive(Channel channel, Class<T> type, int most) throws IOException {
+        byte[] json = Frames.read(channel, new DeadlineInput(channel, TIMEOUT), most)
+                .orElseThrow(() -> new EOFException("it closed the connection"));
+        return Json.parse(new String(json, StandardCharsets.UTF_8), type)
+                .orElseThrow(() -> new IOException("its message cannot be read"));
+    }
+}
