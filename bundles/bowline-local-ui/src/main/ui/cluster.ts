@@ -6,6 +6,7 @@ export type {
   ClusterNode,
   ClusterRunning as Cluster,
   ClusterView as Clusters,
+  LogPage,
 } from 'rest';
 
 export type NodeRole = ClusterNode['role'];
@@ -34,6 +35,8 @@ export const STATE_WORDS: Record<ClusterState, string> = {
   forming: 'Forming',
   running: 'Running',
   scaling: 'Scaling',
+  upgrading: 'Upgrading',
+  'upgrade-stopped': 'Upgrade stopped',
   deleting: 'Deleting',
 };
 

@@ -52,6 +52,8 @@ const TOPICS: Record<string, Topic> = {
       'cluster:plan NAME --provider roles-only': 'what would be created, and what is missing',
       'cluster:create NAME --provider roles-only': 'creates it',
       'cluster:status': 'the cluster and its nodes',
+      'cluster:upgrade CONTENT': 'brings it to another version',
+      'cluster:logs HOST --follow': 'what a node writes',
     },
   },
   '/updates': {

@@ -32,7 +32,7 @@ function running({ link, updates, cluster }: State): Work[] {
     found.push({ path: '/updates', text });
   }
   const now = cluster?.cluster;
-  if (now && now.state !== 'running') {
+  if (now && now.state !== 'running' && now.state !== 'upgrade-stopped') {
     found.push({ path: '/cluster', text: `${now.name} is ${now.state}` });
   }
   return found;

@@ -10,6 +10,7 @@ export const DOCS: Record<string, string> = {
   configuration: 'Configuration',
   images: 'Images',
   workloads: 'Workloads',
+  containers: 'Containers',
   providers: 'Providers',
   updates: 'Updates',
   plugins: 'Plug-ins',

@@ -72,6 +72,23 @@ export function ReplaceNode({ node, onClose }: NodeProps) {
   );
 }
 
+/** A node ends what it runs and starts it again. */
+export function RestartNode({ node, onClose }: NodeProps) {
+  return (
+    <PlanConfirm
+      title={`Restart what ${node.name} runs?`}
+      method="POST"
+      path={`${NODES}/${node.host}/restart`}
+      after={after}
+      onClose={onClose}
+    >
+      <p>
+        What <strong>{node.name}</strong> runs is away for a moment. The host does not reboot.
+      </p>
+    </PlanConfirm>
+  );
+}
+
 /** All hosts go back to Ready. */
 export function DeleteCluster({ cluster, onClose }: { cluster: Cluster; onClose: () => void }) {
   const here = self(useStore())?.name ?? 'this host';

@@ -11,6 +11,7 @@ import { AddNodes, DeleteCluster } from './Changes';
 import { CreateDialog } from './CreateDialog';
 import { Leaders } from './Leaders';
 import { Nodes } from './Nodes';
+import { UpgradeStopped, VersionButtons } from './Upgrade';
 
 /** The group's cluster: none yet, or its nodes and what can be done with them. */
 export function Cluster() {
@@ -30,6 +31,7 @@ export function Cluster() {
       </div>
       {!clusters && <ProblemNotice problem={failed} />}
       {clusters && !cluster && <Empty clusters={clusters} />}
+      {cluster && <UpgradeStopped cluster={cluster} />}
       {cluster && <Leaders cluster={cluster} />}
       {cluster && <Nodes cluster={cluster} />}
     </>
@@ -41,7 +43,8 @@ function summary(cluster: Running): string {
   const workers = cluster.nodes.filter((node) => node.role === 'worker').length;
   const roles = [many(leading, 'control-plane node')];
   if (workers > 0) roles.push(many(workers, 'worker'));
-  const runs = cluster.driver === 'roles-only' ? 'gives roles to' : `runs ${cluster.provider} on`;
+  const verb = cluster.state.startsWith('upgrad') ? 'is being upgraded to' : 'runs';
+  const runs = cluster.driver === 'roles-only' ? 'gives roles to' : `${verb} ${cluster.provider} on`;
   return `${cluster.name} ${runs} ${roles.join(' and ')}.`;
 }
 
@@ -79,6 +82,7 @@ function Actions({ clusters, cluster }: { clusters: Clusters; cluster: Running }
   const close = () => ask(null);
   return (
     <div class="head-actions">
+      <VersionButtons clusters={clusters} cluster={cluster} />
       <Button
         icon="link"
         reason={notYours(state) ?? clusters.cannotChange}

@@ -3,11 +3,11 @@ import { at } from '../../format';
 import { Chip, Why, type Tone } from '../../parts/Chip';
 import { Icon, type IconName } from '../../parts/Icon';
 import { Menu, type Entry } from '../../parts/Menu';
-import { useStore, type State } from '../../store';
+import { mayDeploy, useStore, type State } from '../../store';
 import { notYours } from './actions';
 
 /** What the menu of a node asks for. */
-export type Ask = 'remove' | 'replace';
+export type Ask = 'remove' | 'replace' | 'restart' | 'logs' | 'credentials';
 
 interface Look {
   tone: Tone;
@@ -34,6 +34,8 @@ const LOOKS: Record<NodeState, Look> = {
     far: 2,
     means: 'It starts what its role runs.',
   },
+  starting: { tone: 'busy', icon: 'sync', word: 'Starting', far: 0, means: '' },
+  upgrading: { tone: 'busy', icon: 'sync', word: 'Upgrading', far: 0, means: '' },
   running: { tone: 'good', icon: 'check', word: 'Running', far: 3, means: '' },
   failed: {
     tone: 'bad',
@@ -78,6 +80,7 @@ export function NodeRow({ node, ask }: { node: ClusterNode; ask: (what: Ask) => 
             </span>
           )}
           <Why cell={{ reason: node.reason || look.means, fix: node.fix }} />
+          {node.outdated && <span class="cell-why">Still on {node.outdated}.</span>}
         </span>
       </td>
       <td>
@@ -111,11 +114,47 @@ function Facts({ facts }: { facts: Record<string, string> }) {
     <dl class="published">
       {names.map((name) => (
         <div>
-          <dt>{name}</dt> <dd>{facts[name]}</dd>
+          <dt>{name}</dt> <dd>{linked(facts[name])}</dd>
         </div>
       ))}
     </dl>
   );
+}
+
+/** Web addresses in a text become links. */
+function linked(text: string) {
+  return text.split(/(https?:\/\/[^\s,]+)/).map((part, index) =>
+    index % 2 === 0 ? (
+      part
+    ) : (
+      <a href={part} target="_blank" rel="noreferrer">
+        {part}
+      </a>
+    ),
+  );
+}
+
+/** For a cluster that runs programs. */
+function programEntries(state: State, ask: (what: Ask) => void): Entry[] {
+  const cluster = state.cluster?.cluster;
+  if (!cluster || cluster.driver === 'roles-only') return [];
+  const viewer = state.session?.role === 'viewer' ? 'Ask an operator or an admin.' : null;
+  const credentials: Entry = {
+    text: 'Credentials',
+    icon: 'key',
+    action: () => ask('credentials'),
+    reason: mayDeploy(state) ? null : 'Ask a deployer or an admin.',
+  };
+  return [
+    { text: 'Logs', icon: 'terminal', action: () => ask('logs'), reason: viewer },
+    ...(cluster.driver === 'containers' ? [] : [credentials]),
+    {
+      text: 'Restart',
+      icon: 'play',
+      action: () => ask('restart'),
+      reason: notYours(state) ?? state.cluster?.cannotChange,
+    },
+  ];
 }
 
 function entries(node: ClusterNode, state: State, ask: (what: Ask) => void): Entry[] {
@@ -125,7 +164,7 @@ function entries(node: ClusterNode, state: State, ask: (what: Ask) => void): Ent
   const ui: Entry[] = row
     ? [{ text: 'Open its Local UI', icon: 'external', href: at(row.addresses[0], row.uiPort) }]
     : [];
-  return ui.concat([
+  return ui.concat(programEntries(state, ask), [
     {
       text: 'Replace',
       icon: 'sync',

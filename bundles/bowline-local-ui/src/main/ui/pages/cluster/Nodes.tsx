@@ -3,7 +3,8 @@ import { STATE_WORDS, type Cluster, type ClusterNode } from '../../cluster';
 import { since } from '../../format';
 import { Bar, Chip } from '../../parts/Chip';
 import { nameOf, useStore } from '../../store';
-import { RemoveNode, ReplaceNode } from './Changes';
+import { RemoveNode, ReplaceNode, RestartNode } from './Changes';
+import { NodeCredentials, NodeLogs } from './NodeDialogs';
 import { NodeRow, type Ask } from './NodeRow';
 
 const COLUMNS = ['Node', 'Role', 'State', 'Publishes'];
@@ -12,8 +13,10 @@ const COLUMNS = ['Node', 'Role', 'State', 'Publishes'];
 export function Nodes({ cluster }: { cluster: Cluster }) {
   const state = useStore();
   const [asked, ask] = useState<{ node: ClusterNode; what: Ask } | null>(null);
-  const changing = cluster.state !== 'running';
+  const stopped = cluster.state === 'upgrade-stopped';
+  const changing = cluster.state !== 'running' && !stopped;
   const running = cluster.nodes.filter((node) => node.state === 'running').length;
+  const done = cluster.nodes.filter((node) => node.state === 'running' && !node.outdated).length;
   const close = () => ask(null);
   return (
     <section class="card flush cluster" aria-labelledby="cluster-title">
@@ -21,8 +24,8 @@ export function Nodes({ cluster }: { cluster: Cluster }) {
         <h2 id="cluster-title">
           {cluster.name}{' '}
           <Chip
-            tone={changing ? 'busy' : 'good'}
-            icon={changing ? 'sync' : 'check'}
+            tone={stopped ? 'bad' : changing ? 'busy' : 'good'}
+            icon={stopped ? 'alert' : changing ? 'sync' : 'check'}
             text={STATE_WORDS[cluster.state]}
           />
         </h2>
@@ -33,7 +36,7 @@ export function Nodes({ cluster }: { cluster: Cluster }) {
         </p>
         {changing && (
           <Bar
-            percent={Math.round((100 * running) / Math.max(1, cluster.nodes.length))}
+            percent={Math.round((100 * done) / Math.max(1, cluster.nodes.length))}
             label="Nodes that run"
           />
         )}
@@ -59,6 +62,9 @@ export function Nodes({ cluster }: { cluster: Cluster }) {
       </div>
       {asked?.what === 'remove' && <RemoveNode node={asked.node} onClose={close} />}
       {asked?.what === 'replace' && <ReplaceNode node={asked.node} onClose={close} />}
+      {asked?.what === 'restart' && <RestartNode node={asked.node} onClose={close} />}
+      {asked?.what === 'logs' && <NodeLogs node={asked.node} onClose={close} />}
+      {asked?.what === 'credentials' && <NodeCredentials node={asked.node} onClose={close} />}
     </section>
   );
 }

@@ -1,21 +1,24 @@
+import type { ComponentChildren } from 'preact';
 import type { Provider } from '../../cluster';
 import { shortDigest } from '../../format';
 import { because } from '../../parts/Button';
 import { Field } from '../../parts/Field';
-import { useStore } from '../../store';
+import { useStore, type State } from '../../store';
 import { notYoursToRun } from './actions';
 
-interface Props {
+interface Choice {
   providers: Provider[];
-  name: string;
-  onName: (name: string) => void;
   provider: Provider | null;
   onProvider: (provider: Provider) => void;
 }
 
-/** The cluster's name, and what its roles run; what cannot be run says why. */
-export function ProviderChoice({ providers, name, onName, provider, onProvider }: Props) {
-  const state = useStore();
+interface Props extends Choice {
+  name: string;
+  onName: (name: string) => void;
+}
+
+/** The cluster's name, and what its roles run. */
+export function ProviderChoice({ name, onName, ...choice }: Props) {
   return (
     <>
       <Field
@@ -25,32 +28,49 @@ export function ProviderChoice({ providers, name, onName, provider, onProvider }
         autofocus
         hint="Lower-case letters, digits and dashes."
       />
-      <fieldset class="providers">
-        <legend>What its roles run</legend>
-        {providers.map((one) => {
-          const why = notYoursToRun(state, one) ?? (one.unfit && because(one.unfit));
-          return (
-            <label key={one.driver + one.content} class={why ? 'unfit' : undefined}>
-              <input
-                type="radio"
-                name="provider"
-                checked={provider?.driver === one.driver && provider.content === one.content}
-                disabled={Boolean(why)}
-                onChange={() => onProvider(one)}
-              />
-              <span>
-                <strong>{one.title}</strong>
-                {one.content && <small class="digest">{shortDigest(one.content)}</small>}
-                {why && <span class="cell-why">{why}</span>}
-              </span>
-            </label>
-          );
-        })}
+      <Providers legend="What its roles run" {...choice}>
         <p class="hint">
-          Programs come as a provider among the content: an uncompressed tar whose first member is
-          provider.yaml.
+          To run containers, upload their images and a Kubernetes manifest on the page Content. Other
+          programs come as a provider: an uncompressed tar whose first member is provider.yaml.
         </p>
-      </fieldset>
+      </Providers>
     </>
   );
+}
+
+/** What can be run, to choose one; what cannot says why. */
+export function Providers(props: Choice & { legend: string; children?: ComponentChildren }) {
+  const { legend, providers, provider, onProvider, children } = props;
+  const state = useStore();
+  return (
+    <fieldset class="providers">
+      <legend>{legend}</legend>
+      {providers.map((one) => {
+        const why = notYoursToRun(state, one) ?? (one.unfit && because(one.unfit));
+        return (
+          <label key={one.driver + one.content} class={why ? 'unfit' : undefined}>
+            <input
+              type="radio"
+              name="provider"
+              checked={provider?.driver === one.driver && provider.content === one.content}
+              disabled={Boolean(why)}
+              onChange={() => onProvider(one)}
+            />
+            <span>
+              <strong>{one.title}</strong>
+              {one.content && <small class="digest">{fileOf(state, one.content)}</small>}
+              {why && <span class="cell-why">{why}</span>}
+            </span>
+          </label>
+        );
+      })}
+      {children}
+    </fieldset>
+  );
+}
+
+/** Two versions may have the same title. */
+function fileOf(state: State, digest: string): string {
+  const name = state.content.find((item) => item.digest === digest)?.name ?? '';
+  return `${name} ${shortDigest(digest)}`.trim();
 }

@@ -17,8 +17,8 @@ export function notYours(state: State): string | null {
 /** The one driver that starts no programs. */
 const NO_PROGRAMS = 'roles-only';
 
-/** Why this user cannot create a cluster that runs it: programs are code on the hosts. */
-export function notYoursToRun(state: State, provider: Provider): string | null {
+/** Why this user cannot create or upgrade a cluster that runs it: programs are code on the hosts. */
+export function notYoursToRun(state: State, provider: Pick<Provider, 'driver'>): string | null {
   const may = provider.driver === NO_PROGRAMS || mayDeploy(state);
   return may ? null : 'It starts programs on the hosts. Ask a deployer or an admin.';
 }

@@ -25,6 +25,7 @@ final class ApiTypes {
             "org.bowline.api.audit.AuditVerdict",
             "org.bowline.api.cluster.ClusterPlan",
             "org.bowline.api.cluster.ClusterView",
+            "org.bowline.api.cluster.LogPage",
             "org.bowline.api.content.HostContentStatus",
             "org.bowline.api.content.ImageRegistry$View",
             "org.bowline.api.content.Images$ImageSharing",
