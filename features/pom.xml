@@ -95,6 +95,12 @@
     </dependency>
     <dependency>
       <groupId>org.bowline</groupId>
+      <artifactId>bowline-driver-container</artifactId>
+      <version>${project.version}</version>
+      <scope>provided</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.bowline</groupId>
       <artifactId>bowline-update</artifactId>
       <version>${project.version}</version>
       <scope>provided</scope>

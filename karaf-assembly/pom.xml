@@ -73,6 +73,7 @@
             <feature>bowline-settings</feature>
             <feature>bowline-cluster</feature>
             <feature>bowline-driver-process</feature>
+            <feature>bowline-driver-container</feature>
             <feature>bowline-update</feature>
             <feature>bowline-rest</feature>
             <feature>bowline-local-ui</feature>

@@ -103,6 +103,12 @@
     <bundle>mvn:org.bowline/bowline-driver-process/${project.version}</bundle>
   </feature>
 
+  <feature name="bowline-driver-container" version="${project.version}" description="Runs a Kubernetes manifest with podman">
+    <feature version="${project.version}" dependency="true">bowline-api</feature>
+    <bundle dependency="true">mvn:org.yaml/snakeyaml/${version.snakeyaml}</bundle>
+    <bundle>mvn:org.bowline/bowline-driver-container/${project.version}</bundle>
+  </feature>
+
   <feature name="bowline-update" version="${project.version}" description="Releases and rollouts">
     <feature version="${project.version}" dependency="true">bowline-api</feature>
     <bundle>mvn:org.bowline/bowline-update/${project.version}</bundle>

@@ -52,6 +52,7 @@ public class ModuleReplacementIT {
             "bowline-settings",
             "bowline-cluster",
             "bowline-driver-process",
+            "bowline-driver-container",
             "bowline-update",
             "bowline-rest",
             "bowline-local-ui",
