@@ -224,6 +224,11 @@ final class LocalUi {
                 .selectOption(new SelectOption().setLabel(entry));
     }
 
+    /** Chooses the radio button or checkbox whose label has that text. */
+    void tick(String label) {
+        page.getByLabel(label).check();
+    }
+
     void focus(String name) {
         button(name).focus();
     }
