@@ -49,7 +49,17 @@ public final class ClusterCalls {
         }
         return provider.isEmpty()
                 ? Map.of("name", "edge", "driver", "roles-only", "nodes", nodes)
-                : Map.of("name", "edge", "driver", "process", "content", provider, "nodes", nodes);
+                : Map.of("name", "edge", "driver", driver(by, provider), "content", provider, "nodes", nodes);
+    }
+
+    private static String driver(Agent seenBy, String content) throws IOException {
+        for (JsonNode item : seenBy.rest().get("/content").path("items")) {
+            if (item.path("digest").asText().equals(content)
+                    && item.path("kind").asText().equals("manifest")) {
+                return "containers";
+            }
+        }
+        return "process";
     }
 
     /** One host's part in an order. */

@@ -13,28 +13,39 @@ import java.util.function.Consumer;
 
 /**
  * The second part of the demo: two of the linked hosts become a cluster that serves a page on each node, the third
- * joins, one dies and is removed, and the cluster is deleted.
+ * joins, one dies and is removed, and the cluster is deleted. The page comes from a container where this machine can
+ * run one, and is upgraded; else from a process.
  *
  * @param hosts three of the linked hosts, the leader first
- * @param provider folder of the provider that serves the page
- * @param folder for its archive
+ * @param hostIds their ids
+ * @param providers folder of the examples
+ * @param folder for their archives
  * @param say prints the progress
  */
-record ClusterDemo(List<Agent> hosts, Path provider, Path folder, Consumer<String> say) {
+record ClusterDemo(List<Agent> hosts, List<String> hostIds, Path providers, Path folder, Consumer<String> say) {
     private static final Duration LIMIT = Duration.ofMinutes(2);
 
     void play() throws IOException {
         Agent leader = hosts.get(0);
         Agent worker = hosts.get(1);
         Agent late = hosts.get(2);
-        Path archive = ProviderFile.write(folder.resolve("web.provider"), provider);
-        String digest =
-                leader.rest().upload(archive, "web.provider").path("digest").asText();
+        boolean containers = canRunContainers();
+        say.accept(
+                containers
+                        ? "The cluster runs containers"
+                        : "The cluster runs processes; containers need root, podman and busybox");
+        String digest = containers
+                ? uploadContainers(leader, "1")
+                : upload(leader, ProviderFile.write(folder.resolve("web.provider"), providers.resolve("web")));
         awaitReady(leader);
         ClusterCalls.create(leader, digest, List.of(leader), List.of(worker));
         say.accept("A cluster of two runs: " + pages(leader));
         add(leader, late);
         say.accept(late.name() + " has joined: " + page(leader, late.name()));
+        if (containers) {
+            upgrade(leader, worker);
+        }
+
         String page = page(leader, worker.name());
         worker.kill();
         read(page, worker.name());
@@ -55,6 +66,42 @@ record ClusterDemo(List<Agent> hosts, Path provider, Path folder, Consumer<Strin
         ClusterCalls.awaitGone(leader);
         awaitReady(leader);
         say.accept("The cluster is deleted; all hosts are Ready, and still linked");
+    }
+
+    private static boolean canRunContainers() throws IOException {
+        String script = "if [ $(id -u) = 0 ] && command -v podman && command -v busybox; then echo yes; fi";
+        return ExternalProgram.run("sh", "-c", script).contains("yes");
+    }
+
+    /** Answers the digest of the manifest. */
+    private String uploadContainers(Agent leader, String version) throws IOException {
+        ExternalProgram.run("sh", providers + "/containers/pack.sh", version, folder.toString());
+        upload(leader, folder.resolve("hello-" + version + ".tar"));
+        return upload(leader, folder.resolve("hello-" + version + ".yaml"));
+    }
+
+    private static String upload(Agent leader, Path file) throws IOException {
+        return leader.rest()
+                .upload(file, file.getFileName().toString())
+                .path("digest")
+                .asText();
+    }
+
+    private void upgrade(Agent leader, Agent worker) throws IOException {
+        ClusterCalls.submit(leader, "/cluster/upgrade", Map.of("content", uploadContainers(leader, "2")));
+        ClusterCalls.awaitRunning(leader, 3);
+        read(page(leader, worker.name()), "version 2");
+        say.accept("All nodes were upgraded to version 2, one after the other");
+    }
+
+    /** Pods outlive agents that are killed, as these are if the demo is interrupted. */
+    void removePods() throws IOException {
+        if (canRunContainers()) {
+            for (String id : hostIds) {
+                String script = "podman pod ps -q --filter label=org.bowline.host=$0 | xargs -r podman pod rm -f";
+                ExternalProgram.run("sh", "-c", script, id);
+            }
+        }
     }
 
     private void awaitReady(Agent leader) throws IOException {
@@ -81,7 +128,7 @@ record ClusterDemo(List<Agent> hosts, Path provider, Path folder, Consumer<Strin
     private static String page(Agent leader, String name) throws IOException {
         for (JsonNode node : ClusterCalls.now(leader).path("nodes")) {
             if (node.path("name").asText().equals(name)) {
-                String page = node.path("facts").path("page").asText();
+                String page = node.path("facts").elements().next().asText().replaceFirst(".*(http://)", "$1");
                 read(page, name);
                 return page;
             }
@@ -92,7 +139,7 @@ record ClusterDemo(List<Agent> hosts, Path provider, Path folder, Consumer<Strin
     private static void read(String page, String name) throws IOException {
         try (InputStream in = URI.create(page).toURL().openStream()) {
             if (!new String(in.readAllBytes(), StandardCharsets.UTF_8).contains(name)) {
-                throw new IOException(page + " is not the page of " + name);
+                throw new IOException(page + " does not say " + name);
             }
         }
     }

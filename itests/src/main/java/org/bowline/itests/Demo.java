@@ -12,6 +12,7 @@ import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.stream.Stream;
 import org.bowline.base.file.AtomicFiles;
@@ -28,6 +29,7 @@ public final class Demo {
     private final Path folder;
     private final Site site;
     private final CountDownLatch cleaned = new CountDownLatch(1);
+    private volatile Optional<ClusterDemo> cluster = Optional.empty();
     private volatile boolean failed; // then the folder stays, for its logs
 
     private Demo(DemoOptions options, long began) throws IOException {
@@ -84,8 +86,11 @@ public final class Demo {
         Path content = options.content().isPresent() ? options.content().get() : ownProduct();
         sync(linked, content);
         if (options.cluster()) {
-            Path provider = Path.of(System.getProperty("bowline.providers")).resolve("web");
-            new ClusterDemo(linked.subList(0, 3), provider, folder, this::say).play();
+            List<String> ids = linked.get(0).rest().get("/hosts").path("items").findValuesAsText("id");
+            ClusterDemo demo = new ClusterDemo(
+                    linked.subList(0, 3), ids, Path.of(System.getProperty("bowline.providers")), folder, this::say);
+            cluster = Optional.of(demo);
+            demo.play();
         }
         if (options.json().isPresent()) {
             writeJson(options.json().get());
@@ -204,6 +209,9 @@ public final class Demo {
     private void clean() {
         site.close();
         try {
+            if (cluster.isPresent()) {
+                cluster.get().removePods();
+            }
             if (!failed) {
                 AtomicFiles.deleteTree(folder);
             }

@@ -32,7 +32,7 @@ record DemoOptions(
               --unlinked N    further hosts that are not linked (default 0)
               --content FILE  what to upload (default: the largest file of the product)
               --cluster       also create a cluster that serves a page on each host, add a host, lose one,
-                              and delete it (needs Linux and port 8080)
+                              and delete it (needs Linux and port 8080; containers as root with podman and busybox)
               --json FILE     write {"agents": [{"name", "url", "token", "pid", "base"}]} once all is done""";
 
     private static final int MOST = 40;

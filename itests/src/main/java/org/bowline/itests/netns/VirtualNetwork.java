@@ -94,6 +94,11 @@ public final class VirtualNetwork implements AutoCloseable {
             return new String[] {"ip", "netns", "exec", namespace};
         }
 
+        /** For {@code nsenter}. */
+        public String namespaceFile() {
+            return "/run/netns/" + namespace;
+        }
+
         /** Takes its address away and gives it another one, as DHCP might. */
         void moveTo(String other) throws IOException {
             in("ip addr del " + ip + "/24 dev eth0"); // first: it would take a second one along
