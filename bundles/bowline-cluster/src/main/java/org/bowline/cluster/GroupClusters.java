@@ -223,7 +223,8 @@ public final class GroupClusters implements Clusters, Operations, ProtocolHandle
 
     private Draft draft(Snapshot snapshot, ClusterChange change) throws IOException {
         ClusterChangeChecks checks = new ClusterChangeChecks(snapshot, hosts.get());
-        return new ClusterChangePlanner(snapshot, checks, queries, slices::listed, GroupClusters::newId).draft(change);
+        return new ClusterChangePlanner(snapshot, checks, queries, catalog, slices::listed, GroupClusters::newId)
+                .draft(change);
     }
 
     private static String newId() {

@@ -235,6 +235,7 @@ class ContainersNetnsIT {
                 .isZero();
         addManifest("bad.yaml", 2, text -> text.replace("trap exit TERM", "echo out of order; exit 3"));
 
+        assertThat(run(5, "cluster:upgrade hello-2.tar -y")).contains("is not for the driver containers");
         assertThat(run(9, "cluster:upgrade bad.yaml" + WAIT))
                 .contains("hello/web ended with exit code 3: out of order");
         assertThat(run(5, "content:remove one.yaml -y")).contains("until its upgrade has ended");

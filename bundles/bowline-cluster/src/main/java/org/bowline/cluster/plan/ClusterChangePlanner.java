@@ -26,6 +26,8 @@ import org.bowline.api.cluster.PendingRoleRemoval;
 import org.bowline.api.cluster.Placement;
 import org.bowline.api.cluster.RoleDriver;
 import org.bowline.api.cluster.UpgradeProgress;
+import org.bowline.api.content.Catalog;
+import org.bowline.api.content.CatalogItem;
 import org.bowline.api.content.Digest;
 import org.bowline.api.group.GroupView;
 import org.bowline.api.group.Precondition;
@@ -61,12 +63,13 @@ public final class ClusterChangePlanner {
     private final ClusterChangeChecks checks;
     private final PlanTexts texts;
     private final NodeQueries queries;
+    private final Catalog catalog;
     private final Supplier<String> ids;
     private final Function<Digest, Optional<Precondition>> listed;
     private final List<ClusterPlan.Missing> missing = new ArrayList<>();
-    private boolean rollsBack;
     private final List<String> warnings = new ArrayList<>();
     private final List<Precondition> preconditions = new ArrayList<>();
+    private boolean rollsBack;
 
     /**
      * For one change.
@@ -78,6 +81,7 @@ public final class ClusterChangePlanner {
             Snapshot snapshot,
             ClusterChangeChecks checks,
             NodeQueries queries,
+            Catalog catalog,
             Function<Digest, Optional<Precondition>> listed,
             Supplier<String> ids) {
         this.snapshot = snapshot;
@@ -86,6 +90,7 @@ public final class ClusterChangePlanner {
         this.texts = new PlanTexts(snapshot, checks);
         this.listed = listed;
         this.queries = queries;
+        this.catalog = catalog;
         this.ids = ids;
     }
 
@@ -110,8 +115,7 @@ public final class ClusterChangePlanner {
             return draft(next, List.of(), texts.add(next, joining, check(next, joining)));
         }
         if (change instanceof ClusterChange.Upgrade upgrade) {
-            Provider target = provider(cluster.provider().driver(), Optional.of(upgrade.content()));
-            return upgrade(cluster, target, upgrade.workersFirst());
+            return upgrade(cluster, upgrade);
         }
         if (change instanceof ClusterChange.Rollback) {
             return rollback(cluster);
@@ -205,6 +209,24 @@ public final class ClusterChangePlanner {
                 .filter(now ->
                         now.node(host).filter(ClusterChangePlanner::mayRun).isPresent())
                 .map(now -> now.providerOf(host).content());
+    }
+
+    private Draft upgrade(Cluster cluster, ClusterChange.Upgrade change) throws IOException {
+        String driver = cluster.provider().driver();
+        Optional<CatalogItem> item = catalog.item(change.content());
+        if (item.isPresent()
+                && queries.drivers()
+                        .find(driver)
+                        .filter(found -> found.kind() != item.get().kind())
+                        .isPresent()) {
+            addMissing(
+                    "",
+                    Refusal.UPGRADE_REFUSED,
+                    "%s is not for the driver %s, and a cluster never changes its driver"
+                            .formatted(item.get().name(), driver));
+            return refused();
+        }
+        return upgrade(cluster, provider(driver, Optional.of(change.content())), change.workersFirst());
     }
 
     private Draft upgrade(Cluster cluster, Provider target, boolean workersFirst) throws IOException {
