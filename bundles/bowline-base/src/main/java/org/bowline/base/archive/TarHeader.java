@@ -9,7 +9,7 @@ public final class TarHeader {
     /** Bytes of a header; zeros fill the content of each member up to a multiple of it. */
     public static final int BLOCK = 512;
 
-    /** Bytes that a member can have: what 11 octal digits hold. */
+    /** Bytes that a member can have in ustar: what 11 octal digits hold. */
     public static final long LARGEST = (1L << 33) - 1;
 
     static final char FILE = '0';
@@ -25,6 +25,10 @@ public final class TarHeader {
 
     private static final int MODE_AT = 100;
     private static final int SIZE_AT = 124;
+    /** How GNU's binary form of a size begins; the number follows, big-endian. */
+    private static final int BASE_256 = 0x8000_0000;
+
+    private static final long LARGEST_BASE_256 = 1L << 49; // bytes; so that sums of sizes cannot overflow
     private static final int CHECKSUM_AT = 148;
     private static final int KIND_AT = 156;
     private static final int LINK_AT = 157;
@@ -58,17 +62,13 @@ public final class TarHeader {
         return header(slash < 0 ? "" : path.substring(0, slash), path.substring(slash + 1), FILE, size);
     }
 
-    /**
-     * As {@link #of}, for a path of any length and any characters: three blocks or more, as GNU tar writes long names.
-     *
-     * @throws IllegalArgumentException if the size does not fit into a header
-     */
+    /** As {@link #of}, for any path and any size: three blocks or more, as GNU tar writes long names. */
     public static byte[] ofAnyPath(String path, long size) {
         byte[] name = (path + '\0').getBytes(StandardCharsets.UTF_8);
         return ByteBuffer.allocate(2 * BLOCK + name.length + padding(name.length))
                 .put(header("", "././@LongLink", LONG_NAME, name.length))
                 .put(Arrays.copyOf(name, name.length + padding(name.length)))
-                .put(of("file", size))
+                .put(header("", "file", FILE, size))
                 .array();
     }
 
@@ -78,7 +78,11 @@ public final class TarHeader {
         put(header, MODE_AT, "0000644");
         put(header, 108, "0000000"); // owner
         put(header, 116, "0000000"); // its group
-        put(header, SIZE_AT, "%011o".formatted(size));
+        if (size > LARGEST) {
+            ByteBuffer.wrap(header).putInt(SIZE_AT, BASE_256).putLong(SIZE_AT + 4, size);
+        } else {
+            put(header, SIZE_AT, "%011o".formatted(size));
+        }
         put(header, 136, "00000000000"); // time
         put(header, KIND_AT, String.valueOf(kind));
         put(header, MAGIC_AT, USTAR);
@@ -132,9 +136,14 @@ public final class TarHeader {
         return new String(path.getBytes(StandardCharsets.ISO_8859_1), StandardCharsets.UTF_8);
     }
 
-    /** Bytes of the member; -1 if they cannot be read, as of a file of 8 GiB or more, which is written otherwise. */
+    /** Bytes of the member; -1 if they cannot be read. */
     public long size() {
-        return number(SIZE_AT, 12);
+        ByteBuffer fields = ByteBuffer.wrap(bytes);
+        if (fields.getInt(SIZE_AT) != BASE_256) {
+            return number(SIZE_AT, 12);
+        }
+        long size = fields.getLong(SIZE_AT + 4);
+        return size < 0 || size > LARGEST_BASE_256 ? -1 : size;
     }
 
     /** The target of a link. */

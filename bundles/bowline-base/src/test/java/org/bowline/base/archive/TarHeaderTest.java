@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+import java.util.HexFormat;
 import org.junit.jupiter.api.Test;
 
 class TarHeaderTest {
@@ -51,6 +53,18 @@ class TarHeaderTest {
     void theSizeIsReadBack() {
         assertThat(new TarHeader(TarHeader.of("a", TarHeader.LARGEST)).size()).isEqualTo(TarHeader.LARGEST);
         assertThat(new TarHeader(new byte[512]).size()).isEqualTo(-1);
+    }
+
+    @Test
+    void aSizeOf8GibOrMoreIsWrittenAndReadAsGnuTarDoes() {
+        byte[] header = Arrays.copyOfRange(TarHeader.ofAnyPath("a", 9L << 30), 1024, 1536);
+
+        assertThat(HexFormat.of().formatHex(header, 124, 136)).isEqualTo("800000000000000240000000");
+        assertThat(new TarHeader(header).isValid()).isTrue();
+        assertThat(new TarHeader(header).size()).isEqualTo(9L << 30);
+
+        header[128] = 0x7f; // more than any disk has
+        assertThat(new TarHeader(header).size()).isEqualTo(-1);
     }
 
     private static String text(byte[] header) {

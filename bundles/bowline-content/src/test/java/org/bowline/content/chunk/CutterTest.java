@@ -106,7 +106,7 @@ class CutterTest {
     @Test
     void behindAHeaderThatCannotBeReadNoMemberIsFound() throws IOException {
         byte[] archive = Tars.of(new byte[0], new byte[0], gzip);
-        Arrays.fill(archive, 512, 1024, (byte) 0x80); // as in the size of a member of 8 GiB
+        Arrays.fill(archive, 512, 1024, (byte) 0x80);
 
         assertThat(cut(archive)).doesNotContainAnyElementsOf(cut(gzip));
     }

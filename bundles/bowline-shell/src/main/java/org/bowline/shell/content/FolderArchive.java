@@ -35,11 +35,7 @@ record FolderArchive(List<Member> members) {
             if (!Files.isRegularFile(file) || !Files.isReadable(file)) {
                 throw new UsageException("The agent cannot read a file " + file + ".");
             }
-            long size = Files.size(file);
-            if (size > TarHeader.LARGEST) {
-                throw new UsageException(file + " has 8 GiB or more: move it out of the folder, and add it alone.");
-            }
-            members.add(new Member(file, name + "/" + folder.relativize(file), size));
+            members.add(new Member(file, name + "/" + folder.relativize(file), Files.size(file)));
         }
         return new FolderArchive(members);
     }
