@@ -8,7 +8,9 @@ import java.io.IOException;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -103,12 +105,28 @@ public final class ContentLinkParticipant implements LinkParticipant {
         if (offer.length == 0) {
             return;
         }
+        List<CatalogItem> offered = read(offer);
+        Map<Long, Long> precedences = loweredPrecedences(offered);
         List<CatalogItem> brought = new ArrayList<>();
-        for (CatalogItem item : read(offer)) {
-            brought.add(CatalogItem.joined(
-                    item.named().stream().map(one -> broughtBy(host, one)).toList()));
+        for (CatalogItem item : offered) {
+            List<CatalogItem> named =
+                    item.named().stream().map(one -> broughtBy(host, one)).toList();
+            brought.add(CatalogItem.joined(named).withPrecedence(precedences.getOrDefault(item.precedence(), 0L)));
         }
         listing.addAll(brought, actor);
+    }
+
+    /** A new precedence for each offered one, in the same order, so that no archive takes over a tag of the group. */
+    private Map<Long, Long> loweredPrecedences(List<CatalogItem> offered) {
+        long lowest =
+                listing.items().stream().mapToLong(CatalogItem::precedence).reduce(0, Math::min);
+        Map<Long, Long> lowered = new HashMap<>();
+        offered.stream()
+                .map(CatalogItem::precedence)
+                .distinct()
+                .sorted(Comparator.reverseOrder())
+                .forEachOrdered(precedence -> lowered.put(precedence, lowest - 1 - lowered.size()));
+        return lowered;
     }
 
     /** Other hosts trust content by the host that added it, so the joining host cannot name another one. */

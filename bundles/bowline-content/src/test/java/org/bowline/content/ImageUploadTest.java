@@ -86,6 +86,42 @@ class ImageUploadTest extends ContentSiteFixture {
         assertThat(images.sharing(item)).map(Images.ImageSharing::shared).containsOnly((long) BASE.length);
     }
 
+    /** An archive with one image of its own under all these names. */
+    private static byte[] tagged(int seed, String... names) {
+        TestImages images = new TestImages();
+        for (String name : names) {
+            images.list(name, images.image("amd64", TestImages.layer(100, seed)));
+        }
+        return images.tar();
+    }
+
+    @Test
+    void anOlderArchiveThatIsUploadedAgainGetsItsTagsBack() throws Exception {
+        CatalogItem old = upload("app.tar", tagged(1, "app:latest"));
+        upload("copy.tar", tagged(1, "app:latest"));
+        CatalogItem next = upload("app.tar", tagged(2, "app:latest"));
+
+        a.catalog.retire(old.digest(), Optional.of("copy.tar"), Site.ADMIN);
+        assertThat(images(a).find("app")).contains(next.images().get(0));
+
+        upload("app.tar", tagged(1, "app:latest"));
+        assertThat(images(a).find("app")).contains(old.images().get(0));
+    }
+
+    @Test
+    void archivesOfAJoiningHostKeepTheirOrderAndTakeNoTagOfTheGroup() throws Exception {
+        upload("old.tar", tagged(1, "app:latest"));
+        CatalogItem groups = upload("new.tar", tagged(2, "app:latest"));
+        b.upload("also-old.tar", tagged(1, "app:latest"));
+        b.upload("z.tar", tagged(3, "app:latest", "db:1"));
+        CatalogItem last = b.upload("a.tar", tagged(4, "app:latest", "db:1"));
+
+        b.follow(a);
+
+        assertThat(images(a).find("app")).contains(groups.images().get(0));
+        assertThat(images(a).find("db:1")).contains(last.images().get(0));
+    }
+
     @Test
     void anArchiveOfDockerSaveGetsAManifestThatNeverChanges() throws Exception {
         CatalogItem item = upload("app.tar", archive.save("app:2", APP).tar());

@@ -14,7 +14,7 @@ import org.bowline.api.content.Images;
  * signatures and other attachments have no name of their own.
  *
  * @param name with the registry that it came from, such as {@code docker.io/library/nginx}
- * @param archives the newest first
+ * @param archives by falling precedence
  */
 record Repository(String name, List<CatalogItem> archives) {
 
@@ -66,7 +66,7 @@ record Repository(String name, List<CatalogItem> archives) {
     }
 
     /**
-     * The digest that a tag stands for: that of the image which was uploaded last.
+     * The digest that a tag stands for: that in the archive with the highest precedence.
      *
      * @throws RegistryException {@code MANIFEST_UNKNOWN}
      */

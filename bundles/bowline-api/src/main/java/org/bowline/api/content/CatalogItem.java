@@ -1,5 +1,6 @@
 package org.bowline.api.content;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
@@ -21,6 +22,7 @@ import org.bowline.api.identity.HostId;
  * @param addedAt by that host's clock
  * @param otherNames under which the same bytes are listed too, in the order in which they came
  * @param images what is inside, if it is an archive of images
+ * @param precedence among archives of images: where two have the same tag, the one with the higher number is served
  */
 public record CatalogItem(
         Digest digest,
@@ -33,10 +35,27 @@ public record CatalogItem(
         HostId addedOn,
         Instant addedAt,
         List<OtherName> otherNames,
-        List<Image> images) {
+        List<Image> images,
+        @JsonInclude(JsonInclude.Include.NON_DEFAULT) long precedence) {
     public CatalogItem {
         otherNames = List.copyOf(Objects.requireNonNullElse(otherNames, List.of())); // an older release
         images = List.copyOf(Objects.requireNonNullElse(images, List.of()));
+    }
+
+    /** An item with the precedence 0. */
+    public CatalogItem(
+            Digest digest,
+            String name,
+            int revision,
+            long size,
+            Kind kind,
+            Digest manifest,
+            Actor addedBy,
+            HostId addedOn,
+            Instant addedAt,
+            List<OtherName> otherNames,
+            List<Image> images) {
+        this(digest, name, revision, size, kind, manifest, addedBy, addedOn, addedAt, otherNames, images, 0);
     }
 
     /** An item without images. */
@@ -89,6 +108,25 @@ public record CatalogItem(
         return with(firstName(), other, otherNames);
     }
 
+    /** A copy with another precedence. An item without images needs none, and stays as it is. */
+    public CatalogItem withPrecedence(long other) {
+        return images.isEmpty()
+                ? this
+                : new CatalogItem(
+                        digest,
+                        name,
+                        revision,
+                        size,
+                        kind,
+                        manifest,
+                        addedBy,
+                        addedOn,
+                        addedAt,
+                        otherNames,
+                        images,
+                        other);
+    }
+
     private OtherName firstName() {
         return new OtherName(name, revision, addedBy, addedOn, addedAt);
     }
@@ -105,6 +143,7 @@ public record CatalogItem(
                 first.addedOn(),
                 first.addedAt(),
                 others,
-                images);
+                images,
+                precedence);
     }
 }

@@ -17,7 +17,9 @@ import org.osgi.annotation.versioning.ProviderType;
 @ProviderType
 public interface Images {
 
-    /** The listed content that has images, the one that was listed last first. Some of it may not be here yet. */
+    /**
+     * The listed content that has images, by falling {@link CatalogItem#precedence}. Some of it may not be here yet.
+     */
     List<CatalogItem> archives();
 
     /**

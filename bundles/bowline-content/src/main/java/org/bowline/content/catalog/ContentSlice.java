@@ -174,7 +174,7 @@ public final class ContentSlice {
     }
 
     /**
-     * Adds an item. If its bytes are listed already, only its name is added.
+     * Adds an item. If its bytes are listed already, only its name and a higher precedence are taken.
      *
      * @param draft its revision is the lowest that it gets
      * @return the item with that name
@@ -219,12 +219,15 @@ public final class ContentSlice {
         Map<String, Integer> revisions = newestRevisions(listed.values());
         int bytes = 0;
         for (int count = 0; count < drafts.size(); count++) {
-            Digest digest = drafts.get(count).digest();
+            CatalogItem draft = drafts.get(count);
+            Digest digest = draft.digest();
             Optional<Entry<CatalogItem>> entry = Optional.ofNullable(listed.get(digest));
             List<CatalogItem> before = entry.map(there -> there.value().named()).orElse(List.of());
-            List<CatalogItem> after = withNames(before, drafts.get(count).named(), revisions);
-            if (after.size() > before.size()) {
-                Change change = slice.put(digest.value(), CatalogItem.joined(after));
+            List<CatalogItem> after = withNames(before, draft.named(), revisions);
+            CatalogItem item = CatalogItem.joined(after);
+            if (after.size() > before.size() || draft.precedence() > item.precedence()) {
+                long precedence = Math.max(draft.precedence(), item.precedence());
+                Change change = slice.put(digest.value(), item.withPrecedence(precedence));
                 bytes += bytesInLog(change);
                 if (bytes > MAX_COMMIT && !changes.isEmpty()) {
                     return count;

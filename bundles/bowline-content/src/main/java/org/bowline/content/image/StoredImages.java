@@ -44,7 +44,9 @@ public final class StoredImages implements Images {
     public List<CatalogItem> archives() {
         return listing.all().values().stream()
                 .filter(entry -> !entry.value().images().isEmpty())
-                .sorted(Comparator.comparingLong(Entry<CatalogItem>::revision)
+                .sorted(Comparator.comparingLong(
+                                (Entry<CatalogItem> entry) -> entry.value().precedence())
+                        .thenComparingLong(Entry::revision)
                         .reversed()
                         .thenComparing(entry -> entry.value().digest()))
                 .map(Entry::value)

@@ -41,7 +41,7 @@ final class Publication {
     }
 
     /**
-     * Lists it; content of the same digest and name that is there already is answered as it is.
+     * Lists it; content of the same digest and name that is there already keeps its revision.
      *
      * @throws RefusedException as the group's commit: then it is an upload again
      */
@@ -194,6 +194,7 @@ final class Publication {
         return new Identified(name, size, runs ? Kind.IMAGE : Kind.ARTIFACT, images);
     }
 
+    /** An archive of images takes over its tags, also if it was uploaded before. */
     private CatalogItem item(Digest digest, Identified file, Digest manifest, Actor actor) {
         return new CatalogItem(
                 digest,
@@ -206,7 +207,12 @@ final class Publication {
                 group.view().self(),
                 Instant.now(),
                 List.of(),
-                file.images());
+                file.images(),
+                file.images().isEmpty() ? 0 : highestPrecedence() + 1);
+    }
+
+    private long highestPrecedence() {
+        return listing.items().stream().mapToLong(CatalogItem::precedence).reduce(0, Math::max);
     }
 
     /** Writes manifest and reference. From then on a crash loses nothing. */
