@@ -37,6 +37,7 @@ const TOPICS: Record<string, Topic> = {
     commands: {
       'content:add FILE': 'a file of the agent’s machine',
       'content:add FOLDER': 'all files in it, in one act',
+      'content:get NAME -o FILE': 'a copy on the agent’s machine',
       'content:list': 'what there is',
       'content:registry': 'how container engines pull the images',
       'content:sync': 'which host has what',

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
+import java.io.OutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
@@ -33,6 +34,9 @@ public final class CommandOutput {
 
     /** Session variable: whether standard input is a terminal, so that somebody can answer. */
     public static final String ASKS = "bowline.asks";
+
+    /** Session variable: standard output as a stream that changes no byte; only a single command has it. */
+    public static final String BINARY = "bowline.binary";
 
     private static final String PLAIN = "\u001B[0m";
 
@@ -66,6 +70,13 @@ public final class CommandOutput {
     /** Whether standard output is a terminal, not a pipe or a file. */
     public boolean terminal() {
         return is(TERMINAL) && isOfSession(1);
+    }
+
+    /** Standard output for bytes of any kind; empty where a terminal or another command of this shell reads it. */
+    public Optional<OutputStream> binary() {
+        return !is(TERMINAL) && isOfSession(1) && session.get(BINARY) instanceof OutputStream bytes
+                ? Optional.of(bytes)
+                : Optional.empty();
     }
 
     private boolean is(String variable) {

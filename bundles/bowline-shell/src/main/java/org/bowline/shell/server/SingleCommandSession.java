@@ -10,6 +10,7 @@ import org.apache.felix.service.command.Job;
 import org.apache.karaf.shell.api.console.Session;
 import org.apache.karaf.shell.api.console.SessionFactory;
 import org.bowline.api.ConditionWait;
+import org.bowline.shell.command.CommandOutput;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -37,13 +38,15 @@ final class SingleCommandSession implements ClientSession {
         this.client = client;
         this.hello = hello;
         in = new RemoteInput(writer);
-        out = stream(new FrameOutput(writer, ShellFrame.OUT));
+        FrameOutput binary = new FrameOutput(writer, ShellFrame.OUT);
+        out = stream(binary);
         error = stream(new FrameOutput(writer, ShellFrame.ERROR));
         session = factory.create(in, out, error);
         // gogo's own: Karaf's execute stumbles over an open quote before gogo can name it
         shell = (CommandSession) session.get(".commandSession");
         shell.setJobListener(this::changed);
         ClientSession.introduce(session, hello);
+        session.put(CommandOutput.BINARY, binary);
     }
 
     @Override

@@ -1,0 +1,204 @@
+package org.bowline.shell.content;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.FileSystemException;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import org.apache.karaf.shell.api.action.Argument;
+import org.apache.karaf.shell.api.action.Command;
+import org.apache.karaf.shell.api.action.Completion;
+import org.apache.karaf.shell.api.action.Option;
+import org.apache.karaf.shell.api.action.lifecycle.Service;
+import org.apache.karaf.shell.support.completers.FileCompleter;
+import org.bowline.api.Refusal;
+import org.bowline.api.RefusedException;
+import org.bowline.api.content.Catalog;
+import org.bowline.api.content.CatalogItem;
+import org.bowline.api.content.ContentStore;
+import org.bowline.base.file.AtomicFiles;
+import org.bowline.base.hash.Sha256;
+import org.bowline.shell.command.BowlineCommand;
+import org.bowline.shell.command.ByteSizeText;
+import org.bowline.shell.command.CommandOutput;
+import org.bowline.shell.command.Completers;
+import org.bowline.shell.command.ProgressBar;
+import org.bowline.shell.command.UsageException;
+import org.jspecify.annotations.Nullable;
+
+/** {@code content:get}: copies content out of this host's store. The agent itself writes the files. */
+@Service
+@Command(scope = "content", name = "get", description = "Writes content to a file, a folder or standard output.")
+public final class ContentGetCommand extends BowlineCommand {
+    /** What other commands take after {@code -o}. */
+    private static final Set<String> FORMATS = Set.of("table", "json", "yaml", "csv");
+
+    @Argument(
+            name = "content",
+            description = "Its name or digest; a folder ends with a slash.",
+            multiValued = true,
+            valueToShowInHelp = "")
+    @Completion(Completers.Content.class)
+    List<String> words = List.of();
+
+    @Option(name = "-o", aliases = "--output", description = "A file or a folder on the agent's machine.")
+    @Completion(FileCompleter.class)
+    @Nullable
+    String output;
+
+    @Option(name = "-y", aliases = "--yes", description = "Replaces files without asking.")
+    boolean yes;
+
+    @Override
+    protected int run(CommandOutput out) throws Exception {
+        String content = required(words, "content bundle");
+        Catalog catalog = service(Catalog.class);
+        if (output == null || output.equals("-")) {
+            if (content.endsWith("/")) {
+                throw new UsageException("Say with -o into which folder its files go.");
+            }
+            return print(out, ContentLookup.find(catalog, content));
+        }
+        if (FORMATS.contains(output)) {
+            throw new UsageException("Here -o names a file. For one of that name say -o ./" + output + ".");
+        }
+        Path path = session().currentDir().resolve(output).normalize();
+        if (content.endsWith("/")) {
+            return save(out, inFolder(catalog, content, path), path);
+        }
+        CatalogItem item = ContentLookup.find(catalog, content);
+        boolean into = output.endsWith("/") || Files.isDirectory(path);
+        Path file = into ? below(path, item.name().substring(item.name().lastIndexOf('/') + 1)) : path;
+        return save(out, Map.of(file, item), file);
+    }
+
+    private int print(CommandOutput out, CatalogItem item) throws IOException, UsageException {
+        OutputStream bytes = out.binary()
+                .orElseThrow(() -> new UsageException(
+                        "Name a file with -o, or redirect the output of bin/bowline content:get NAME."));
+        requireHere(item);
+        try {
+            copy(out, item, bytes);
+        } catch (IOException e) {
+            out.warn("The output is not " + item.name() + ": " + e.getMessage());
+            return REFUSED;
+        } finally {
+            bytes.flush();
+        }
+        return OK;
+    }
+
+    /** The newest revision of each name. */
+    private static Map<Path, CatalogItem> inFolder(Catalog catalog, String folder, Path target)
+            throws RefusedException {
+        Map<Path, CatalogItem> files = new TreeMap<>();
+        for (CatalogItem item : ContentLookup.folder(catalog, folder).stream()
+                .sorted(Comparator.comparing(CatalogItem::revision))
+                .toList()) {
+            files.put(below(target, item.name().substring(folder.length())), item);
+        }
+        return files;
+    }
+
+    /** An honest leader lists no name that leads out of a folder. */
+    private static Path below(Path folder, String name) throws RefusedException {
+        Path file = folder.resolve(name).normalize();
+        if (!file.startsWith(folder)) {
+            throw new RefusedException(Refusal.CONTENT_NAME_INVALID, name + " leads out of the folder");
+        }
+        return file;
+    }
+
+    private int save(CommandOutput out, Map<Path, CatalogItem> files, Path target) throws IOException, UsageException {
+        for (CatalogItem item : files.values()) {
+            requireHere(item);
+        }
+        List<Path> there = files.keySet().stream()
+                .filter(file -> Files.exists(file, LinkOption.NOFOLLOW_LINKS))
+                .toList();
+        if (!mayReplace(out, there)) {
+            out.line("Nothing was changed.");
+            return CANCELLED;
+        }
+        int written = 0;
+        for (Map.Entry<Path, CatalogItem> file : files.entrySet()) {
+            try {
+                write(out, file.getValue(), file.getKey(), there.contains(file.getKey()));
+                written++;
+            } catch (IOException e) {
+                out.warn(file.getKey() + " was not written: " + reason(e));
+                return written == 0 ? REFUSED : PARTLY;
+            }
+        }
+        String size = ByteSizeText.text(
+                files.values().stream().mapToLong(CatalogItem::size).sum());
+        out.line("Wrote %s, %s.", files.containsKey(target) ? target : written + " files below " + target, size);
+        return OK;
+    }
+
+    /** What Java says of a file is often its path alone. */
+    private static String reason(IOException e) {
+        if (e instanceof AccessDeniedException) {
+            return "the agent's user may not write there";
+        }
+        boolean bare = e instanceof FileSystemException file && file.getReason() == null;
+        return bare ? "its folder cannot be made or used" : String.valueOf(e.getMessage());
+    }
+
+    /** A device such as {@code /dev/null} must never be replaced. */
+    private boolean mayReplace(CommandOutput out, List<Path> there) throws IOException, UsageException {
+        for (Path file : there) {
+            if (!Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS)) {
+                throw new UsageException(file + " is a link, a folder or a device. Only plain files are replaced.");
+            }
+        }
+        String more = there.size() > 1 ? " and " + (there.size() - 1) + " more" : "";
+        return there.isEmpty() || out.confirm(yes, "Replace " + there.get(0) + more + "?");
+    }
+
+    private void requireHere(CatalogItem item) throws RefusedException {
+        if (service(ContentStore.class).size(item.digest()).isEmpty()) {
+            throw new RefusedException(Refusal.CONTENT_NOT_HERE, item.name() + " is not whole on this host");
+        }
+    }
+
+    private void write(CommandOutput out, CatalogItem item, Path file, boolean replace) throws IOException {
+        Path folder = file.resolveSibling("");
+        if (!Files.isDirectory(folder)) {
+            Files.createDirectories(folder);
+        }
+        Path temporary = Files.createTempFile(folder, ".bowline-", null);
+        try {
+            try (OutputStream bytes = Files.newOutputStream(temporary, LinkOption.NOFOLLOW_LINKS)) {
+                copy(out, item, bytes);
+            }
+            AtomicFiles.force(temporary);
+            if (!replace && Files.exists(file, LinkOption.NOFOLLOW_LINKS)) {
+                throw new IOException("somebody else has written it meanwhile");
+            }
+            AtomicFiles.move(temporary, file);
+        } finally {
+            Files.deleteIfExists(temporary);
+        }
+    }
+
+    private void copy(CommandOutput out, CatalogItem item, OutputStream to) throws IOException {
+        ProgressBar progress = new ProgressBar(out);
+        InputStream stored = service(ContentStore.class).open(item.digest(), 0);
+        try (InputStream in = new ProgressInput(stored, item.name(), item.size(), progress)) {
+            if (!Sha256.copy(in, Long.MAX_VALUE, to).equals(item.digest().hex())) {
+                throw new IOException("the bytes on this host are not those of " + item.digest());
+            }
+        } finally {
+            progress.end();
+        }
+    }
+}
