@@ -41,7 +41,7 @@ class ArchitectureTest {
             Map.entry("audit", 4),
             Map.entry("pairing", 5),
             Map.entry("content", 5),
-            Map.entry("settings", 5),
+            Map.entry("settings", 6),
             Map.entry("cluster", 6),
             Map.entry("update", 6),
             Map.entry("driver", 7),
@@ -54,8 +54,7 @@ class ArchitectureTest {
     private static final Map<String, String> ALLOWED = Map.of(
             "content -> pairing", "LinkParticipant: pairing asks the modules what a host brings",
             "pairing -> cluster", "Cluster: the table of hosts shows who is in use, and by what role",
-            "pairing -> content", "ContentReport: the table of hosts reads what each host says",
-            "settings -> pairing", "LinkParticipant: what gives way; Reason: why something is disabled");
+            "pairing -> content", "ContentReport: the table of hosts reads what each host says");
 
     /** Large libraries, each of which only one module may use. */
     private static final Map<String, String> LIBRARY_USERS = Map.of(

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
+import java.io.InputStream;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -86,6 +87,13 @@ class RegistrySlowIT {
         HttpRequest.Builder request = HttpRequest.newBuilder(URI.create("http://" + address + path))
                 .method(method, HttpRequest.BodyPublishers.noBody());
         return HTTP.send((headers.length > 0 ? request.headers(headers) : request).build(), BodyHandlers.ofByteArray());
+    }
+
+    /** The digest of what a path answers. */
+    private static String served(String path) throws IOException {
+        try (InputStream in = URI.create("http://" + address + path).toURL().openStream()) {
+            return Site.sha256(in);
+        }
     }
 
     private static JsonNode json(String path) throws Exception {
@@ -216,6 +224,17 @@ class RegistrySlowIT {
                 .isEqualTo("content-not-here");
         assertThat(TestImages.digest(send("GET", "/v2/moving/manifests/latest").body()))
                 .isEqualTo(after);
+        upload("old.tar", old.tar());
+        Site.await(
+                "the tag moves back",
+                Site.SOON,
+                () -> served("/v2/moving/manifests/latest").equals(before));
+        upload("next.tar", next.tar());
+        Site.await(
+                "the tag moves on",
+                Site.SOON,
+                () -> served("/v2/moving/manifests/latest").equals(after));
+
         leader.rest().delete("/content/" + digest);
         Site.await(
                 "it is retired",

@@ -27,6 +27,7 @@ import org.bowline.api.settings.SettingPlan;
 import org.bowline.api.settings.Settings;
 import org.bowline.api.settings.StaleSettingException;
 import org.bowline.base.thread.ReconcileLoop;
+import org.bowline.settings.files.ContentFileDriver;
 import org.bowline.settings.form.Form;
 import org.bowline.settings.form.FormValues;
 import org.bowline.settings.form.Forms;
@@ -38,12 +39,16 @@ import org.bowline.settings.state.JournalEntry;
 import org.bowline.settings.state.SettingStore;
 import org.bowline.settings.state.SettingStore.Stored;
 import org.bowline.settings.state.StoredFieldChange;
+import org.bowline.settings.system.PendingException;
 import org.bowline.settings.system.SystemDrivers;
+import org.jspecify.annotations.Nullable;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.ConfigurationPolicy;
 import org.osgi.service.component.annotations.Deactivate;
 import org.osgi.service.component.annotations.Reference;
+import org.osgi.service.component.annotations.ReferenceCardinality;
+import org.osgi.service.component.annotations.ReferencePolicy;
 import org.osgi.service.metatype.annotations.AttributeDefinition;
 import org.osgi.service.metatype.annotations.Designate;
 import org.osgi.service.metatype.annotations.ObjectClassDefinition;
@@ -79,6 +84,7 @@ public final class GroupSettings implements Settings, HealthCheck {
     private final ChangeListeners listeners = new ChangeListeners();
     private final ReconcileLoop loop;
     private List<Subscription> watches = List.of();
+    private volatile @Nullable ContentFileDriver files;
 
     @Activate
     public GroupSettings(
@@ -97,7 +103,8 @@ public final class GroupSettings implements Settings, HealthCheck {
         HostSettingStore own = new HostSettingStore(folder, group.view().self());
         views = new SettingViews(group, presence, host, forms, Map.of(Scope.GROUP, shared, Scope.HOST, own));
         SystemDrivers system = SystemDrivers.of(
-                config.apply(), Path.of(config.root()), host.facts().osId());
+                        config.apply(), Path.of(config.root()), host.facts().osId())
+                .with(Forms.ContentFiles.PID, this::applyFiles);
         SettingsReconciler reconciler =
                 new SettingsReconciler(host, group, presence, forms, shared, own, configurations, system, folder);
         loop = new ReconcileLoop("bowline-settings", reconciler::round);
@@ -113,6 +120,29 @@ public final class GroupSettings implements Settings, HealthCheck {
     void stop() {
         watches.forEach(Subscription::close);
         loop.close();
+    }
+
+    /** Dynamic, so that the other settings outlive an update of the content module. */
+    @Reference(cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC)
+    void addFiles(ContentFileDriver driver) {
+        files = driver;
+        driver.watch(loop::wake); // ends with the driver
+        loop.wake();
+    }
+
+    void removeFiles(ContentFileDriver driver) {
+        if (driver.equals(files)) {
+            files = null;
+        }
+    }
+
+    private void applyFiles(FormValues values, boolean again) throws IOException {
+        ContentFileDriver driver = files;
+        if (driver != null) {
+            driver.apply(values, again);
+        } else if (!values.all("names").isEmpty()) {
+            throw new PendingException("The content module has not started.");
+        }
     }
 
     private void changed() {

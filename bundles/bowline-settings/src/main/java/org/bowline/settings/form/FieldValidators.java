@@ -24,6 +24,7 @@ public final class FieldValidators {
     private static final Pattern NAME = Pattern.compile(LABEL + "(\\." + LABEL + ")*");
     private static final Pattern EXCEPTION = Pattern.compile("[A-Za-z0-9*._:/-]{1,253}");
     private static final Pattern USER = Pattern.compile("[a-z_][a-z0-9_-]{0,31}");
+    private static final Pattern BAD_PART = Pattern.compile("//|/\\.{1,2}(/|\\z)");
     private static final Pattern SSH_KEY = Pattern.compile("([a-z0-9@.-]{1,64}) ([A-Za-z0-9+/]{16,}={0,2})( [ -~]*)?");
     private static final Pattern CERTIFICATE =
             Pattern.compile("-----BEGIN CERTIFICATE-----[A-Za-z0-9+/=\\s]+-----END CERTIFICATE-----");
@@ -55,6 +56,18 @@ public final class FieldValidators {
 
     static boolean isUser(String text) {
         return USER.matcher(text).matches();
+    }
+
+    /** A user, and a group after a colon, by names or numbers. */
+    static boolean isOwner(String text) {
+        return text.matches("\\w[\\w.-]{0,31}(:\\w[\\w.-]{0,31})?");
+    }
+
+    /** A path below {@code /} without empty parts, {@code .} and {@code ..}; it may end with a slash. */
+    public static boolean isAbsolutePath(String text) {
+        return text.length() > 1
+                && text.startsWith("/")
+                && !BAD_PART.matcher(text).find();
     }
 
     /** Scheme, host and port, and nothing that could hold a password. */

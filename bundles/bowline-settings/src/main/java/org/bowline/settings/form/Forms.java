@@ -33,6 +33,7 @@ public final class Forms {
             shared(Proxy.PID, proxy()),
             shared(Certificates.PID, FormCheck.each("pem", FieldValidators::isCertificates, "a list of certificates")),
             shared(SshKeys.PID, sshKeys()),
+            shared(ContentFiles.PID, contentFiles()),
             shared(Tags.PID, FormCheck.each("tags", tag -> tag.matches("\\S+"), "a single word")),
             shared(Transfer.PID, values -> Optional.empty()),
             shared(TrustedPublishers.PID, FormCheck.each("keys", FieldValidators::isKeyId, "the id of a key, in hex")),
@@ -67,6 +68,14 @@ public final class Forms {
     private static FormCheck sshKeys() {
         return FormCheck.each("keys", FieldValidators::isSshKey, "a public key as in authorized_keys")
                 .and(FormCheck.each("user", FieldValidators::isUser, "the name of a user"));
+    }
+
+    private static FormCheck contentFiles() {
+        return FormCheck.each("names", name -> FieldValidators.isAbsolutePath("/" + name), "a name of content")
+                .and(FormCheck.each("folder", FieldValidators::isAbsolutePath, "an absolute path below /"))
+                .and(FormCheck.each("owner", FieldValidators::isOwner, "a user, or user:group"))
+                .and(FormCheck.each(
+                        "mode", mode -> mode.matches("0?[4-7][0-7]{2}"), "an octal mode that lets the owner read"));
     }
 
     private static boolean isHostName(String name) {
@@ -194,6 +203,35 @@ public final class Forms {
 
         @AttributeDefinition(name = "User", description = "The user of the hosts as whom they sign in.", max = "32")
         String user() default "root";
+    }
+
+    /** Which content the hosts keep as files. */
+    @ObjectClassDefinition(
+            id = ContentFiles.PID,
+            name = "Content as files",
+            description = "Content that every host keeps as files in a folder, always in its newest revision."
+                    + " Whoever may upload decides what these files contain.")
+    public @interface ContentFiles {
+        String PID = "bowline.files";
+
+        @AttributeDefinition(
+                name = "Content",
+                description = "Names such as site.cfg, folders such as maps/, or patterns such as maps/*.png."
+                        + " ** also matches slashes. None: the files are removed.",
+                max = "200")
+        String[] names() default {};
+
+        @AttributeDefinition(
+                name = "Folder",
+                description = "Each file lies below it under the whole name of its content.",
+                max = "200")
+        String folder() default "/srv/bowline";
+
+        @AttributeDefinition(name = "Owner", description = "A user, or user:group. None: the agent's user.", max = "65")
+        String owner() default "";
+
+        @AttributeDefinition(name = "Mode", description = "In octal, such as 0640.", max = "4")
+        String mode() default "0644";
     }
 
     /** What people tell groups apart by. */

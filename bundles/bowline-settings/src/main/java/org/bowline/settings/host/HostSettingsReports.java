@@ -77,6 +77,9 @@ public record HostSettingsReports(GroupView view, Set<HostId> reachable, Map<Hos
             return on(
                     member, State.FAILED, report.failed().get(pid), "Mend it on that host; it tries again by itself.");
         }
+        if (report.pending().containsKey(pid)) {
+            return on(member, State.PENDING, report.pending().get(pid), "");
+        }
         if (!report.kept().contains(pid)) {
             return on(member, State.APPLIED, "", "");
         }

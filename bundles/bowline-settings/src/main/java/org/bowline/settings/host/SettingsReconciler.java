@@ -28,6 +28,7 @@ import org.bowline.settings.state.GroupSettingStore;
 import org.bowline.settings.state.HostSettingStore;
 import org.bowline.settings.state.JsonFile;
 import org.bowline.settings.state.SettingStore.Stored;
+import org.bowline.settings.system.PendingException;
 import org.bowline.settings.system.SystemDriver;
 import org.bowline.settings.system.SystemDrivers;
 import org.bowline.settings.system.SystemDrivers.Reach;
@@ -63,6 +64,7 @@ public final class SettingsReconciler {
         private final Map<String, FormValues> values = new TreeMap<>();
         private final Set<String> kept = new TreeSet<>();
         private final Set<String> written = new TreeSet<>();
+        private final Map<String, String> pending = new TreeMap<>();
         private final Map<String, String> failed = new TreeMap<>();
     }
 
@@ -169,7 +171,8 @@ public final class SettingsReconciler {
             apply(form, own.get(form.pid()).values(), outcome);
         }
         Reach reach = system.reach();
-        SettingsReport report = new SettingsReport(view.id(), revision, reach, outcome.kept, outcome.failed);
+        SettingsReport report =
+                new SettingsReport(view.id(), revision, reach, outcome.kept, outcome.pending, outcome.failed);
         presence.say(SettingsReport.KEY, report.bytes());
         AppliedSettings next =
                 new AppliedSettings(view.id(), outcome.values, outcome.failed.keySet(), Set.of(), outcome.written);
@@ -214,6 +217,8 @@ public final class SettingsReconciler {
             if (failed) {
                 LOG.info("{}: applied now", form.name());
             }
+        } catch (PendingException e) {
+            outcome.pending.put(pid, reason(e));
         } catch (IOException | RuntimeException e) { // the other settings do not wait for this one
             outcome.failed.put(pid, reason(e));
             if (!failed) {
@@ -233,7 +238,7 @@ public final class SettingsReconciler {
 
     private void toSystem(Form form, FormValues set, boolean again, Outcome outcome) throws IOException {
         boolean there = !set.isEmpty() || memory.written().contains(form.pid());
-        if (system.reach() == Reach.OPEN) {
+        if (system.reaches(form.pid())) {
             if (there) {
                 outcome.written.add(form.pid()); // unless it is gone below
             }

@@ -19,6 +19,7 @@ import org.bowline.settings.system.SystemDrivers.Reach;
  * @param revision up to which it has applied them
  * @param reach whether settings reach its operating system
  * @param kept PIDs of those that did not for that reason
+ * @param pending PIDs of those that are still being applied, with what they wait for
  * @param failed PIDs of those that went wrong, with the reason
  */
 public record SettingsReport(
@@ -26,16 +27,18 @@ public record SettingsReport(
         long revision,
         Reach reach,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) Set<String> kept,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, String> pending,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, String> failed) {
     /** The key in presence. */
     static final String KEY = "settings";
 
-    private static final int LONGEST_REASON = 200; // characters
+    private static final int LONGEST_REASON = 500; // characters
 
     public SettingsReport {
         Objects.requireNonNull(group, "group"); // other hosts may say anything
         Objects.requireNonNull(reach, "reach");
         kept = new TreeSet<>(Objects.requireNonNullElse(kept, Set.of())); // left out where empty
+        pending = new TreeMap<>(Map.copyOf(Objects.requireNonNullElse(pending, Map.of())));
         failed = new TreeMap<>(Map.copyOf(Objects.requireNonNullElse(failed, Map.of())));
     }
 
@@ -47,16 +50,17 @@ public record SettingsReport(
     /** As presence carries it: all settings are named, reasons are cut until it fits. */
     byte[] bytes() {
         for (int length = LONGEST_REASON; ; length /= 2) {
-            byte[] bytes = bytes(length);
+            byte[] bytes = Json.bytes(
+                    new SettingsReport(group, revision, reach, kept, cut(pending, length), cut(failed, length)));
             if (bytes.length <= Presence.MAX_VALUE || length == 0) {
                 return bytes;
             }
         }
     }
 
-    private byte[] bytes(int most) {
+    private static Map<String, String> cut(Map<String, String> reasons, int most) {
         Map<String, String> cut = new TreeMap<>();
-        failed.forEach((pid, why) -> cut.put(pid, why.length() > most ? why.substring(0, most) + "…" : why));
-        return Json.bytes(new SettingsReport(group, revision, reach, kept, cut));
+        reasons.forEach((pid, why) -> cut.put(pid, why.length() > most ? why.substring(0, most) + "…" : why));
+        return cut;
     }
 }

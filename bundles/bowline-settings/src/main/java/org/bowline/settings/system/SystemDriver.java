@@ -14,6 +14,7 @@ public interface SystemDriver {
      *
      * @param values with defaults where nothing is set, and with the texts of secrets
      * @param again whether it failed the last time, so that it takes nothing for done
+     * @throws PendingException if it goes on by itself
      * @throws IOException with a sentence for people; it is called again
      */
     void apply(FormValues values, boolean again) throws IOException;

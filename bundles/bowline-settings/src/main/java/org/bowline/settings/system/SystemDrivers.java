@@ -1,9 +1,11 @@
 package org.bowline.settings.system;
 
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
 import org.bowline.settings.form.Forms.Certificates;
+import org.bowline.settings.form.Forms.ContentFiles;
 import org.bowline.settings.form.Forms.Dns;
 import org.bowline.settings.form.Forms.Ntp;
 import org.bowline.settings.form.Forms.Proxy;
@@ -30,6 +32,18 @@ public record SystemDrivers(Reach reach, Map<String, SystemDriver> drivers) {
 
     public SystemDrivers {
         drivers = Map.copyOf(drivers);
+    }
+
+    /** The same with one more driver. */
+    public SystemDrivers with(String pid, SystemDriver driver) {
+        Map<String, SystemDriver> all = new HashMap<>(drivers);
+        all.put(pid, driver);
+        return new SystemDrivers(reach, all);
+    }
+
+    /** Whether the driver of that setting may be used. Plain files can be written on any Linux. */
+    public boolean reaches(String pid) {
+        return reach == Reach.OPEN || reach == Reach.UNKNOWN && pid.equals(ContentFiles.PID);
     }
 
     /**

@@ -45,6 +45,9 @@ class FormsTest {
                 "bowline.dns | searchDomains | site.example",
                 "bowline.proxy | http | http://[2001:db8::1]:3128/",
                 "bowline.proxy | exceptions | *.site.example",
+                "bowline.files | names | maps/**.png",
+                "bowline.files | folder | /srv/.site/",
+                "bowline.files | owner | 1000:www-data",
                 "bowline.tags | tags | line=4",
                 "bowline.host | name | Tor Süd"
             })
@@ -69,6 +72,10 @@ class FormsTest {
                 "bowline.ssh-keys | keys | ssh-rsa AAAAC3NzaC1lZDI1NTE5AAAAIBXbwhVbQzvwQ9",
                 "bowline.ssh-keys | user | ../root",
                 "bowline.certificates | pem | -----BEGIN PRIVATE KEY-----",
+                "bowline.files | names | ../etc",
+                "bowline.files | folder | srv",
+                "bowline.files | folder | /srv/..",
+                "bowline.files | mode | 4755",
                 "bowline.tags | tags | two words"
             })
     void refusesWhatCouldMeanSomethingElseInAFileOfTheSystem(String pid, String field, String value) {

@@ -26,7 +26,7 @@ class SettingsReportTest {
         Map<String, String> failed = new TreeMap<>();
         new Forms().all().stream().map(Form::pid).forEach(pid -> failed.put(pid, "ü".repeat(900)));
 
-        byte[] bytes = new SettingsReport("groupaaaaaaaaaaa", 1L << 40, Reach.OPEN, Set.of(), failed).bytes();
+        byte[] bytes = new SettingsReport("groupaaaaaaaaaaa", 1L << 40, Reach.OPEN, Set.of(), Map.of(), failed).bytes();
 
         assertThat(bytes.length).isLessThanOrEqualTo(Presence.MAX_VALUE);
         assertThat(heard(bytes).failed()).containsOnlyKeys(failed.keySet());

@@ -1,0 +1,157 @@
+package org.bowline.settings.files;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.bowline.api.ChangeListeners;
+import org.bowline.api.Subscription;
+import org.bowline.api.content.Catalog;
+import org.bowline.api.content.CatalogItem;
+import org.bowline.api.content.ContentStore;
+import org.bowline.api.content.Digest;
+import org.bowline.api.identity.Host;
+import org.bowline.base.thread.ReconcileLoop;
+import org.bowline.settings.form.FormValues;
+import org.bowline.settings.system.PendingException;
+import org.bowline.settings.system.SystemDriver;
+import org.jspecify.annotations.Nullable;
+import org.osgi.service.component.annotations.Activate;
+import org.osgi.service.component.annotations.Component;
+import org.osgi.service.component.annotations.ConfigurationPolicy;
+import org.osgi.service.component.annotations.Deactivate;
+import org.osgi.service.component.annotations.Reference;
+
+/**
+ * Keeps chosen content as files. A copy may take minutes, so it owns the thread {@code bowline-files}, and
+ * {@link #apply} only tells how far that is. The thread starts when something is chosen, and looks at the disk only
+ * after a change or a failure.
+ */
+@Component(
+        service = ContentFileDriver.class,
+        configurationPid = "bowline.settings",
+        configurationPolicy = ConfigurationPolicy.REQUIRE)
+public final class ContentFileDriver implements SystemDriver {
+    /** The part of the module's configuration that this needs. */
+    public @interface Config {
+        /** Where the files of the operating system are. */
+        String root() default "/";
+    }
+
+    /** All that decides which files there are. */
+    private record Input(FormValues values, List<CatalogItem> items, Set<Digest> held) {}
+
+    /** @param reason why these values are not applied; empty if they are */
+    private record Status(FormValues values, boolean failed, String reason) {}
+
+    private static final String WRITING = "The files are being written.";
+
+    private final Catalog catalog;
+    private final ContentStore store;
+    private final ContentFileWriter writer;
+    private final FolderReconciler folder;
+    private final ReconcileLoop loop = new ReconcileLoop("bowline-files", this::round);
+    private final ChangeListeners listeners = new ChangeListeners();
+
+    private volatile FormValues wanted = FormValues.NONE;
+    private volatile Status status = new Status(FormValues.NONE, false, "");
+    private volatile boolean retry;
+    private @Nullable Input done; // used only by the loop's thread
+
+    // Guarded by this.
+    private Optional<Subscription> watch = Optional.empty();
+    private boolean stopped;
+
+    @Activate
+    public ContentFileDriver(
+            Config config, @Reference Host host, @Reference Catalog catalog, @Reference ContentStore store)
+            throws IOException {
+        this.catalog = catalog;
+        this.store = store;
+        Path root = Path.of(config.root());
+        writer = new ContentFileWriter(store, root);
+        folder = new FolderReconciler(root, writer, host.data().resolve("settings/files.json"));
+    }
+
+    /** A file that is being written is given up, and written again by the next component. */
+    @Deactivate
+    public synchronized void stop() {
+        stopped = true;
+        watch.ifPresent(Subscription::close);
+        writer.stop();
+        loop.close();
+    }
+
+    /** Calls back when {@link #apply} would answer differently; the callback must not block. */
+    public Subscription watch(Runnable changed) {
+        return listeners.watch(changed);
+    }
+
+    @Override
+    public synchronized void apply(FormValues values, boolean again) throws IOException {
+        if (watch.isEmpty() && values.all("names").isEmpty() && folder.isEmpty()) {
+            return;
+        }
+        Status now = status;
+        if (!values.equals(wanted) || now.failed()) {
+            wanted = values;
+            retry = true;
+            loop.wake();
+        }
+        if (watch.isEmpty() && !stopped) {
+            watch = Optional.of(catalog.watch(loop::wake));
+            loop.start();
+        }
+        if (!now.values().equals(values)) {
+            throw new PendingException(WRITING);
+        } else if (!now.reason().isEmpty()) {
+            throw now.failed() ? new IOException(now.reason()) : new PendingException(now.reason());
+        }
+    }
+
+    private Duration round() {
+        boolean again = retry;
+        retry = false;
+        Input input = new Input(wanted, catalog.items(), store.held());
+        if (again || !input.equals(done)) {
+            done = null; // until it has ended
+            report(reconcile(input));
+            done = input;
+        }
+        return ReconcileLoop.IDLE;
+    }
+
+    private Status reconcile(Input input) {
+        FormValues values = input.values();
+        FileSelection selection = new FileSelection(values, input.items(), input.held());
+        try {
+            List<String> problems = folder.reconcile(selection, () -> {
+                if (!status.failed()) { // a failure is shown until it is over
+                    report(new Status(values, false, WRITING));
+                }
+            });
+            if (!problems.isEmpty()) {
+                String more = problems.size() > 1 ? ". " + (problems.size() - 1) + " more failed" : "";
+                return new Status(values, true, problems.get(0) + more);
+            }
+        } catch (IOException e) {
+            return new Status(values, true, "The list of the files cannot be saved: " + e.getMessage());
+        }
+        return new Status(
+                values,
+                false,
+                selection
+                        .awaited()
+                        .map(name -> name + " is not on this host yet.")
+                        .orElse(""));
+    }
+
+    private void report(Status next) {
+        if (!next.equals(status)) {
+            status = next;
+            listeners.wake();
+        }
+    }
+}

@@ -1,0 +1,206 @@
+package org.bowline.settings.files;
+
+import java.io.IOException;
+import java.io.InterruptedIOException;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.DirectoryNotEmptyException;
+import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.FileSystemException;
+import java.nio.file.InvalidPathException;
+import java.nio.file.NotDirectoryException;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import org.bowline.api.content.CatalogItem;
+import org.bowline.settings.state.JsonFile;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Writes and deletes files until they are as a selection asks, and touches only files that it has written. It notes
+ * each file before it writes it, so after a crash it knows the old version, the new one and the half-written one. One
+ * thread.
+ */
+final class FolderReconciler {
+    private static final Logger LOG = LoggerFactory.getLogger(FolderReconciler.class);
+
+    /**
+     * What is noted on the disk.
+     *
+     * @param folders that were made for the files
+     */
+    record Inventory(List<WrittenFile> files, Set<String> folders) {}
+
+    private final Path root;
+    private final ContentFileWriter writer;
+    private final JsonFile<Inventory> file;
+    private Inventory saved;
+
+    /**
+     * @param root the folder that stands for {@code /}
+     * @param inventory the file in which it notes what it writes
+     */
+    FolderReconciler(Path root, ContentFileWriter writer, Path inventory) throws IOException {
+        this.root = root;
+        this.writer = writer;
+        file = new JsonFile<>(inventory, Inventory.class);
+        saved = file.read().orElse(new Inventory(List.of(), Set.of()));
+    }
+
+    /** Whether nothing is left that it has written. */
+    boolean isEmpty() {
+        return saved.files().isEmpty() && saved.folders().isEmpty();
+    }
+
+    /**
+     * One file that fails does not keep the others from being written.
+     *
+     * @param writing called before the first file is written, which may take long
+     * @return why files are not as asked, for people
+     * @throws IOException if the inventory cannot be written, or the writer was stopped
+     */
+    List<String> reconcile(FileSelection selection, Runnable writing) throws IOException {
+        return new Round(selection).run(writing);
+    }
+
+    private interface Step {
+        void run() throws IOException;
+    }
+
+    /** The state of one comparison. */
+    private final class Round {
+        private final FileSelection selection;
+        private final Map<String, WrittenFile> present = new TreeMap<>(); // by path
+        private final List<WrittenFile> unchecked = new ArrayList<>(); // the disk did not tell
+        private final Set<String> folders = new TreeSet<>(Comparator.reverseOrder()); // inner ones first
+        private final Set<String> problems = new LinkedHashSet<>();
+        private final List<WrittenFile> planned = new ArrayList<>();
+
+        Round(FileSelection selection) {
+            this.selection = selection;
+            folders.addAll(saved.folders());
+        }
+
+        List<String> run(Runnable writing) throws IOException {
+            for (WrittenFile known : saved.files()) {
+                if (!attempt(known.path(), () -> checkOrDelete(known))) {
+                    unchecked.add(known);
+                }
+            }
+            for (String folder : List.copyOf(folders)) {
+                if (!selection.keepsFolder(folder)) {
+                    attempt(folder, () -> deleteIfEmpty(folder));
+                }
+            }
+            for (Map.Entry<String, CatalogItem> wanted : selection.byPath().entrySet()) {
+                attempt(wanted.getKey(), () -> plan(wanted.getKey(), wanted.getValue()));
+            }
+            save();
+            if (!planned.isEmpty()) {
+                writing.run();
+                writeAll();
+            }
+            return List.copyOf(problems);
+        }
+
+        private void checkOrDelete(WrittenFile known) throws IOException {
+            try (SecureFolder folder = SecureFolder.open(root, known.folder())) {
+                if (folder.stat(known.name()).filter(known::matches).isEmpty()) {
+                    folder.deleteFile(known.temporaryName()); // of an agent that was killed
+                } else if (selection.keeps(known)) {
+                    present.put(known.path(), known);
+                } else {
+                    folder.deleteFile(known.name());
+                }
+            } catch (NotDirectoryException e) {
+                LOG.debug("{} is gone with its folder", known.path(), e);
+            }
+        }
+
+        private void deleteIfEmpty(String path) throws IOException {
+            Path folder = Path.of(path);
+            try (SecureFolder above = SecureFolder.open(root, folder.resolveSibling(""))) {
+                above.deleteFolder(folder.getName(folder.getNameCount() - 1));
+                folders.remove(path);
+            } catch (NotDirectoryException e) {
+                folders.remove(path); // it is gone with the one above
+            } catch (DirectoryNotEmptyException e) {
+                LOG.trace("{} still has files", path, e);
+            }
+        }
+
+        private void plan(String path, CatalogItem item) throws IOException {
+            Optional<WrittenFile> before = Optional.ofNullable(present.get(path));
+            if (selection.isHeld(item)
+                    && before.filter(own -> selection.isCurrent(own, item)).isEmpty()) {
+                long time = Math.max(
+                        Instant.now().getEpochSecond(),
+                        before.map(WrittenFile::modified).orElse(0L) + 1);
+                WrittenFile next =
+                        new WrittenFile(path, item.digest(), item.size(), time, selection.owner(), selection.mode());
+                writer.prepare(next, before, folders);
+                planned.add(next);
+            }
+        }
+
+        /** A file that failed stays noted until the next round has looked: it may have failed after the rename. */
+        private void writeAll() throws IOException {
+            List<WrittenFile> all = List.copyOf(planned);
+            planned.clear();
+            for (WrittenFile next : all) {
+                if (attempt(next.path(), () -> writer.write(next, Optional.ofNullable(present.get(next.path()))))) {
+                    present.put(next.path(), next);
+                } else {
+                    unchecked.add(next);
+                }
+            }
+            save();
+        }
+
+        private void save() throws IOException {
+            List<WrittenFile> files = new ArrayList<>(present.values());
+            files.addAll(unchecked);
+            files.addAll(planned);
+            Inventory next = new Inventory(files, Set.copyOf(folders));
+            if (!next.equals(saved)) {
+                file.write(next);
+                saved = next;
+            }
+        }
+
+        /** Answers whether it worked. */
+        private boolean attempt(String path, Step step) throws InterruptedIOException {
+            try {
+                step.run();
+                return true;
+            } catch (InterruptedIOException e) {
+                throw e;
+            } catch (IOException | InvalidPathException e) {
+                problems.add(problem(path, e));
+                return false;
+            }
+        }
+    }
+
+    /** Java's own messages name the temporary file, or nothing but a path. */
+    private static String problem(String path, Exception e) {
+        if (e instanceof NotDirectoryException other) {
+            return other.getFile() + " is a link or a file. Move it away, or choose another folder";
+        } else if (e instanceof FileAlreadyExistsException) {
+            return path + " was not written by Bowline, or was changed since. Move it away";
+        } else if (e instanceof AccessDeniedException) {
+            return "The agent may not write " + path + ". Run it as root";
+        }
+        String why =
+                e instanceof FileSystemException file && file.getReason() != null ? file.getReason() : e.getMessage();
+        return path + ": " + why;
+    }
+}

@@ -1,0 +1,120 @@
+package org.bowline.settings.files;
+
+import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
+
+import java.io.Closeable;
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.NotDirectoryException;
+import java.nio.file.Path;
+import java.nio.file.SecureDirectoryStream;
+import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.BasicFileAttributes;
+import java.nio.file.attribute.PosixFileAttributeView;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.Optional;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A folder that was opened without following any link on the way. All is done within what was opened, so a user who
+ * swaps a folder for a link cannot lead root to other files. The caller closes it.
+ */
+final class SecureFolder implements Closeable {
+    private final SecureDirectoryStream<Path> stream;
+
+    private SecureFolder(SecureDirectoryStream<Path> stream) {
+        this.stream = stream;
+    }
+
+    /**
+     * Opens a folder.
+     *
+     * @param root the folder that stands for {@code /}
+     * @param path absolute
+     * @throws NotDirectoryException if a part of the path is missing, or is a link or a file
+     */
+    static SecureFolder open(Path root, Path path) throws IOException {
+        return open(root, path, null);
+    }
+
+    /** @param created gets the paths of the folders that were missing; null if none is to be made */
+    static SecureFolder open(Path root, Path path, @Nullable Set<String> created) throws IOException {
+        Path parent = path.getParent();
+        Path name = path.getFileName();
+        if (parent == null || name == null) {
+            return top(root);
+        }
+        try (SecureFolder above = open(root, parent, created)) {
+            if (created != null && above.stat(name).isEmpty()) {
+                Files.createDirectory(root.resolve(path.subpath(0, path.getNameCount()))); // Java has no mkdirat
+                created.add(path.toString());
+                above.attributes(name).setPermissions(PosixFilePermissions.fromString("rwxr-xr-x"));
+            }
+            if (above.stat(name).filter(BasicFileAttributes::isDirectory).isEmpty()) {
+                throw new NotDirectoryException(path.toString());
+            }
+            return new SecureFolder(above.stream.newDirectoryStream(name, NOFOLLOW_LINKS));
+        }
+    }
+
+    private static SecureFolder top(Path root) throws IOException {
+        DirectoryStream<Path> opened = Files.newDirectoryStream(root);
+        if (opened instanceof SecureDirectoryStream<Path> secure) {
+            return new SecureFolder(secure);
+        }
+        opened.close();
+        throw new IOException("this system cannot open folders without following links");
+    }
+
+    /** What has that name, or the link that has it; empty if nothing has. */
+    Optional<BasicFileAttributes> stat(Path name) throws IOException {
+        try {
+            return Optional.of(attributes(name).readAttributes());
+        } catch (NoSuchFileException e) {
+            return Optional.empty();
+        }
+    }
+
+    PosixFileAttributeView attributes(Path name) {
+        return stream.getFileAttributeView(name, PosixFileAttributeView.class, NOFOLLOW_LINKS);
+    }
+
+    /** Makes a file that only the agent can read, under a name that must be free; the caller closes it. */
+    FileChannel create(Path name) throws IOException {
+        return (FileChannel) stream.newByteChannel(
+                name,
+                Set.of(StandardOpenOption.WRITE, StandardOpenOption.CREATE_NEW),
+                PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
+    }
+
+    /** Atomic; the new name is on the disk when this returns. */
+    void rename(Path from, Path to) throws IOException {
+        stream.move(from, stream, to);
+        try (FileChannel self = (FileChannel) stream.newByteChannel(Path.of("."), Set.of(StandardOpenOption.READ))) {
+            self.force(true);
+        }
+    }
+
+    /** No effect if there is no such file. */
+    void deleteFile(Path name) throws IOException {
+        if (stat(name).isPresent()) {
+            stream.deleteFile(name);
+        }
+    }
+
+    /** Deletes an empty folder; no effect if the name is not that of a folder. */
+    void deleteFolder(Path name) throws IOException {
+        if (stat(name).filter(BasicFileAttributes::isDirectory).isPresent()) {
+            stream.deleteDirectory(name);
+        }
+    }
+
+    @Override
+    public void close() throws IOException {
+        stream.close();
+    }
+}

@@ -1,0 +1,4 @@
+@NullMarked
+package org.bowline.settings.files;
+
+import org.jspecify.annotations.NullMarked;
