@@ -35,6 +35,9 @@ final class Cases {
         if (options.name().equals("files")) {
             return files(options);
         }
+        if (options.name().equals("pulls")) {
+            return new Pulls(group, folder).run(options.bytes("size"));
+        }
         Optional<Path> file = options.file("file");
         Payload payload = file.isPresent() ? Payload.of(file.get()) : Payload.random(random, options.bytes("size"));
         group.shape(options);

@@ -32,8 +32,9 @@ record Options(String name, Map<String, String> values) {
                               at rest and while content syncs (10 Mbit/s, 24 MiB)
 
               files           uploads a folder of 10 KB files to two followers, unshaped, beside rsync --fsync
+              pulls           20 pulls at once of a 1 GiB image from a follower's registry, beside nginx
               --count N       of these files (default 1000)
-              --followers N   default 8; update, resume and cpu always have one
+              --followers N   default 8; update, resume, cpu and pulls always have one
               --rate MBITS    of each link in each direction; 0 is unshaped (default 25)
               --size MIB      of new random bytes for each run (default 48)
               --file FILE     uploads this instead
@@ -73,10 +74,11 @@ record Options(String name, Map<String, String> values) {
             "update", Map.of("rate", "0"),
             "resume", Map.of("rate", "100", "size", "200"),
             "cpu", Map.of("rate", "0", "size", "1024"),
+            "pulls", Map.of("rate", "0", "size", "1024"),
             "files", Map.of("rate", "0", "followers", "2"),
             "presence", Map.of("rate", "10", "size", "24"));
 
-    private static final Set<String> ONE_TO_ONE = Set.of("update", "resume", "cpu");
+    private static final Set<String> ONE_TO_ONE = Set.of("update", "resume", "cpu", "pulls");
     private static final Set<String> DISTURBED = Set.of("slow", "kill", "join");
     private static final List<String> PLACES = List.of("first", "middle", "last");
 
