@@ -107,11 +107,11 @@ function Replicated({ upload, state }: { upload: Upload; state: State }) {
     digests.every((digest) => state.holdings.of(digest, host.id)?.state === 'synced'),
   ).length;
   const done = item && item.size !== size ? 'verified, decompressed' : 'verified';
-  const all = listed && held >= state.hosts.length;
+  const busy = listed && held < state.hosts.length; // not after it was removed
   return (
     <Chip
-      tone={all ? 'good' : 'busy'}
-      icon={all ? 'check' : 'sync'}
+      tone={busy ? 'busy' : 'good'}
+      icon={busy ? 'sync' : 'check'}
       text={listed ? `${done}, replicated ${held} of ${many(state.hosts.length, 'host')}` : done}
     />
   );
