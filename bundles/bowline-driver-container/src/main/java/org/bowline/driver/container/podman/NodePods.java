@@ -90,9 +90,6 @@ public final class NodePods {
     }
 
     private void prepare(PodContext now, List<Pod> pods) throws IOException {
-        if (!FileTree.beside(now.folder()).isEmpty()) {
-            stop(true); // all that is here is another cluster's
-        }
         images.forgetAll();
         List<PodSupervisor> all = new ArrayList<>();
         List<PodSupervisor> kept = new ArrayList<>(running);
