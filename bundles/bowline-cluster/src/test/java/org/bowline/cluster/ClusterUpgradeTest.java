@@ -98,6 +98,17 @@ class ClusterUpgradeTest extends FiveHosts {
     }
 
     @Test
+    void aRollbackGoesOnPastANodeThatStillFails() throws IOException {
+        b.driver.broken = true; // as if it needed the old version of a
+        a.change(new ClusterChange.Upgrade(TWO, false));
+        awaitVersions(ClusterView.State.UPGRADE_STOPPED, "2111");
+
+        a.change(new ClusterChange.Rollback());
+
+        awaitVersions(ClusterView.State.RUNNING, "1111");
+    }
+
+    @Test
     void aNodeThatFailsAfterItsTurnStopsTheUpgrade() throws IOException {
         b.driver.slow = true;
         a.change(new ClusterChange.Upgrade(TWO, false));
@@ -125,6 +136,8 @@ class ClusterUpgradeTest extends FiveHosts {
 
         soon(() -> assertThat(e.driver.running).isPresent());
         assertThat(a.driver.calls).doesNotContain("admit e");
+        a.change(new ClusterChange.Remove(c.id()));
+        soon(() -> assertThat(c.driver.calls).contains("erased"));
     }
 
     @Test

@@ -12,11 +12,14 @@ import org.jspecify.annotations.Nullable;
  * @param previous the version to which a rollback goes; null if there is none
  * @param steps the nodes that have not run the cluster's version yet, in the order in which they get it
  * @param done the nodes that have; empty once all have
+ * @param undoing whether this takes back an upgrade that had not ended. Then a node that fails holds up no other: it
+ *     may need one that has not gone back yet
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
-public record UpgradeProgress(Cluster.@Nullable Provider previous, List<Step> steps, List<HostId> done) {
+public record UpgradeProgress(
+        Cluster.@Nullable Provider previous, List<Step> steps, List<HostId> done, boolean undoing) {
     /** The cluster was never upgraded. */
-    public static final UpgradeProgress NONE = new UpgradeProgress(null, List.of(), List.of());
+    public static final UpgradeProgress NONE = new UpgradeProgress(null, List.of(), List.of(), false);
 
     public UpgradeProgress {
         steps = List.copyOf(steps);
@@ -28,6 +31,6 @@ public record UpgradeProgress(Cluster.@Nullable Provider previous, List<Step> st
 
     /** The same with other steps. */
     public UpgradeProgress with(List<Step> others) {
-        return new UpgradeProgress(previous, others, done);
+        return new UpgradeProgress(previous, others, done, undoing);
     }
 }

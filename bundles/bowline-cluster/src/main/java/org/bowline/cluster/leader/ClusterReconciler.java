@@ -143,14 +143,14 @@ public final class ClusterReconciler {
             return delete(snapshot, cluster);
         }
         Optional<RoleDriver> driver = drivers.find(cluster.provider().driver());
-        Cluster next = transitions.caughtUp(
-                driver.filter(found -> !found.joinsInOrder()).isPresent());
+        boolean atOnce = driver.filter(found -> !found.joinsInOrder()).isPresent();
+        Cluster next = transitions.caughtUp(atOnce);
         if (!next.equals(cluster)) {
             commit(snapshot, slices.put(next));
             return Duration.ZERO;
         }
         boolean moved = driver.filter(RoleDriver::joinsInOrder).isPresent() && giveUp(snapshot, transitions, hosts)
-                || leave(snapshot, transitions, hosts)
+                || leave(snapshot, transitions.leaving(atOnce), hosts)
                 || join(snapshot, transitions);
         boolean atRest = cluster.nodes().stream().allMatch(node -> node.stage() == Stage.JOINED);
         return moved ? Duration.ZERO : atRest ? AGAIN : SOON;
@@ -211,8 +211,8 @@ public final class ClusterReconciler {
         replace(snapshot, node, node.to(Stage.JOINING, ""));
     }
 
-    private boolean leave(Snapshot snapshot, ClusterTransitions transitions, ClusterHosts hosts) throws IOException {
-        for (Node node : transitions.leaving()) {
+    private boolean leave(Snapshot snapshot, List<Node> leaving, ClusterHosts hosts) throws IOException {
+        for (Node node : leaving) {
             if (attempt(snapshot, node, () -> finishLeaving(snapshot, node, hosts))) {
                 return true;
             }

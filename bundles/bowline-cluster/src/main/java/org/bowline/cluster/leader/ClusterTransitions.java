@@ -98,8 +98,11 @@ record ClusterTransitions(Cluster cluster, GroupView view, ClusterHosts hosts) {
      * Who may leave now, the first of them first: any worker; a control-plane node as soon as nobody is about to take
      * its place, or at once if it cannot be reached, and never the last that came up: what it holds would be gone. One
      * that failed before goes last.
+     *
+     * @param atOnce whether nodes start without being admitted. Then it is enough that another control-plane node
+     *     decides and has begun its role: its pods may wait for those of the node that leaves
      */
-    List<Node> leaving() {
+    List<Node> leaving(boolean atOnce) {
         List<Node> leaders = cluster.nodes().stream()
                 .filter(node -> node.role() == NodeRole.CONTROL_PLANE)
                 .toList();
@@ -108,7 +111,12 @@ record ClusterTransitions(Cluster cluster, GroupView view, ClusterHosts hosts) {
                 .map(Node::host)
                 .toList();
         boolean othersRun = up.stream().anyMatch(host -> hosts.reachable(host) && hosts.runs(host, cluster.id()));
-        boolean replaceable = othersRun && leaders.stream().noneMatch(this::isComing);
+        boolean othersDecide = leaders.stream()
+                .filter(node -> node.leads() && view.voters().contains(node.host()))
+                .anyMatch(node -> hosts.reachable(node.host())
+                        && hosts.role(cluster, node).isPresent());
+        boolean replaceable =
+                atOnce ? othersDecide : othersRun && leaders.stream().noneMatch(this::isComing);
         return stage(Stage.LEAVING)
                 .filter(node ->
                         node.role() == NodeRole.WORKER || (hosts.reachable(node.host()) ? replaceable : !up.isEmpty()))

@@ -39,7 +39,8 @@ public final class RollingUpgrade {
         // A version whose upgrade never ended is nothing to go back to.
         Provider previous =
                 interrupted.map(host -> cluster.upgrade().previous()).orElse(cluster.provider());
-        UpgradeProgress progress = new UpgradeProgress(target.equals(previous) ? null : previous, steps, List.of());
+        boolean undoing = target.equals(previous);
+        UpgradeProgress progress = new UpgradeProgress(undoing ? null : previous, steps, List.of(), undoing);
         return nextTurn(cluster.with(target, progress), reachable);
     }
 
@@ -56,14 +57,16 @@ public final class RollingUpgrade {
                 reachable.test(host) && cluster.node(host).flatMap(states).equals(Optional.of(state));
         List<Step> steps = new ArrayList<>(cluster.upgrade().steps());
         List<HostId> done = new ArrayList<>(cluster.upgrade().done());
+        boolean undoing = cluster.upgrade().undoing();
         cluster.upgrading()
-                .filter(host -> is.test(host, RoleState.State.RUNNING))
+                .filter(host ->
+                        is.test(host, RoleState.State.RUNNING) || undoing && is.test(host, RoleState.State.FAILED))
                 .ifPresent(host -> {
                     steps.removeIf(step -> step.host().equals(host));
                     done.add(host);
                 });
         for (HostId host : cluster.upgrade().done()) {
-            if (is.test(host, RoleState.State.FAILED)) {
+            if (!undoing && is.test(host, RoleState.State.FAILED)) {
                 done.remove(host);
                 steps.add(0, new Step(host, cluster.provider()));
             }
@@ -71,7 +74,7 @@ public final class RollingUpgrade {
         return nextTurn(
                 cluster.with(
                         cluster.provider(),
-                        new UpgradeProgress(cluster.upgrade().previous(), steps, done)),
+                        new UpgradeProgress(cluster.upgrade().previous(), steps, done, undoing)),
                 reachable);
     }
 
