@@ -23,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Settings of the group and of single hosts, on packed agents. The tests run in order. */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
-class SettingsIT {
+class SettingsSlowIT {
     private static final Duration SOON = Site.SOON;
     private static final String NTP = "/config/bowline.ntp";
     private static final String HOST = "/config/bowline.host";
