@@ -237,6 +237,11 @@ public final class VirtualNetwork implements AutoCloseable {
     @Override
     public void close() throws IOException {
         List<String> commands = new ArrayList<>();
+        for (String card : lines("ip -br link show type veth")) {
+            if (card.startsWith(PREFIX)) { // a namespace outlives its name while sockets linger, and its cards with it
+                commands.add("ip link del " + card.split("[@ ]")[0]);
+            }
+        }
         for (String namespace : lines("ip netns list")) {
             if (namespace.startsWith(PREFIX)) {
                 commands.add("ip netns del " + namespace.split(" ")[0]);
