@@ -211,7 +211,10 @@ class ContainersNetnsIT {
         site.podman(beta, "exec", "--user=0", id(beta, "db"), "/bin/busybox", "chmod", "0", "/www");
         site.podman(alpha, "pod", "stop", "--all"); // as a reboot leaves it
 
-        awaitNode(beta, "/reason", "db/db was stopped, because its liveness probe fails");
+        awaitNode(beta, "/reason", "db/db ended with exit code 1: httpd: can't change directory");
+        assertThat(beta.base().resolve("log/bowline.log"))
+                .content()
+                .contains("db/db was stopped, because its liveness probe fails");
         awaitNode(gamma, "/facts/hello", "running, 1 restart");
         TestImages other = new TestImages();
         other.list("example.org/hello:1", other.image("amd64", TestImages.layer(100, 2)));
