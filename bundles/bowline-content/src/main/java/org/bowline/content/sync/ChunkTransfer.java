@@ -57,6 +57,7 @@ final class ChunkTransfer {
     private final Set<HostId> passedOver = new HashSet<>(); // in the chain
     private final Set<HostId> lacking = new HashSet<>();
     private @Nullable HostId next; // the source that the last download ended for
+    private int silentSources; // that were left without proof of a faster one
     private Duration waited = Duration.ZERO; // in vain, in the downloads before
 
     ChunkTransfer(
@@ -200,7 +201,10 @@ final class ChunkTransfer {
         Optional<HostId> alternative = chain.alternativeTo(source);
         Optional<HostId> faster = alternative.flatMap(detector::check);
         Duration silence = detector.silence();
-        if (faster.isPresent() || silence.compareTo(MAX_SILENCE) > 0 && alternative.isPresent()) {
+        // If one source after the other is silent, the hosts are overloaded, and each change costs a handshake more.
+        boolean silent = silence.compareTo(MAX_SILENCE.multipliedBy(1 + silentSources)) > 0;
+        if (faster.isPresent() || silent && alternative.isPresent()) {
+            silentSources += faster.isEmpty() ? 1 : 0;
             if (silence.compareTo(STALL) > 0) {
                 sources.stalled(source, silence);
             } else {

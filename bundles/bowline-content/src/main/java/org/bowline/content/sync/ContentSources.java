@@ -49,6 +49,7 @@ final class ContentSources {
     private static final Duration WRONG_BYTES_PAUSE = Duration.ofMinutes(5);
     private static final Duration FAR = Duration.ofMillis(12); // there and back; a LAN takes less than 1 ms
     private static final int PINGS = 10; // a busy host answers some of them late
+    private static final Duration MAX_PINGING = Duration.ofSeconds(1); // no bytes come meanwhile
     private static final Duration DISTANCE_VALID = Duration.ofMinutes(1);
     private static final Duration PROBE_VALID = Duration.ofMinutes(5);
     private static final Duration MAX_IDLE = Duration.ofSeconds(10);
@@ -172,12 +173,28 @@ final class ContentSources {
         if (known != null && System.nanoTime() - known.at() < DISTANCE_VALID.toNanos()) {
             return known.far();
         }
-        boolean far = true;
-        for (int i = 0; i < PINGS && far; i++) {
-            far = client.ping().compareTo(FAR) >= 0;
-        }
+        List<Duration> pings = new ArrayList<>();
+        long end = System.nanoTime() + MAX_PINGING.toNanos();
+        do {
+            pings.add(client.ping());
+            Collections.sort(pings);
+        } while (pings.size() < PINGS && pings.get(0).compareTo(FAR) >= 0 && System.nanoTime() - end < 0);
+        boolean far = isDistance(pings);
         distances.put(client.peer(), new Distance(far, System.nanoTime()));
         return far;
+    }
+
+    /**
+     * Distance delays all pings alike, and overloaded hosts each by another time. They must not be mistaken for it: the
+     * handshakes of more channels would overload them further.
+     *
+     * @param pings sorted
+     */
+    static boolean isDistance(List<Duration> pings) {
+        long shortest = pings.get(0).toNanos();
+        return pings.size() >= PINGS / 2
+                && shortest >= FAR.toNanos()
+                && pings.get(pings.size() / 2).toNanos() <= shortest * 3 / 2;
     }
 
     /** A probe of that host has shown that it gives no more than about this rate. */
