@@ -144,7 +144,7 @@ public final class ContainerDriver implements RoleDriver {
         KubernetesManifest manifest = manifest(Optional.of(planned.content()), planned.images(), self);
         List<Pod> mine = manifest.pods(self, planned.nodes());
         List<Pod> before = planned.replaces().isEmpty() ? List.of() : pods.current();
-        HostCheck check = new HostCheck(podman, images, registry(), self.address());
+        PodPreflight check = new PodPreflight(podman, images, registry(), self.address());
         return new Preflight(
                 mine.isEmpty()
                         ? "No pod"

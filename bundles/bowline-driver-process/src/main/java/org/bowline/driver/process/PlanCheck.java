@@ -20,7 +20,7 @@ import org.bowline.driver.process.provider.UpgradeRule;
  *
  * @param running the provider whose process runs here; during an upgrade it is not always the one that a plan replaces
  */
-record PlanCheck(ProviderStore providers, HostCheck host, Optional<Digest> running) {
+record PlanCheck(ProviderStore providers, NeedsCheck host, Optional<Digest> running) {
     Preflight check(Placement planned) throws IOException {
         Provider next = providers
                 .find(planned.content())
@@ -28,7 +28,7 @@ record PlanCheck(ProviderStore providers, HostCheck host, Optional<Digest> runni
                         new RefusedException(Refusal.CONTENT_NOT_HERE, "The provider has not reached this host yet"));
         Needs needs = next.needs(planned.self().role());
         List<Reason> missing = new ArrayList<>(host.missing(needs));
-        missing.addAll(HostCheck.taken(newPorts(needs, planned), planned.self().address()));
+        missing.addAll(NeedsCheck.taken(newPorts(needs, planned), planned.self().address()));
         List<String> warnings = new ArrayList<>();
         if (planned.replaces().isPresent()) {
             providers

@@ -116,7 +116,7 @@ public final class ProcessDriver implements RoleDriver {
 
     @Override
     public Preflight check(Placement planned) throws IOException {
-        HostCheck host = new HostCheck(images.stream().findFirst(), Path.of("/proc/net"));
+        NeedsCheck host = new NeedsCheck(images.stream().findFirst(), Path.of("/proc/net"));
         return new PlanCheck(providers, host, supervisor.runningContent()).check(planned);
     }
 

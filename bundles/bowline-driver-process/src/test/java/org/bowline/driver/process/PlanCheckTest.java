@@ -155,6 +155,6 @@ class PlanCheckTest {
         Files.writeString(data.resolve(table), line.replace("Z", "0".repeat(32)) + "\n");
         Needs needs = new Needs(List.of(), List.of(), List.of(), List.of(Needs.DEFAULT_ROUTE));
 
-        assertThat(new HostCheck(Optional.empty(), data).missing(needs)).hasSize(isDefault ? 0 : 1);
+        assertThat(new NeedsCheck(Optional.empty(), data).missing(needs)).hasSize(isDefault ? 0 : 1);
     }
 }

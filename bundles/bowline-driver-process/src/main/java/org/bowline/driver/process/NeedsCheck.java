@@ -18,7 +18,7 @@ import org.bowline.driver.process.provider.Needs;
 import org.bowline.driver.process.run.PreparedCommand;
 
 /** Compares what a role needs with what this host has. Changes nothing, and starts no program. */
-final class HostCheck {
+final class NeedsCheck {
     private static final String UDP = "/udp";
 
     // Lines of /proc/net/route and ipv6_route. Linux lists a default route through lo that rejects everything.
@@ -32,7 +32,7 @@ final class HostCheck {
      * @param images empty while their module is away
      * @param network the folder {@code /proc/net}
      */
-    HostCheck(Optional<Images> images, Path network) {
+    NeedsCheck(Optional<Images> images, Path network) {
         this.images = images;
         this.network = network;
     }

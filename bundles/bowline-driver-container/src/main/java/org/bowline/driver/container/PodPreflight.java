@@ -21,7 +21,7 @@ import org.bowline.driver.container.podman.NodePods;
 import org.bowline.driver.container.podman.Podman;
 
 /** Finds out for a plan what this host lacks to run its pods. Changes nothing; waits for the disk and for podman. */
-record HostCheck(Podman podman, Images images, Optional<ImageRegistry.View> registry, String address) {
+record PodPreflight(Podman podman, Images images, Optional<ImageRegistry.View> registry, String address) {
     private static final Pattern TOO_OLD = Pattern.compile("([0-3]\\.|4\\.[0-2]\\.).*");
     private static final List<String> FOLDERS = List.of(
             "/usr/sbin",
