@@ -102,6 +102,17 @@ public final class ClusterChangeCommands {
         }
     }
 
+    /** The base of the commands that name one node. */
+    abstract static class OneNodeCommand extends ClusterChangeCommand {
+        @Argument(name = "host", description = "Its name, address or id.", multiValued = true, valueToShowInHelp = "")
+        @Completion(Completers.NodeName.class)
+        List<String> words = List.of();
+
+        final HostRow node() throws Exception {
+            return hosts().named(required(words, "host"));
+        }
+    }
+
     /** {@code cluster:create}: makes a cluster of linked hosts, or of this one alone. */
     @Service
     @Command(
@@ -175,14 +186,10 @@ public final class ClusterChangeCommands {
     /** {@code cluster:remove}: scales down by one host, also by one that will not return. */
     @Service
     @Command(scope = "cluster", name = "remove", description = "Takes a host out of the cluster; it stays linked.")
-    public static final class RemoveNodeCommand extends ClusterChangeCommand {
-        @Argument(name = "host", description = "Its name, address or id.", multiValued = true, valueToShowInHelp = "")
-        @Completion(Completers.NodeName.class)
-        List<String> words = List.of();
-
+    public static final class RemoveNodeCommand extends OneNodeCommand {
         @Override
         protected int run(CommandOutput out) throws Exception {
-            HostRow host = hosts().named(required(words, "host"));
+            HostRow host = node();
             return order(
                     out,
                     new ClusterChange.Remove(host.id()),
@@ -267,14 +274,10 @@ public final class ClusterChangeCommands {
     /** {@code cluster:restart}: one node ends what it runs and starts it again. */
     @Service
     @Command(scope = "cluster", name = "restart", description = "Restarts what one node runs; its data stays.")
-    public static final class RestartNodeCommand extends ClusterChangeCommand {
-        @Argument(name = "host", description = "Its name, address or id.", multiValued = true, valueToShowInHelp = "")
-        @Completion(Completers.NodeName.class)
-        List<String> words = List.of();
-
+    public static final class RestartNodeCommand extends OneNodeCommand {
         @Override
         protected int run(CommandOutput out) throws Exception {
-            HostRow host = hosts().named(required(words, "host"));
+            HostRow host = node();
             return order(
                     out,
                     new ClusterChange.Restart(host.id()),

@@ -44,6 +44,7 @@ public final class NodeCommands {
     @Service
     @Command(scope = "cluster", name = "logs", description = "Prints what the programs of a node have written.")
     public static final class LogsCommand extends NodeCommand {
+        /** A node answers at once and does not announce new lines, so following means asking again. */
         private static final Duration POLL_PAUSE = Duration.ofMillis(500);
 
         @Option(name = "-n", aliases = "--lines", description = "How many of the last lines, up to 1000.")
