@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.Executors;
 import java.util.concurrent.TimeoutException;
 import org.bowline.base.installer.FallbackSet;
 import org.bowline.base.installer.FeatureVersions;
@@ -22,6 +23,7 @@ final class FeatureInstaller {
 
     private static final String OURS = "bowline-";
     private static final Duration OFTEN = Duration.ofMillis(100);
+    private static final Duration SECOND_TRY = Duration.ofSeconds(60);
 
     private final InstalledFeatures karaf;
     private final FeatureServiceCalls calls;
@@ -144,6 +146,17 @@ final class FeatureInstaller {
                 return wrong;
             }
             time.pause(OFTEN);
+        }
+    }
+
+    /** Gives the bundles that did not resolve when the agent started a second try. */
+    void startUnresolved() throws InterruptedException {
+        try {
+            calls.within(SECOND_TRY, Executors.callable(karaf::startUnresolved));
+        } catch (InterruptedException e) {
+            throw e;
+        } catch (Exception e) { // whoever looks at the modules next finds what is missing
+            LOG.warn("A bundle that was not resolved could not be started", e);
         }
     }
 

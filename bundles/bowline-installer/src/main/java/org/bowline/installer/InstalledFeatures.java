@@ -38,6 +38,13 @@ interface InstalledFeatures {
      */
     void restart(Set<String> names);
 
+    /**
+     * Starts the bundles that should run and are not resolved; waits for their activation. At its first start Karaf's
+     * features service refills its table of regions while the framework starts bundles, and a bundle that is resolved
+     * in that moment sees no packages. Neither of them tries again.
+     */
+    void startUnresolved();
+
     /** Whether the agent has started all that it starts at its start. */
     boolean started();
 

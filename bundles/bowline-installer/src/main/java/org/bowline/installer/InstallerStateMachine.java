@@ -108,6 +108,7 @@ final class InstallerStateMachine {
     private void recover(String id, Properties file) throws RestartRequiredException, InterruptedException {
         InstallerState found = start.recall(id, file);
         if (karaf.started()) {
+            changes.startUnresolved();
             boolean cutOff = found.phase().open() && found.order().equals(id);
             FeatureVersions ordered = cutOff ? InstallRequest.read(file).features() : FeatureVersions.NONE;
             InstallerState now = write(found.with(changes.installed(known(found).and(ordered))));

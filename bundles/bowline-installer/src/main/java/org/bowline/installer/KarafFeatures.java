@@ -19,8 +19,10 @@ import org.apache.karaf.features.Repository;
 import org.bowline.base.installer.FeatureVersions;
 import org.osgi.framework.Bundle;
 import org.osgi.framework.BundleContext;
+import org.osgi.framework.BundleException;
 import org.osgi.framework.Constants;
 import org.osgi.framework.ServiceReference;
+import org.osgi.framework.startlevel.BundleStartLevel;
 import org.osgi.framework.startlevel.FrameworkStartLevel;
 import org.osgi.service.cm.Configuration;
 import org.osgi.service.cm.ConfigurationAdmin;
@@ -236,6 +238,21 @@ final class KarafFeatures implements InstalledFeatures {
                 .orElse("");
         return new ComponentSnapshot.ComponentStatus(
                 configurations.stream().anyMatch(each -> (each.state & WORKS) != 0), failure);
+    }
+
+    @Override
+    public void startUnresolved() {
+        for (Bundle bundle : context.getBundles()) {
+            if (bundle.getState() == Bundle.INSTALLED
+                    && bundle.adapt(BundleStartLevel.class).isPersistentlyStarted()) {
+                try {
+                    bundle.start(Bundle.START_TRANSIENT);
+                    LOG.info("{} has started at the second try", bundle.getSymbolicName());
+                } catch (BundleException e) {
+                    LOG.warn("{} does not start at the second try either", bundle.getSymbolicName(), e);
+                }
+            }
+        }
     }
 
     @Override

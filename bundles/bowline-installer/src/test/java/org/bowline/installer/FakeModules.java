@@ -21,6 +21,9 @@ final class FakeModules implements InstalledFeatures {
     /** Bundles whose files the disk lost. */
     final Set<String> lost = new HashSet<>();
 
+    /** Bundles that did not resolve when the agent started, and would now. */
+    final Set<String> unresolved = new HashSet<>();
+
     final Set<String> unsatisfied = new HashSet<>();
     final Set<String> repositories = new TreeSet<>();
     final List<String> calls = new ArrayList<>();
@@ -106,7 +109,7 @@ final class FakeModules implements InstalledFeatures {
             if (lost.contains(name)) {
                 return;
             }
-            boolean active = !stopped.contains(name) && !name.equals(stopping);
+            boolean active = !stopped.contains(name) && !unresolved.contains(name) && !name.equals(stopping);
             String other = name.equals(stopping) ? ComponentSnapshot.STOPPING : "not started";
             bundles.add(new ComponentSnapshot.BundleStatus(name, version, active, active ? "active" : other));
             if (active) {
@@ -128,6 +131,11 @@ final class FakeModules implements InstalledFeatures {
     @Override
     public void restart(Set<String> names) {
         restarted.add(String.join(" ", new TreeSet<>(names)));
+    }
+
+    @Override
+    public void startUnresolved() {
+        unresolved.clear();
     }
 
     @Override

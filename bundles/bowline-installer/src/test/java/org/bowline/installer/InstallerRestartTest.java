@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Properties;
+import java.util.Set;
 import org.bowline.base.installer.FeatureVersions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -24,6 +25,17 @@ class InstallerRestartTest extends InstallerFixture {
 
         assertThat(karaf.features).containsEntry("bowline-a", "2");
         assertThat(state()).containsEntry("phase", "watched").containsEntry("features", NEW);
+    }
+
+    @Test
+    void aBundleThatDidNotResolveAtTheStartGetsASecondTry() throws Exception {
+        commit("1", NEW, "");
+        karaf.unresolved.add("org.bowline.b");
+
+        restart();
+
+        assertThat(karaf.look(Set.of()).active(Set.of()).versions()).containsKey("org.bowline.b");
+        assertThat(kills).isZero();
     }
 
     @Test

@@ -24,6 +24,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.inject.Inject;
 import org.apache.karaf.features.FeaturesService;
+import org.junit.Before;
 import org.junit.Test;
 import org.junit.runner.RunWith;
 import org.ops4j.pax.exam.Configuration;
@@ -73,6 +74,12 @@ public class ModuleReplacementIT {
     @Configuration
     public Option[] packedAgent() {
         return PackedKaraf.packed();
+    }
+
+    /** A test may begin while the agent still starts. */
+    @Before
+    public void agentHasStarted() throws InterruptedException {
+        awaitAllSatisfied();
     }
 
     @Test
