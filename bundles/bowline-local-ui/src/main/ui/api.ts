@@ -26,6 +26,8 @@ export type {
   ImageRegistryMirror as Mirror,
   ImageRegistryView as RegistryView,
   ImagesImageSharing as ImageSharing,
+  JoinTokensCreated as NewJoinToken,
+  JoinTokensRow as JoinToken,
   LeaderChallenge as Challenge,
   LeaderJoining as Joining,
   LeaderView as Leader,

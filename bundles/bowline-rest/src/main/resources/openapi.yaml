@@ -1027,6 +1027,61 @@ paths:
       responses:
         '200': {description: What was found., content: {application/json: {schema: {$ref: '#/components/schemas/AuditVerdict'}}}}
         default: {$ref: '#/components/responses/Problem'}
+  /join-tokens:
+    get:
+      summary: The join tokens of the group, without their secrets.
+      operationId: listJoinTokens
+      x-bowline-role: admin
+      responses:
+        '200':
+          description: All that were not revoked.
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [items]
+                properties:
+                  items: {type: array, items: {$ref: '#/components/schemas/JoinToken'}}
+        default: {$ref: '#/components/responses/Problem'}
+    post:
+      summary: Creates a join token; its secret is shown only this once. A host that is on its own leads from then on.
+      operationId: createJoinToken
+      x-bowline-role: admin
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              required: [name, hours, uses]
+              properties:
+                name: {type: string, pattern: '^[a-z0-9][a-z0-9-]{0,31}$'}
+                hours: {type: integer, minimum: 1, maximum: 8784, description: How long it is valid.}
+                uses: {type: integer, minimum: 1, maximum: 1000, description: How many hosts it can link.}
+      responses:
+        '201':
+          description: Created.
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [name, expiresAt, uses, yaml]
+                properties:
+                  name: {type: string}
+                  expiresAt: {type: string, format: date-time}
+                  uses: {type: integer}
+                  yaml: {type: string, description: The lines to add to the bowline.yaml of each new host.}
+        default: {$ref: '#/components/responses/Problem'}
+  /join-tokens/{name}:
+    parameters:
+      - {name: name, in: path, required: true, schema: {type: string}}
+    delete:
+      summary: Revokes a join token. The hosts that it has linked stay linked.
+      operationId: revokeJoinToken
+      x-bowline-role: admin
+      responses:
+        '204': {description: Revoked.}
+        default: {$ref: '#/components/responses/Problem'}
   /group/aside:
     get:
       summary: What this host alone held of a group when it followed the takeover of it.
@@ -1306,6 +1361,16 @@ components:
         addresses: {type: array, items: {type: string}}
         expiresAt: {type: string, format: date-time}
         leftSeconds: {type: number}
+    JoinToken:
+      type: object
+      required: [name, createdBy, expiresAt, uses, usesLeft, state]
+      properties:
+        name: {type: string}
+        createdBy: {type: string}
+        expiresAt: {type: string, format: date-time}
+        uses: {type: integer}
+        usesLeft: {type: integer}
+        state: {enum: [valid, used-up, expired, not-yet-valid]}
     Leader:
       type: object
       required: [leading, token, cannotStart, cannotStop, cannotTakeOver, challenge, joining]

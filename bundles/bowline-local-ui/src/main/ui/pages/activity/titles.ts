@@ -21,6 +21,8 @@ const TITLES: Record<string, string> = {
   'group.follow': 'Takeover followed',
   'host.addresses': 'Change of addresses',
   'host.moved': 'Host moved',
+  'join-token.create': 'Join token created',
+  'join-token.revoke': 'Join token revoked',
   'leader.challenged': 'Taken over by another host',
   'leader.start': 'Generate token',
   'leader.stop': 'Stop token generation',

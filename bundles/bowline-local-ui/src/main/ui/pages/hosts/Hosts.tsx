@@ -6,6 +6,7 @@ import { Challenged } from './Challenged';
 import { UnlinkThisHost } from './HostActions';
 import { HostTable } from './HostTable';
 import { JoiningNow } from './JoiningNow';
+import { JoinTokensButton } from './JoinTokens';
 import { LeaderLost } from './LeaderLost';
 import { LinkDialog } from './LinkDialog';
 import { PastLinks } from './PastLinks';
@@ -39,6 +40,11 @@ export function Hosts() {
           </p>
         </div>
         {where === 'follower' && <UnlinkButton />}
+        {where === 'leader' && (
+          <div class="head-actions">
+            <JoinTokensButton />
+          </div>
+        )}
       </div>
       {where === 'standalone' && <Standalone onLink={() => setLinking(true)} />}
       {where !== 'standalone' && <LeaderLost onFind={() => setLinking(true)} />}

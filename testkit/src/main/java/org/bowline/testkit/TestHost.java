@@ -3,11 +3,13 @@ package org.bowline.testkit;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
 import org.bowline.api.identity.DeploymentMode;
 import org.bowline.api.identity.Endpoint;
 import org.bowline.api.identity.Host;
 import org.bowline.api.identity.HostFacts;
+import org.bowline.api.identity.JoinConfig;
 
 /** A host with the facts and the directory that a test chooses. Facts may change on the way. */
 public final class TestHost implements Host {
@@ -15,6 +17,7 @@ public final class TestHost implements Host {
     private final String given;
     private final String bootId = UUID.randomUUID().toString();
     private volatile HostFacts facts;
+    private volatile Optional<JoinConfig> join = Optional.empty();
 
     public TestHost(Path data, HostFacts facts) {
         this.data = data;
@@ -45,6 +48,21 @@ public final class TestHost implements Host {
     /** Changes what the host says of itself from now on. */
     public void describe(HostFacts next) {
         facts = next;
+    }
+
+    /** Puts that join token into its file. */
+    public void joinBy(JoinConfig config) {
+        join = Optional.of(config);
+    }
+
+    @Override
+    public Optional<JoinConfig> join() {
+        return join;
+    }
+
+    @Override
+    public void joined() {
+        join = Optional.empty();
     }
 
     @Override

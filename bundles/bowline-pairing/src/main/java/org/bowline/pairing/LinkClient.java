@@ -272,7 +272,7 @@ final class LinkClient implements Closeable {
         Optional<Member> self = invitation.members().stream()
                 .filter(member -> member.id().equals(services.self()))
                 .findFirst();
-        boolean fits = invitation.groupId().equals(token.group())
+        boolean fits = (token.isJoinToken() || invitation.groupId().equals(token.group()))
                 && invitation.voters().contains(token.issuer())
                 && !invitation.voters().contains(services.self())
                 && self.filter(member -> member.link() == invitation.link()).isPresent()

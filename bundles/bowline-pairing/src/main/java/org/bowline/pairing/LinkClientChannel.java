@@ -29,7 +29,7 @@ final class LinkClientChannel implements Closeable {
         this.token = token;
         this.endpoint = channel.remote();
         this.stream = new PairingChannel(channel);
-        this.mac = new PasswordProof(token, services.ownKey(), channel.peerKey());
+        this.mac = new PasswordProof(token.group(), token.otp(), services.ownKey(), channel.peerKey());
     }
 
     /**
@@ -59,7 +59,12 @@ final class LinkClientChannel implements Closeable {
         byte[] nonce = new byte[32];
         RANDOM.nextBytes(nonce);
         PairingMessages.Hello hello = new PairingMessages.Hello(
-                token.id(), token.group(), nonce, services.host().facts(), looking);
+                token.id(),
+                token.group(),
+                nonce,
+                services.host().facts(),
+                looking,
+                token.isJoinToken() ? token.otp() : null);
         stream.send("hello", hello, mac);
         PairingMessages.Welcome welcome = proven("welcome", PairingMessages.Welcome.class);
         if (welcome.facts() == null || welcome.group() == null) {

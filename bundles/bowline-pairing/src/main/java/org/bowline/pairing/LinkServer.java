@@ -11,6 +11,8 @@ import org.bowline.api.Reason;
 import org.bowline.api.Refusal;
 import org.bowline.api.RefusedException;
 import org.bowline.api.audit.AuditEvent;
+import org.bowline.api.group.Attempt;
+import org.bowline.api.group.Commit;
 import org.bowline.api.group.Group;
 import org.bowline.api.group.GroupView;
 import org.bowline.api.group.Invitation;
@@ -21,6 +23,7 @@ import org.bowline.api.identity.HostId;
 import org.bowline.api.pairing.LinkPreview.Check;
 import org.bowline.api.transport.Channel;
 import org.bowline.pairing.TokenIssuer.IssuedToken;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -41,6 +44,7 @@ final class LinkServer {
     private final PairingServices services;
     private final LinkEligibility eligibility;
     private final TokenIssuer tokens;
+    private final JoinTokenStore joinTokens;
     private final ProofRateLimiter throttle;
     private final MemberAdmission admission;
     private final IncomingLinks incoming;
@@ -58,6 +62,7 @@ final class LinkServer {
         this.services = services;
         this.eligibility = eligibility;
         this.tokens = tokens;
+        this.joinTokens = new JoinTokenStore(services);
         this.throttle = new ProofRateLimiter(services.nanos());
         this.admission = admission;
         this.incoming = incoming;
@@ -79,20 +84,18 @@ final class LinkServer {
         }
     }
 
-    private static RefusedException unknown() {
-        return new RefusedException(Refusal.TOKEN_UNKNOWN, "It was made before the leader's restart, or is long dead");
-    }
-
     /** One exchange with one host. */
     private final class Exchange {
         private final PairingChannel stream;
         private final PairingMessages.Hello hello;
+        private final byte @Nullable [] secret; // of a join token
         private final String source;
         private final HostId peer;
 
         Exchange(PairingChannel stream, PairingMessages.Hello hello, String source) {
             this.stream = stream;
             this.hello = hello;
+            this.secret = hello.secret();
             this.source = source;
             this.peer = stream.channel().peer();
         }
@@ -101,24 +104,18 @@ final class LinkServer {
             if (!throttle.allows(source, peer)) {
                 throw new RefusedException(Refusal.PAIRING_THROTTLED, "Too many failed proofs from " + source);
             }
-            Optional<IssuedToken> found = tokens.find(hello.token());
-            if (found.isEmpty()) {
-                throttle.failed(source, peer); // whoever invents tokens is no better than a guesser
-            }
-            IssuedToken issued = found.orElseThrow(LinkServer::unknown);
-            PasswordProof mac =
-                    new PasswordProof(issued.token(), stream.channel().peerKey(), services.ownKey());
+            PasswordProof mac = proof();
             requireProof(first, mac);
             requireAdmitting();
-            requireUsable(issued);
+            Duration left = secret == null ? requireUsable() : joinTokens.left(hello.token(), secret, peer);
             String name = hello.facts().name();
             if (hello.looking()) {
-                incoming.previewed(peer, name, source, welcome(issued, mac));
+                incoming.previewed(peer, name, source, welcome(left, mac));
                 return;
             }
             incoming.begun(peer, name, source);
             try {
-                link(issued, mac);
+                link(left, mac);
             } catch (RefusedException e) {
                 incoming.failed(peer, e.reason());
                 throw e;
@@ -129,11 +126,33 @@ final class LinkServer {
             }
         }
 
-        /** A preview is not recorded, unless its proof does not hold. */
+        /** The proof for the token that the host names; refused if there is no such token. */
+        private PasswordProof proof() throws RefusedException {
+            byte[] peerKey = stream.channel().peerKey();
+            try {
+                if (secret != null) {
+                    joinTokens.find(hello.token(), secret);
+                    return new PasswordProof(PairingToken.ANY_GROUP, secret, peerKey, services.ownKey());
+                }
+                PairingToken token = issued().token();
+                return new PasswordProof(token.group(), token.otp(), peerKey, services.ownKey());
+            } catch (RefusedException e) {
+                throttle.failed(source, peer); // whoever invents tokens is no better than a guesser
+                throw e;
+            }
+        }
+
+        private IssuedToken issued() throws RefusedException {
+            return tokens.find(hello.token())
+                    .orElseThrow(() -> new RefusedException(
+                            Refusal.TOKEN_UNKNOWN, "It was made before the leader's restart, or is long dead"));
+        }
+
+        /** A preview with a pairing token is not recorded, unless its proof does not hold. */
         void record(IOException why) {
             AuditEvent event = AuditEvent.failed(PairingServices.actor(peer), "link.admit", source, why);
             LOG.info("{} was not admitted: {} {}", source, event.cause(), event.detail());
-            if (!hello.looking() || event.cause().equals(Refusal.TOKEN_REFUSED.code())) {
+            if (!hello.looking() || secret != null || event.cause().equals(Refusal.TOKEN_REFUSED.code())) {
                 services.audit().record(event);
             }
         }
@@ -152,7 +171,9 @@ final class LinkServer {
             }
         }
 
-        private void requireUsable(IssuedToken issued) throws RefusedException {
+        /** Returns how long the pairing token still lives. */
+        private Duration requireUsable() throws RefusedException {
+            IssuedToken issued = issued();
             long ago = Duration.ofNanos(services.nanos().getAsLong() - issued.diedNanos())
                     .toSeconds();
             switch (issued.state()) {
@@ -171,9 +192,10 @@ final class LinkServer {
                     }
                 }
             }
+            return tokens.left(issued);
         }
 
-        private List<Check> welcome(IssuedToken issued, PasswordProof mac) throws IOException {
+        private List<Check> welcome(Duration left, PasswordProof mac) throws IOException {
             GroupView view = services.group().view();
             HostFacts own = services.host().facts();
             List<Check> checks = new ArrayList<>(LinkRules.checks(own, hello.facts()));
@@ -194,7 +216,7 @@ final class LinkServer {
                             own,
                             view.id(),
                             view.members().size(),
-                            tokens.left(issued).toMillis(),
+                            left.toMillis(),
                             checks.stream().map(PairingMessages.Outcome::of).toList()),
                     mac);
             return checks;
@@ -213,8 +235,8 @@ final class LinkServer {
                     Refusal.HOST_COPIED);
         }
 
-        private void link(IssuedToken issued, PasswordProof mac) throws IOException {
-            List<Check> checks = welcome(issued, mac);
+        private void link(Duration left, PasswordProof mac) throws IOException {
+            List<Check> checks = welcome(left, mac);
             incoming.checked(peer, checks);
             for (Check check : checks) {
                 RefusedException.throwIf(check.failed());
@@ -228,16 +250,22 @@ final class LinkServer {
             }
             stream.send("admitted", new PairingMessages.Admitted(invitation), mac);
             LOG.info("{} ({}) was admitted, and is to confirm", hello.facts().name(), peer);
-            String detail = hello.facts().name() + " at " + source + " was admitted";
+            String detail = hello.facts().name() + " at " + source + " was admitted"
+                    + (secret == null ? "" : " by the join token " + hello.token());
             services.audit().record(AuditEvent.done(PairingServices.actor(peer), "link.admit", peer.value(), detail));
         }
 
         /** Uses the token and admits the host, or finds the membership whose answer was lost. */
         private Invitation membership(PairingMessages.Prove prove) throws IOException {
-            if (tokens.use(hello.token(), peer)) {
-                return admission.admit(peer, stream.channel().peerKey(), hello.facts(), prove.offers());
+            byte[] key = stream.channel().peerKey();
+            if (secret != null) {
+                Attempt<Optional<Commit>> use = () -> Optional.of(joinTokens.use(hello.token(), secret, peer));
+                return admission.admit(peer, key, hello.facts(), prove.offers(), use);
             }
-            requireUsable(tokens.find(hello.token()).orElseThrow(LinkServer::unknown));
+            if (tokens.use(hello.token(), peer)) {
+                return admission.admit(peer, key, hello.facts(), prove.offers(), Optional::empty);
+            }
+            requireUsable();
             Group group = services.group();
             boolean waits = group.view().member(peer).isPresent()
                     && group.slice(PairingSliceValue.SLICE, PairingSliceValue.class)

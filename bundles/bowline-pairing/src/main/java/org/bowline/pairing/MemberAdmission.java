@@ -1,6 +1,7 @@
 package org.bowline.pairing;
 
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
@@ -48,10 +49,18 @@ final class MemberAdmission {
      *
      * <p>Preconditions: this host still leads, with the very entry that was read; the cluster is as it was, by which it
      * may lead.
+     *
+     * @param tokenUse what the same commit changes and requires, besides the admission
      */
-    Invitation admit(HostId host, byte[] key, HostFacts described, Map<String, byte[]> offers) throws IOException {
+    Invitation admit(
+            HostId host,
+            byte[] key,
+            HostFacts described,
+            Map<String, byte[]> offers,
+            Attempt<Optional<Commit>> tokenUse)
+            throws IOException {
         Member member = new Member(host, Base64.getEncoder().encodeToString(key), described, 0);
-        Attempt.untilFresh(() -> commitAdmission(member));
+        Attempt.untilFresh(() -> commitAdmission(member, tokenUse.run()));
         Invitation invitation = group.invitation(host);
         try {
             accept(host, offers);
@@ -70,7 +79,7 @@ final class MemberAdmission {
         return usage.role(host).flatMap(role -> usage.inUse(host, name));
     }
 
-    private long commitAdmission(Member member) throws IOException {
+    private long commitAdmission(Member member, Optional<Commit> tokenUse) throws IOException {
         HostId self = group.view().self();
         String leader = PairingSliceValue.leader(self);
         Precondition cluster = usage.unchanged();
@@ -78,14 +87,17 @@ final class MemberAdmission {
         Entry<PairingSliceValue> leading = facts.get(leader)
                 .filter(fact -> usage.leaders().orElse(Set.of(self)).contains(self))
                 .orElseThrow(() -> new RefusedException(Refusal.NOT_LEADING, "Token generation was stopped"));
-        return group.commit(new Commit(
-                List.of(
-                        new Change.Admit(member),
-                        facts.put(PairingSliceValue.joining(member.id()), new PairingSliceValue(member.id())),
-                        facts.remove(MovedHost.moved(member.id())),
-                        facts.put(leader, leading.value())),
-                List.of(facts.unchanged(leader, leading), cluster),
-                Actor.SYSTEM));
+        List<Change> changes = new ArrayList<>(List.of(
+                new Change.Admit(member),
+                facts.put(PairingSliceValue.joining(member.id()), new PairingSliceValue(member.id())),
+                facts.remove(MovedHost.moved(member.id())),
+                facts.put(leader, leading.value())));
+        List<Precondition> preconditions = new ArrayList<>(List.of(facts.unchanged(leader, leading), cluster));
+        tokenUse.ifPresent(use -> {
+            changes.addAll(use.changes());
+            preconditions.addAll(use.preconditions());
+        });
+        return group.commit(new Commit(changes, preconditions, Actor.SYSTEM));
     }
 
     private void accept(HostId host, Map<String, byte[]> offers) throws IOException {
@@ -113,7 +125,11 @@ final class MemberAdmission {
         if (facts.get(joining).isEmpty()) {
             return false;
         }
-        group.commit(new Commit(List.of(facts.remove(joining)), List.of(linked(host, link)), Actor.SYSTEM));
+        List<Change> changes = new ArrayList<>(List.of(facts.remove(joining)));
+        facts.all().keySet().stream()
+                .filter(key -> key.startsWith(PairingSliceValue.USE) && key.endsWith("/" + host))
+                .forEach(key -> changes.add(facts.remove(key)));
+        group.commit(new Commit(changes, List.of(linked(host, link)), Actor.SYSTEM));
         return true;
     }
 

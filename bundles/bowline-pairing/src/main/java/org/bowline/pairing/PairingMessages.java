@@ -9,6 +9,7 @@ import org.bowline.api.group.Takeover;
 import org.bowline.api.identity.HostFacts;
 import org.bowline.api.identity.HostId;
 import org.bowline.api.pairing.LinkPreview.Check;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What two hosts say on {@code pair/1}. Fields are only ever added; a reader ignores what it does not know.
@@ -27,11 +28,16 @@ final class PairingMessages {
     /** What every message is in. The body is kept as text, so that the MAC covers exactly what was sent. */
     record Envelope(String kind, String body, byte[] mac) {}
 
-    /** The joining host names a token and itself. */
-    record Hello(String token, String group, byte[] nonce, HostFacts facts, boolean looking) {
+    /**
+     * The joining host names a token and itself.
+     *
+     * @param secret of a join token; null for a pairing token. The leader needs it, because it has only the hash. Every
+     *     member knows that hash, so it cannot serve as the password.
+     */
+    record Hello(String token, String group, byte[] nonce, HostFacts facts, boolean looking, byte @Nullable [] secret) {
         /** The same, of a host with no more endpoints than a member may have. */
         Hello fitting() {
-            return new Hello(token, group, nonce, HostFactsUpdater.fitting(facts), looking);
+            return new Hello(token, group, nonce, HostFactsUpdater.fitting(facts), looking, secret);
         }
     }
 

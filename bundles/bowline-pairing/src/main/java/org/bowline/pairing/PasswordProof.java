@@ -23,11 +23,12 @@ final class PasswordProof {
     private final byte[] leaderKey;
 
     /**
+     * @param group the id of the group, as the token has it
      * @param joiningKey the joining host's public key, DER SubjectPublicKeyInfo, as the handshake proved it
      * @param leaderKey the leader's public key, in the same form
      */
-    PasswordProof(PairingToken token, byte[] joiningKey, byte[] leaderKey) {
-        this.secret = hmac(token.group().getBytes(StandardCharsets.UTF_8), token.otp());
+    PasswordProof(String group, byte[] password, byte[] joiningKey, byte[] leaderKey) {
+        this.secret = hmac(group.getBytes(StandardCharsets.UTF_8), password);
         this.joiningKey = joiningKey.clone();
         this.leaderKey = leaderKey.clone();
     }

@@ -44,7 +44,7 @@ final class TokenCodec {
     private static final Pattern BEGIN = Pattern.compile(String.join(BREAK + "*", "eyJ2Ijo".split("")));
 
     private static final int VERSION = 1;
-    private static final int MAX_ADDRESSES = 4;
+    static final int MAX_ADDRESSES = 4;
 
     private final ObjectMapper json = new ObjectMapper(JsonFactory.builder()
                     .streamReadConstraints(

@@ -256,6 +256,10 @@ public final class TokenPairing implements Pairing, ProtocolHandler {
                 operations);
     }
 
+    PairingServices services() {
+        return services;
+    }
+
     /** The links since the start, the newest first. */
     List<LinkProgress> links() {
         return linkClient.runs();
@@ -270,17 +274,21 @@ public final class TokenPairing implements Pairing, ProtocolHandler {
 
     @Override
     public LinkView.Operation link(String text, Actor actor) throws IOException {
-        LinkView.Operation operation;
         try {
-            PairingToken token = read(text);
-            synchronized (roleLock) {
-                RefusedException.throwIf(linkRunning().or(() -> linkClient.cannotTake(token)));
-                factsUpdater.say(); // what it says must not be older than what it links with
-                operation = linkClient.start(token, actor);
-            }
+            return link(read(text), actor);
         } catch (RefusedException e) {
             services.audit().record(AuditEvent.failed(actor, "link.join", "", e));
             throw e;
+        }
+    }
+
+    /** Starts a link; a refusal is not audited. */
+    LinkView.Operation link(PairingToken token, Actor actor) throws RefusedException {
+        LinkView.Operation operation;
+        synchronized (roleLock) {
+            RefusedException.throwIf(linkRunning().or(() -> linkClient.cannotTake(token)));
+            factsUpdater.say(); // what it says must not be older than what it links with
+            operation = linkClient.start(token, actor);
         }
         changed();
         return operation;

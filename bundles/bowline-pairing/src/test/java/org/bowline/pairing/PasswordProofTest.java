@@ -13,7 +13,7 @@ class PasswordProofTest {
     private static final byte[] ONE = bytes("one");
     private static final byte[] TWO = bytes("two");
 
-    private final PasswordProof mac = new PasswordProof(token(0), bytes("joining"), bytes("leader"));
+    private final PasswordProof mac = proof(token(0), "joining", "leader");
 
     /** Computed apart from this code, with HKDF and HMAC as RFC 5869 and RFC 2104 say. */
     @Test
@@ -33,12 +33,14 @@ class PasswordProofTest {
         assertThat(mac.proves(good, "hello", List.of(TWO, ONE))).isFalse();
         assertThat(mac.proves(good, "hello", List.of(bytes("onetwo")))).isFalse();
         assertThat(mac.proves(new byte[0], "hello", List.of(ONE, TWO))).isFalse();
-        assertThat(new PasswordProof(token(0), bytes("leader"), bytes("joining"))
-                        .proves(good, "hello", List.of(ONE, TWO)))
+        assertThat(proof(token(0), "leader", "joining").proves(good, "hello", List.of(ONE, TWO)))
                 .isFalse();
-        assertThat(new PasswordProof(token(1), bytes("joining"), bytes("leader"))
-                        .proves(good, "hello", List.of(ONE, TWO)))
+        assertThat(proof(token(1), "joining", "leader").proves(good, "hello", List.of(ONE, TWO)))
                 .isFalse();
+    }
+
+    private static PasswordProof proof(PairingToken token, String joiningKey, String leaderKey) {
+        return new PasswordProof(token.group(), token.otp(), bytes(joiningKey), bytes(leaderKey));
     }
 
     private static PairingToken token(int flipped) {

@@ -137,6 +137,7 @@ public final class TestApi implements AutoCloseable {
         all.add(hosts);
         all.add(new ImagesServlet(new FakeImages()));
         all.add(new RegistryServlet(new FakeImages()));
+        all.add(new JoinTokensServlet(new FakeJoinTokens()));
         all.add(new LeaderServlet(pairing));
         all.add(new LinkServlet(pairing));
         all.add(work);

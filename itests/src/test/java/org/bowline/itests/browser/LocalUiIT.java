@@ -104,6 +104,21 @@ class LocalUiIT {
         a.see("works once", "holds 127.0.0.1 and a one-time password", "Stop token generation");
         assertThat(a.token()).startsWith("eyJ").hasSizeLessThanOrEqualTo(400);
         a.look("hosts-leader-alone");
+
+        a.press("Join tokens");
+        a.type("Name", "Rack 7");
+        a.press("Create");
+        a.see("lower-case letters, digits and dashes");
+        a.look("join-token-refused");
+        a.type("Name", "rack-7");
+        a.type("Number of hosts", "40");
+        a.press("Create");
+        a.see("token: rack-7.", "40 of 40");
+        a.look("join-token-created");
+        a.press("Revoke rack-7");
+        a.press("Confirm");
+        a.seeNo("40 of 40");
+        a.press("Close");
     }
 
     @Test

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
 import org.osgi.annotation.versioning.ProviderType;
 
 /**
@@ -61,6 +62,24 @@ public interface Host {
      * @since 1.3
      */
     default void talksWith(Collection<String> others) throws IOException {}
+
+    /**
+     * What the operator's file says about linking this host by a join token; empty if nothing, and after
+     * {@link #joined}.
+     *
+     * @since 1.6
+     */
+    default Optional<JoinConfig> join() {
+        return Optional.empty();
+    }
+
+    /**
+     * Records that {@link #join} is done, also for later starts, and removes the secret from the operator's file.
+     *
+     * @throws IOException if the disk fails; the join is still to be done then
+     * @since 1.6
+     */
+    default void joined() throws IOException {}
 
     /** Random, other at every start of the agent. */
     String bootId();

@@ -1,6 +1,6 @@
 /** Who this host is, and which keys it trusts. */
 @NullMarked
-@Version("1.5.0")
+@Version("1.6.0")
 package org.bowline.api.identity;
 
 import org.jspecify.annotations.NullMarked;

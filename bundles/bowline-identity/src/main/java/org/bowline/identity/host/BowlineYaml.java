@@ -12,8 +12,11 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.bowline.api.identity.DeploymentMode;
+import org.bowline.api.identity.Endpoint;
 import org.bowline.api.identity.HostFacts;
+import org.bowline.api.identity.HostId;
 import org.bowline.api.identity.IpLiteral;
+import org.bowline.api.identity.JoinConfig;
 import org.bowline.identity.password.Argon2idPasswords;
 
 /** Reads {@code etc/bowline.yaml}: every spelling that is in use, nothing silently skipped. */
@@ -22,6 +25,8 @@ final class BowlineYaml {
     private static final List<String> TRANSPORTS = List.of(HostConfig.TLS, HostConfig.SSH);
     private static final Pattern LABEL = Pattern.compile("[A-Za-z0-9._@-]{1,64}");
     private static final Pattern SHA256 = Pattern.compile("[0-9a-fA-F]{64}");
+    private static final Pattern JOIN_TOKEN =
+            Pattern.compile("(" + JoinConfig.NAME + ")\\.(" + JoinConfig.SECRET + ")");
     private static final Pattern SIZE = Pattern.compile("(\\d{1,18})\\s*(|[KMGT]iB)");
     private static final Set<String> ROLES = Set.of("viewer", "operator", "deployer", "admin");
     private static final Map<String, Integer> SHIFTS = Map.of("", 0, "KiB", 10, "MiB", 20, "GiB", 30, "TiB", 40);
@@ -56,7 +61,8 @@ final class BowlineYaml {
                 tokens(),
                 workloadMarkers(),
                 quota(),
-                system());
+                system(),
+                join());
         warnings.addAll(file.unknown());
         return description;
     }
@@ -157,7 +163,10 @@ final class BowlineYaml {
 
     private HostConfig.Ports ports() {
         HostConfig.Ports ports = new HostConfig.Ports(
-                port("ports.ui", 5080), port("ports.registry", 5081), port("ports.tls", 5082), port("ports.ssh", 5022));
+                port(file, "ports.ui", 5080),
+                port(file, "ports.registry", 5081),
+                port(file, "ports.tls", 5082),
+                port(file, "ports.ssh", 5022));
         Set<Integer> seen = new HashSet<>();
         for (int port : List.of(ports.ui(), ports.registry(), ports.tls(), ports.ssh())) {
             if (!seen.add(port)) {
@@ -168,7 +177,7 @@ final class BowlineYaml {
         return ports;
     }
 
-    private int port(String key, int usual) {
+    private static int port(YamlFile file, String key, int usual) {
         String text = file.text(key).orElse(String.valueOf(usual));
         int port = text.matches("\\d{1,5}") ? Integer.parseInt(text) : 0;
         if (port < 1 || port > 65535) {
@@ -230,6 +239,37 @@ final class BowlineYaml {
             warnings.addAll(part.unknown());
         }
         return tokens;
+    }
+
+    private Optional<JoinConfig> join() {
+        if (!file.has("join.token") && !file.has("join.leaders")) {
+            return Optional.empty();
+        }
+        Matcher token = JOIN_TOKEN.matcher(file.text("join.token").orElse(""));
+        if (!token.matches()) {
+            throw file.wrong("join.token", "expected the whole token, as link:join-token-create prints it");
+        }
+        List<JoinConfig.Leader> leaders = new ArrayList<>();
+        for (YamlFile part : file.parts("join.leaders")) {
+            leaders.add(leader(part));
+            warnings.addAll(part.unknown());
+        }
+        if (leaders.isEmpty()) {
+            throw file.wrong("join.leaders", "expected at least one leader, with address and pin");
+        }
+        return Optional.of(new JoinConfig(token.group(1), token.group(2), leaders));
+    }
+
+    private static JoinConfig.Leader leader(YamlFile part) {
+        InetAddress address = IpLiteral.parse(part.text("address").orElse(""))
+                .filter(IpLiteral::isUnicast)
+                .orElseThrow(() -> part.wrong("address", "expected the leader's IP address, not a name"));
+        Endpoint endpoint = new Endpoint(JoinConfig.TRANSPORT, address.getHostAddress(), port(part, "port", 5082));
+        try {
+            return new JoinConfig.Leader(endpoint, new HostId(part.text("pin").orElse("")));
+        } catch (IllegalArgumentException e) {
+            throw part.wrong("pin", "expected the leader's host id: 26 letters and digits");
+        }
     }
 
     private static String label(YamlFile part, String key) {

@@ -8,11 +8,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
 import org.bowline.api.identity.Endpoint;
 import org.bowline.api.identity.Host;
 import org.bowline.api.identity.HostFacts;
 import org.bowline.api.identity.IpLiteral;
+import org.bowline.api.identity.JoinConfig;
 import org.bowline.identity.AgentFolders;
 import org.osgi.framework.BundleContext;
 import org.osgi.framework.Version;
@@ -40,6 +42,7 @@ public final class ConfiguredHost implements Host {
     private final HostConfig description;
     private final StoredChoice transport;
     private final StoredChoice name;
+    private final PendingJoin join;
     private final AddressOrder addressOrder;
     private final String givenName; // by the operator's file or the machine
     private final String version;
@@ -66,6 +69,7 @@ public final class ConfiguredHost implements Host {
         description = read(folders.etc().resolve(FILE));
         transport = new StoredChoice(data, "transport", any -> {});
         name = new StoredChoice(data, "name", ConfiguredHost::checkName);
+        join = new PendingJoin(folders.etc().resolve(FILE), data, description.join());
         givenName = description.name().orElseGet(machine::name);
         addressOrder = new AddressOrder(data, System.nanoTime());
         os = osRelease(Path.of(description.osRelease()));
@@ -126,6 +130,16 @@ public final class ConfiguredHost implements Host {
         if (findsAddresses()) {
             addressOrder.review(machine.addresses(), others, machine::towards, System.nanoTime());
         }
+    }
+
+    @Override
+    public Optional<JoinConfig> join() {
+        return join.get();
+    }
+
+    @Override
+    public void joined() throws IOException {
+        join.done();
     }
 
     @Override

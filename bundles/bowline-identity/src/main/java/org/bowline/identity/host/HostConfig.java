@@ -4,6 +4,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import org.bowline.api.identity.DeploymentMode;
+import org.bowline.api.identity.JoinConfig;
 
 /**
  * What the operator wrote, with defaults for the rest.
@@ -21,6 +22,7 @@ import org.bowline.api.identity.DeploymentMode;
  * @param workloadMarkers files that show a cluster workload on this host; empty: nobody looks
  * @param quota bytes the store may take; 0: as many as the disk has
  * @param system whether settings reach the operating system
+ * @param join the join token by which this host links itself, if any
  */
 record HostConfig(
         Optional<String> name,
@@ -39,7 +41,8 @@ record HostConfig(
         List<ApiToken> tokens,
         List<Path> workloadMarkers,
         long quota,
-        OperatingSystem system) {
+        OperatingSystem system,
+        Optional<JoinConfig> join) {
     static final String TLS = "tls";
     static final String SSH = "ssh";
 

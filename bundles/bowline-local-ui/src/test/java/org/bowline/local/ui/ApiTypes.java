@@ -31,6 +31,8 @@ final class ApiTypes {
             "org.bowline.api.content.Images$ImageSharing",
             "org.bowline.api.operation.Operation",
             "org.bowline.api.pairing.ActionPlan",
+            "org.bowline.api.pairing.JoinTokens$Created",
+            "org.bowline.api.pairing.JoinTokens$Row",
             "org.bowline.api.pairing.LeaderView",
             "org.bowline.api.pairing.LinkPreview",
             "org.bowline.api.pairing.LinkView",

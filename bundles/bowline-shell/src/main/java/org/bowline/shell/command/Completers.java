@@ -21,6 +21,7 @@ import org.bowline.api.group.SetAsideChanges;
 import org.bowline.api.operation.Operation;
 import org.bowline.api.operation.Operations;
 import org.bowline.api.pairing.HostRow;
+import org.bowline.api.pairing.JoinTokens;
 import org.bowline.api.pairing.Pairing;
 import org.bowline.api.peers.Transports;
 import org.bowline.api.settings.Setting;
@@ -64,6 +65,15 @@ public final class Completers {
         @Override
         Stream<String> words(CommandLine line) {
             return ask(Pairing.class, Pairing::hosts).map(HostRow::name);
+        }
+    }
+
+    /** Names of join tokens. */
+    @Service
+    public static final class JoinTokenName extends WordCompleter {
+        @Override
+        Stream<String> words(CommandLine line) {
+            return ask(JoinTokens.class, JoinTokens::list).map(JoinTokens.Row::name);
         }
     }
 

@@ -1,0 +1,75 @@
+package org.bowline.identity.host;
+
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.Optional;
+import org.bowline.api.identity.JoinConfig;
+import org.bowline.base.hash.Sha256;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The join token of the operator's file, until it has linked this host. After that it is never used again: a host that
+ * was unlinked must not link itself at its next start, even if somebody has put the file back. Safe for use by any
+ * thread.
+ */
+final class PendingJoin {
+    private static final Logger LOG = LoggerFactory.getLogger(PendingJoin.class);
+
+    /** Takes the place of the secret. It is as long, so that the file keeps its owner and mode and is never cut. */
+    private static final String REMOVED = "removed-after-the-link";
+
+    private final Path file;
+    private final Optional<JoinConfig> config;
+    private final StoredChoice used; // SHA-256 of the token
+
+    /** @throws IOException if the disk fails */
+    PendingJoin(Path file, Path data, Optional<JoinConfig> config) throws IOException {
+        this.file = file;
+        this.config = config.filter(join -> !join.secret().equals(REMOVED));
+        this.used = new StoredChoice(data, "join-token", any -> {});
+        this.config.filter(this::isUsed).ifPresent(this::removeSecret);
+    }
+
+    Optional<JoinConfig> get() {
+        return config.filter(join -> !isUsed(join));
+    }
+
+    /** @throws IOException if it cannot be recorded; a file that cannot be changed is only logged */
+    synchronized void done() throws IOException {
+        Optional<JoinConfig> join = get();
+        if (join.isPresent()) {
+            used.set(hash(join.get()));
+            removeSecret(join.get());
+        }
+    }
+
+    private boolean isUsed(JoinConfig join) {
+        return used.get().equals(hash(join));
+    }
+
+    private static String hash(JoinConfig join) {
+        return Sha256.hex(join.token().getBytes(StandardCharsets.US_ASCII));
+    }
+
+    private void removeSecret(JoinConfig join) {
+        try (FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE)) {
+            String text = Files.readString(file, StandardCharsets.ISO_8859_1); // one character for each byte
+            for (int at = text.indexOf(join.secret()); at >= 0; at = text.indexOf(join.secret(), at + 1)) {
+                channel.write(StandardCharsets.US_ASCII.encode(REMOVED), at);
+            }
+            channel.force(false);
+            LOG.info("The secret of the {} was removed from {}", join, file);
+        } catch (IOException e) {
+            LOG.warn(
+                    "The secret of the {} is still in {}. Remove the section join yourself: {}",
+                    join,
+                    file,
+                    e.toString());
+        }
+    }
+}

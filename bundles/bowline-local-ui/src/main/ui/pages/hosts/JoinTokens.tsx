@@ -1,0 +1,178 @@
+import { useEffect, useState } from 'preact/hooks';
+import { askAgain } from '../../again';
+import type { Items, JoinToken, NewJoinToken, Problem } from '../../api';
+import { dateTime, many } from '../../format';
+import { call, post, remove } from '../../http';
+import { Button } from '../../parts/Button';
+import { Chip, type Tone } from '../../parts/Chip';
+import { Copy } from '../../parts/Copy';
+import { Confirm, Dialog, useAction } from '../../parts/Dialog';
+import { Field } from '../../parts/Field';
+import { Notice, ProblemNotice } from '../../parts/Notice';
+import { useStore } from '../../store';
+
+const STATES: Record<JoinToken['state'], [Tone, string]> = {
+  valid: ['good', 'Valid'],
+  'used-up': ['calm', 'Used up'],
+  expired: ['calm', 'Expired'],
+  'not-yet-valid': ['warn', 'Not valid yet by this clock'],
+};
+
+/** Opens the tokens by which new hosts link themselves. */
+export function JoinTokensButton() {
+  const admin = useStore().session?.role === 'admin';
+  const [open, setOpen] = useState(false);
+  return (
+    <>
+      <Button
+        icon="key"
+        reason={admin ? null : 'Only an admin may manage join tokens.'}
+        reasonAs="tip"
+        onClick={() => setOpen(true)}
+      >
+        Join tokens
+      </Button>
+      {open && <JoinTokensDialog onClose={() => setOpen(false)} />}
+    </>
+  );
+}
+
+function JoinTokensDialog({ onClose }: { onClose: () => void }) {
+  const [found, show] = useState<Items<JoinToken> | { failed: Problem } | null>(null);
+  const [created, setCreated] = useState<NewJoinToken | null>(null);
+  const [revoking, setRevoking] = useState<string | null>(null);
+  useEffect(
+    () =>
+      askAgain(
+        (more) => call<Items<JoinToken>>('GET', '/join-tokens', undefined, more),
+        (answer) => {
+          show(answer);
+          return true;
+        },
+      ),
+    [created, revoking],
+  );
+  const revoke = async () => {
+    await remove(`/join-tokens/${revoking}`);
+    if (created?.name === revoking) setCreated(null);
+  };
+  return (
+    <>
+      <Dialog
+        wide
+        title="Join tokens"
+        onClose={onClose}
+        actions={<Button onClick={onClose}>Close</Button>}
+      >
+        <p>
+          A new host with a join token in its <code>bowline.yaml</code> links itself when it starts.
+          Whoever has the token can add a host to this group.
+        </p>
+        {found && 'failed' in found && <ProblemNotice problem={found.failed} />}
+        {found && 'items' in found && <TokenTable tokens={found.items} onRevoke={setRevoking} />}
+        {created ? <Created token={created} /> : <CreateForm onCreated={setCreated} />}
+      </Dialog>
+      {revoking && (
+        <Confirm
+          title={`Revoke ${revoking}?`}
+          danger
+          action={revoke}
+          onClose={() => setRevoking(null)}
+        >
+          <p>No further host can link with this token. The hosts that it has linked stay linked.</p>
+        </Confirm>
+      )}
+    </>
+  );
+}
+
+function TokenTable(props: { tokens: JoinToken[]; onRevoke: (name: string) => void }) {
+  if (props.tokens.length === 0) return null;
+  return (
+    <table class="stacked" aria-label="Join tokens of the group">
+      <thead>
+        <tr>
+          {['Name', 'State', 'Uses left', 'Expires'].map((column) => (
+            <th scope="col">{column}</th>
+          ))}
+          <th scope="col">
+            <span class="unseen">Actions</span>
+          </th>
+        </tr>
+      </thead>
+      <tbody>
+        {props.tokens.map((token) => (
+          <tr key={token.name}>
+            <th scope="row">{token.name}</th>
+            <td>
+              <Chip tone={STATES[token.state][0]} text={STATES[token.state][1]} />
+            </td>
+            <td data-label="Uses left">
+              {token.usesLeft} of {token.uses}
+            </td>
+            <td data-label="Expires">{dateTime(token.expiresAt)}</td>
+            <td>
+              <Button label={`Revoke ${token.name}`} onClick={() => props.onRevoke(token.name)}>
+                Revoke
+              </Button>
+            </td>
+          </tr>
+        ))}
+      </tbody>
+    </table>
+  );
+}
+
+function CreateForm({ onCreated }: { onCreated: (token: NewJoinToken) => void }) {
+  const [name, setName] = useState('');
+  const [hours, setHours] = useState('24');
+  const [uses, setUses] = useState('1');
+  const wanted = { name, hours: Number(hours), uses: Number(uses) };
+  const [busy, failed, create] = useAction(
+    () => post<NewJoinToken>('/join-tokens', wanted).then(onCreated),
+    () => {},
+  );
+  const filled = name !== '' && [hours, uses].every((text) => /^\d{1,6}$/.test(text));
+  return (
+    <form
+      class="progress"
+      onSubmit={(event) => {
+        event.preventDefault();
+        create();
+      }}
+    >
+      <h3>New join token</h3>
+      <Field label="Name" value={name} onInput={setName} hint="Such as rack-7." />
+      <Field label="Valid for (hours)" value={hours} onInput={setHours} />
+      <Field label="Number of hosts" value={uses} onInput={setUses} />
+      <ProblemNotice problem={failed} />
+      <Button
+        submit
+        kind="primary"
+        busy={busy}
+        reason={filled ? null : 'Enter a name and two whole numbers.'}
+        onClick={create}
+      >
+        Create
+      </Button>
+    </form>
+  );
+}
+
+function Created({ token }: { token: NewJoinToken }) {
+  return (
+    <>
+      <Notice kind="good">
+        <strong>
+          {token.name} can link {many(token.uses, 'host')}
+        </strong>
+        <p>
+          Add these lines to <code>bowline.yaml</code> on each new host. The secret is shown only
+          this once.
+        </p>
+      </Notice>
+      <pre class="output">{token.yaml}</pre>
+      <Copy text={token.yaml} kind="primary" label="Copy the lines" />
+    </>
+  );
+}

@@ -1,0 +1,115 @@
+package org.bowline.pairing;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import org.bowline.api.Actor;
+import org.bowline.api.RefusedException;
+import org.bowline.api.Subscription;
+import org.bowline.api.group.GroupView;
+import org.bowline.api.group.Slice;
+import org.bowline.api.identity.JoinConfig;
+import org.bowline.base.thread.Backoff;
+import org.bowline.base.thread.ReconcileLoop;
+import org.osgi.service.component.annotations.Activate;
+import org.osgi.service.component.annotations.Component;
+import org.osgi.service.component.annotations.Deactivate;
+import org.osgi.service.component.annotations.Reference;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Links this host by the join token in its {@code bowline.yaml}. It tries the leaders in turn until one admits it, for
+ * as long as it takes: a new host may well start before its leader. Owns the thread {@code bowline-join}, if there is
+ * such a token.
+ */
+@Component(service = {})
+public final class AutomaticJoin {
+    private static final Logger LOG = LoggerFactory.getLogger(AutomaticJoin.class);
+    private static final Duration FIRST_PAUSE = Duration.ofSeconds(2);
+    private static final Duration LONGEST_PAUSE = Duration.ofMinutes(2);
+
+    private final TokenPairing pairing;
+    private final PairingServices services;
+    private final Slice<PairingSliceValue> facts;
+    private final ReconcileLoop rounds = new ReconcileLoop("bowline-join", this::round);
+    private volatile List<Subscription> watches = List.of();
+
+    // Used by the rounds alone.
+    private final Backoff backoff;
+    private int next; // index of the leader
+
+    @Activate
+    public AutomaticJoin(@Reference TokenPairing pairing) {
+        this.pairing = pairing;
+        this.services = pairing.services();
+        this.facts = services.group().slice(PairingSliceValue.SLICE, PairingSliceValue.class);
+        this.backoff = new Backoff(services.nanos(), FIRST_PAUSE, LONGEST_PAUSE);
+    }
+
+    @Activate
+    void start() {
+        if (services.host().join().isPresent()) {
+            rounds.start();
+            watches = List.of(pairing.watch(rounds::wake));
+        }
+    }
+
+    @Deactivate
+    void stop() {
+        watches.forEach(Subscription::close);
+        rounds.close();
+    }
+
+    /** Returns the time until the next round is due. */
+    Duration round() {
+        Optional<JoinConfig> join = services.host().join();
+        if (join.isEmpty()) {
+            watches.forEach(Subscription::close);
+            return ReconcileLoop.IDLE;
+        }
+        if (pairing.links().stream().anyMatch(link -> !link.isOver())) {
+            return ReconcileLoop.IDLE;
+        }
+        GroupView view = services.group().view();
+        if (!view.alone() || pairing.leader().leading()) {
+            // Until its link is confirmed, the leader may take this host out again.
+            boolean confirmed = view.known()
+                    && facts.get(PairingSliceValue.joining(view.self())).isEmpty();
+            return confirmed ? finish() : ReconcileLoop.IDLE;
+        }
+        if (backoff.isDue()) {
+            tryNext(join.get());
+        }
+        return backoff.left();
+    }
+
+    /** Also where a person was faster, and has linked this host or made it a leader. */
+    private Duration finish() {
+        try {
+            services.host().joined();
+            return Duration.ZERO;
+        } catch (IOException e) {
+            LOG.warn("This host could not record that its join token is used, and tries again", e);
+            return LONGEST_PAUSE;
+        }
+    }
+
+    private void tryNext(JoinConfig join) {
+        JoinConfig.Leader leader = join.leaders().get(next);
+        next = (next + 1) % join.leaders().size();
+        if (next == 0) {
+            backoff.failed(); // counts only if the host is still alone afterwards
+        }
+        try {
+            pairing.link(PairingToken.of(join, leader), new Actor("bowline.yaml", Actor.SYSTEM.via()));
+        } catch (RefusedException e) {
+            LOG.warn(
+                    "This host cannot link itself by the {}: {}. {}",
+                    join,
+                    e.detail(),
+                    e.reason().fix());
+        }
+    }
+}

@@ -1,0 +1,94 @@
+package org.bowline.shell.link;
+
+import java.util.List;
+import org.apache.karaf.shell.api.action.Argument;
+import org.apache.karaf.shell.api.action.Command;
+import org.apache.karaf.shell.api.action.Completion;
+import org.apache.karaf.shell.api.action.Option;
+import org.apache.karaf.shell.api.action.lifecycle.Service;
+import org.bowline.api.pairing.JoinTokens;
+import org.bowline.shell.command.BowlineCommand;
+import org.bowline.shell.command.CommandOutput;
+import org.bowline.shell.command.Completers;
+import org.bowline.shell.command.DetailCommand;
+import org.bowline.shell.command.ListingCommand;
+import org.bowline.shell.command.Table;
+
+/** The commands for the tokens by which new hosts link themselves. */
+public final class JoinTokenCommands {
+    private JoinTokenCommands() {}
+
+    /** {@code link:join-tokens} */
+    @Service
+    @Command(scope = "link", name = "join-tokens", description = "Lists the join tokens of the group.")
+    public static final class ListJoinTokens extends ListingCommand {
+        @Override
+        protected int run(CommandOutput out) throws Exception {
+            Table<JoinTokens.Row> table = new Table<JoinTokens.Row>()
+                    .column("name", JoinTokens.Row::name)
+                    .column("state", JoinTokens.Row::state)
+                    .column("left", JoinTokens.Row::usesLeft)
+                    .column("uses", JoinTokens.Row::uses)
+                    .column("expires", JoinTokens.Row::expiresAt)
+                    .column("by", JoinTokens.Row::createdBy);
+            print(
+                    out,
+                    table,
+                    service(JoinTokens.class).list(),
+                    "There is no join token. link:join-token-create creates one.");
+            return OK;
+        }
+    }
+
+    /** {@code link:join-token-create}: its output is valid YAML, so that it can be appended to a file. */
+    @Service
+    @Command(
+            scope = "link",
+            name = "join-token-create",
+            description = "Prints lines for bowline.yaml with which new hosts link themselves; leads from then on.")
+    public static final class CreateJoinToken extends DetailCommand {
+        @Option(name = "--hours", description = "How long the token is valid.")
+        String hours = "24";
+
+        @Option(name = "--uses", description = "How many hosts it can link.")
+        String uses = "1";
+
+        @Argument(name = "name", multiValued = true, description = "A name for the token, such as rack-7.")
+        List<String> words = List.of();
+
+        @Override
+        protected int run(CommandOutput out) throws Exception {
+            String name = required(words, "name");
+            requireFormat();
+            int life = number("--hours", hours, 1, JoinTokens.MAX_HOURS);
+            int hosts = number("--uses", uses, 1, JoinTokens.MAX_USES);
+            JoinTokens.Created token = service(JoinTokens.class).create(name, life, hosts, out.actor());
+            print(out, token, () -> {
+                out.line("# Add this to bowline.yaml on each new host. The secret is shown only this once.");
+                out.line("# Uses: %d. Expires at %s.", token.uses(), token.expiresAt());
+                token.yaml().lines().forEach(out::line);
+            });
+            return OK;
+        }
+    }
+
+    /** {@code link:join-token-revoke} */
+    @Service
+    @Command(
+            scope = "link",
+            name = "join-token-revoke",
+            description = "Ends a join token. The hosts that it has linked stay linked.")
+    public static final class RevokeJoinToken extends BowlineCommand {
+        @Argument(name = "name", multiValued = true, description = "The token's name.")
+        @Completion(Completers.JoinTokenName.class)
+        List<String> words = List.of();
+
+        @Override
+        protected int run(CommandOutput out) throws Exception {
+            String name = required(words, "join token");
+            service(JoinTokens.class).revoke(name, out.actor());
+            out.line("The join token %s is revoked.", name);
+            return OK;
+        }
+    }
+}
