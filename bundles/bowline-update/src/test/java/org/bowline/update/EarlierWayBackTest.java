@@ -70,16 +70,44 @@ class EarlierWayBackTest {
     }
 
     @Test
+    void eachRollbackGoesOneStepFurtherBack() throws Exception {
+        roll(next("0.1.1", 2), State.DONE);
+        roll(next("0.1.2", 3), State.DONE);
+        roll(next("0.1.3", 4), State.DONE);
+        assertGoesBackTo("0.1.2");
+        roll(next("0.1.4", 5), State.DONE);
+
+        assertGoesBackTo("0.1.2");
+        assertGoesBackTo("0.1.1");
+        assertGoesBackFromTheFirst();
+        refused(Refusal.NO_ROLLOUT, () -> leader.updates().rollBack(ADMIN));
+    }
+
+    @Test
+    void aRollbackThatIsCancelledCanBeOrderedAgain() throws Exception {
+        roll(next("0.1.1", 2), State.DONE);
+        follower.installer.sleep(true);
+        leader.updates().cancel(leader.updates().rollBack(ADMIN), ADMIN);
+        follower.installer.sleep(false);
+        awaitState(State.DONE);
+        assertThat(leader.installer.features()).isEqualTo(CONTENT_NEXT);
+
+        assertGoesBackFromTheFirst();
+    }
+
+    private void assertGoesBackTo(String version) throws Exception {
+        leader.updates().rollBack(ADMIN);
+        awaitState(State.DONE);
+        assertThat(follower.installer.features()).contains("bowline-content/" + version);
+    }
+
+    @Test
     void whatHeldIsTakenBackThoughTheNextOneFailed() throws Exception {
         roll(next("0.1.1", 2), State.DONE);
         follower.installer.gate(order -> order.toString().contains("0.1.2") ? "it throws" : "");
         roll(next("0.1.2", 3), State.ENDED);
 
         assertGoesBackFromTheFirst();
-
-        leader.updates().rollBack(ADMIN);
-        awaitState(State.DONE);
-        assertThat(follower.installer.features()).as("and forth again").isEqualTo(CONTENT_NEXT);
     }
 
     @Test

@@ -27,6 +27,7 @@ import org.bowline.update.plan.RolloutTiming;
 import org.bowline.update.release.ReleaseBuilder;
 import org.bowline.update.state.ReleaseSlice;
 import org.bowline.update.state.Rollout;
+import org.bowline.update.state.WantedReleases;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -151,7 +152,10 @@ class OvertakenOrdersTest {
     }
 
     private void rolloutEnds() throws IOException {
-        lead(run -> run.to(State.DONE, ""));
+        ReleaseSlice slice = new ReleaseSlice(leader.group);
+        Rollout done = slice.snapshot().run().orElseThrow().to(State.DONE, "");
+        leader.group.commit(
+                Commit.of(Actor.SYSTEM, slice.put(Rollout.KEY, done), slice.put(WantedReleases.KEY, done.set())));
     }
 
     private void lead(UnaryOperator<Rollout> step) throws IOException {

@@ -104,7 +104,7 @@ class RollBackTest {
     }
 
     @Test
-    void afterARolloutAllComeBackAndForthAgain() throws Exception {
+    void afterARolloutAllComeBack() throws Exception {
         leader.updates().start(next(), 0, ADMIN);
         awaitState(State.DONE);
 
@@ -120,10 +120,7 @@ class RollBackTest {
         assertAsProduced();
         assertThat(history()).containsExactly("back from bowline 0.1.1: Done on 3 of 3", "bowline 0.1.1: Rolled back");
 
-        leader.updates().rollBack(ADMIN);
-        awaitState(State.DONE);
-        assertThat(all).extracting(box -> box.installer.features()).containsOnly(CONTENT_NEXT);
-        assertThat(leader.view().wanted()).containsEntry("bowline-content", "0.1.1");
+        refused(Refusal.NO_ROLLOUT, () -> leader.updates().rollBack(ADMIN));
     }
 
     @Test
@@ -200,7 +197,7 @@ class RollBackTest {
         leader.updates().rollBack(ADMIN);
         awaitState(State.DONE);
 
-        refused(Refusal.NO_WAY_BACK, () -> leader.updates().rollBack(ADMIN));
+        refused(Refusal.NO_ROLLOUT, () -> leader.updates().rollBack(ADMIN));
 
         assertAsProduced();
     }

@@ -49,7 +49,8 @@ public interface Updates {
     void resume(Actor actor) throws IOException;
 
     /**
-     * Brings all hosts back to the set before the rollout under way, else the last that held.
+     * Brings all hosts back to the set before the rollout under way, else before the last that was kept. Each further
+     * call goes one rollout further back, ten at most.
      *
      * @return the id of the rollout that leads back
      * @throws org.bowline.api.RefusedException {@code NO_ROLLOUT} if there is nothing to go back from,

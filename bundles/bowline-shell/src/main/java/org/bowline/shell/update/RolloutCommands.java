@@ -80,7 +80,7 @@ public final class RolloutCommands {
     @Command(
             scope = "update",
             name = "rollback",
-            description = "Brings all hosts back to what they had before the newest rollout.")
+            description = "Undoes the newest rollout on all hosts; the next rollback undoes the one before.")
     public static final class RollbackCommand extends RolloutCommand {
         @Override
         protected int run(CommandOutput out) throws Exception {
@@ -90,7 +90,7 @@ public final class RolloutCommands {
             String question = "Roll back (%s) on %d hosts?"
                     .formatted(plan.title(), plan.steps().size());
             return start(out, plan, question, () -> {
-                if (!newest(updates).equals(newest)) {
+                if (!newest(updates).equals(newest) || !updates.planRollBack().title().equals(plan.title())) {
                     throw new RefusedException(
                             Refusal.STALE_REVISION, "Another rollout was ordered since, or this one has ended");
                 }

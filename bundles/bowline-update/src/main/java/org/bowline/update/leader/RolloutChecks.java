@@ -206,7 +206,6 @@ public final class RolloutChecks {
         return now.run()
                 .filter(run -> !run.over())
                 .or(now::origin)
-                .or(() -> now.run().filter(run -> run.state() == State.DONE))
                 .orElseThrow(() -> new RefusedException(Refusal.NO_ROLLOUT, "There is nothing to go back from"));
     }
 
@@ -216,7 +215,7 @@ public final class RolloutChecks {
         if (!run.canGoBack()) {
             throw new RefusedException(
                     Refusal.NO_WAY_BACK,
-                    run.release() == null
+                    run.undoes() > 0
                             ? "What it led back from was never kept on all hosts: order that again"
                             : run.title() + " says that it cannot be taken back");
         }

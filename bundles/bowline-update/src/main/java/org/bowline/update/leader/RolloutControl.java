@@ -1,5 +1,6 @@
 package org.bowline.update.leader;
 
+import org.bowline.update.state.KeptRollouts;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HexFormat;
@@ -81,7 +82,7 @@ public final class RolloutControl {
         WantedReleases before = checks.before(now, manifest, set);
         Optional<Rollout> stuck = now.run().filter(checks::stuck);
         boolean canGoBack = manifest.wayBack() && stuck.isEmpty();
-        Rollout run = rollout(now, release.digest(), manifest.title(), canGoBack, maxFailures, set, before, actor);
+        Rollout run = rollout(now, release.digest(), 0, manifest.title(), canGoBack, maxFailures, set, before, actor);
         List<String> signers =
                 release.signers().stream().map(Publishers.Publisher::id).toList();
         List<Change> changes = changes(now, run, signers);
@@ -91,7 +92,7 @@ public final class RolloutControl {
         stuck.ifPresent(
                 old -> { // who has that one may have it for good
                     end(old, old.state() == State.PAUSED ? "Another took its place" : old.reason(), changes);
-                    changes.add(slice.remove(Rollout.HELD_KEY));
+                    changes.add(slice.remove(KeptRollouts.KEY));
                 });
         List<Precondition> preconditions = preconditions(now);
         preconditions.add(ReleaseSlice.still(LastOrderedRelease.key(manifest.name()), line));
@@ -99,14 +100,16 @@ public final class RolloutControl {
         return run;
     }
 
-    /**
-     * Orders the way back to the set before the rollout under way, else the last that was kept. From there only what
-     * was kept on all hosts is brought back again without being ordered anew.
-     */
+    /** Orders the way back to the set before the rollout under way, else before the last that was kept. */
     public Rollout rollBack(Actor actor) throws IOException {
         return retrying(
-                run -> run.id() + (run.state() == State.ENDED), // then it leads from another one
+                run -> run.id() + isGone(run), // then it leads from another one
                 now -> rollBack(now, actor));
+    }
+
+    /** Whether a rollback no longer undoes it. */
+    private static boolean isGone(Rollout run) {
+        return run.state() == State.ENDED || run.over() && run.undoes() > 0;
     }
 
     /** Orders the way back from that rollout alone, and only while it goes on. */
@@ -124,7 +127,7 @@ public final class RolloutControl {
         Rollout old = checks.wayBack(now);
         boolean kept = old.state() == State.DONE;
         Rollout run =
-                rollout(now, null, "back from " + old.title(), kept, old.maxFailures(), old.before(), old.set(), actor);
+                rollout(now, null, old.number(), "back from " + old.title(), kept, old.maxFailures(), old.before(), old.set(), actor);
         List<Change> changes = changes(now, run, List.of());
         end(old, "Rolled back", changes);
         group.commit(new Commit(changes, preconditions(now), actor));
@@ -140,10 +143,11 @@ public final class RolloutControl {
                 .ifPresent(past -> changes.add(slice.put(RolloutHistoryEntry.key(past.number()), past.ended(outcome))));
     }
 
-    /** @param release null if it leads back */
+    /** The parameters are those of {@link Rollout}. */
     private Rollout rollout(
             ReleaseSlice.Snapshot now,
             @Nullable Digest release,
+            long undoes,
             String title,
             boolean canGoBack,
             int maxFailures,
@@ -165,6 +169,7 @@ public final class RolloutControl {
                 number + "-" + random,
                 number,
                 release,
+                undoes,
                 title,
                 canGoBack,
                 maxFailures,
@@ -181,10 +186,7 @@ public final class RolloutControl {
     private List<Change> changes(ReleaseSlice.Snapshot now, Rollout run, List<String> signedBy) {
         List<Change> changes = new ArrayList<>();
         changes.add(slice.put(Rollout.KEY, run));
-        now.run()
-                .filter(Rollout::held)
-                .map(old -> slice.put(Rollout.HELD_KEY, old.with(List.of())))
-                .ifPresent(changes::add);
+        changes.add(slice.put(KeptRollouts.KEY, now.kept()));
         changes.add(slice.put(
                 RolloutHistoryEntry.key(run.number()),
                 new RolloutHistoryEntry(run.number(), run.title(), signedBy, run.orderedBy(), run.orderedAt(), "")));

@@ -42,14 +42,14 @@ public final class ReleaseSlice {
      * All of it, as of one moment.
      *
      * @param known whether the group's state is here: until then that something is missing means nothing
-     * @param held the last rollout before this one that held
+     * @param kept what can be rolled back, the newest rollout included
      */
     public record Snapshot(
             GroupView view,
             boolean known,
             Optional<Entry<WantedReleases>> wanted,
             Optional<Entry<Rollout>> rollout,
-            Optional<Entry<Rollout>> held,
+            KeptRollouts kept,
             Optional<Entry<UpdateFreeze>> frozen) {
         /** What every host shall have. */
         public WantedReleases want() {
@@ -60,15 +60,9 @@ public final class ReleaseSlice {
             return rollout.map(Entry::value);
         }
 
-        /**
-         * The rollout by which the group has what it wants now; empty if nobody knows. Of an agent that no release
-         * brought it does not matter whether its version is named.
-         */
+        /** The rollout by which the group has what it wants now; empty if nobody knows. */
         public Optional<Rollout> origin() {
-            return run().filter(Rollout::held)
-                    .or(() -> held.map(Entry::value)
-                            .filter(run -> run.set().parts().equals(want().parts()))
-                            .filter(run -> run.set().home().equals(want().home())));
+            return kept.leadingTo(want());
         }
     }
 
@@ -77,11 +71,14 @@ public final class ReleaseSlice {
             GroupView before = group.view();
             Optional<Entry<WantedReleases>> wanted = get(WantedReleases.KEY, WantedReleases.class);
             Optional<Entry<Rollout>> rollout = get(Rollout.KEY, Rollout.class);
-            Optional<Entry<Rollout>> held = get(Rollout.HELD_KEY, Rollout.class);
+            KeptRollouts earlier =
+                    get(KeptRollouts.KEY, KeptRollouts.class).map(Entry::value).orElse(KeptRollouts.NONE);
             Optional<Entry<UpdateFreeze>> frozen = get(UpdateFreeze.KEY, UpdateFreeze.class);
             GroupView after = group.view();
             if (before.id().equals(after.id()) && before.revision() == after.revision()) {
-                return new Snapshot(after, after.known(), wanted, rollout, held, frozen);
+                KeptRollouts kept =
+                        rollout.map(Entry::value).map(earlier::after).orElse(earlier);
+                return new Snapshot(after, after.known(), wanted, rollout, kept, frozen);
             }
         }
     }

@@ -14,7 +14,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param id names it
  * @param number of its line in the history
- * @param release what is rolled out; null if it leads back
+ * @param release what is rolled out; null if it leads back or removes a plug-in
+ * @param undoes the number of the rollout from which it leads back; 0 if it is no rollback
  * @param canGoBack whether the set before may be brought back
  * @param maxFailures hosts that may go back or refuse it without stopping it
  * @param set what the hosts come to
@@ -28,6 +29,7 @@ public record Rollout(
         String id,
         long number,
         @Nullable Digest release,
+        long undoes,
         String title,
         boolean canGoBack,
         int maxFailures,
@@ -41,9 +43,6 @@ public record Rollout(
         List<HostRolloutValue> lanes) {
     public static final String KEY = "rollout";
 
-    /** The key of the last rollout before it that {@link #held}, without its lanes. */
-    public static final String HELD_KEY = "held";
-
     public Rollout {
         lanes = List.copyOf(lanes);
     }
@@ -51,14 +50,6 @@ public record Rollout(
     /** Whether another one may begin. */
     public boolean over() {
         return state == State.DONE || state == State.ENDED;
-    }
-
-    /**
-     * Whether the group has by it what it has now; who came back from what never held on all hosts has it by the one
-     * before.
-     */
-    public boolean held() {
-        return state == State.DONE && (release != null || canGoBack);
     }
 
     /** Whether that host waits for its turn, and keeps what it has until then. */
@@ -121,6 +112,7 @@ public record Rollout(
                 id,
                 number,
                 release,
+                undoes,
                 title,
                 canGoBack,
                 maxFailures,
