@@ -664,11 +664,28 @@ paths:
               required: [release]
               properties:
                 release: {$ref: '#/components/schemas/Digest'}
+                first:
+                  description: Ids of the hosts that go before all others. Without it, Bowline chooses one.
+                  type: array
+                  items: {type: string}
                 maxFailures:
                   description: So many hosts may go back or refuse it; one more stops the rollout.
                   type: integer
                   minimum: 0
                   default: 0
+      responses:
+        '200': {$ref: '#/components/responses/UpdatePlan'}
+        '202': {$ref: '#/components/responses/Begun'}
+        default: {$ref: '#/components/responses/Problem'}
+  /updates/plugins/{name}:
+    parameters:
+      - {name: name, in: path, required: true, schema: {type: string}, description: The name of its releases or of one of its features.}
+    delete:
+      summary: Takes a plug-in off all hosts; goes on in the background.
+      operationId: removePlugin
+      x-bowline-role: deployer
+      parameters:
+        - {$ref: '#/components/parameters/dryRun'}
       responses:
         '200': {$ref: '#/components/responses/UpdatePlan'}
         '202': {$ref: '#/components/responses/Begun'}

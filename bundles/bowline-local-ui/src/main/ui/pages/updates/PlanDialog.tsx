@@ -1,33 +1,36 @@
-import { useState } from 'preact/hooks';
+import { useId, useState } from 'preact/hooks';
 import { many } from '../../format';
 import { Confirm } from '../../parts/Dialog';
 import { Field } from '../../parts/Field';
 import { Icon } from '../../parts/Icon';
 import { ProblemNotice } from '../../parts/Notice';
 import { useLook, whyNot, type Look } from '../../parts/Planned';
+import { useStore } from '../../store';
 import type { UpdatePlan } from '../../updates';
 import { order, plan, type Asked } from './actions';
 import { Change, effectOf, GradeChip, shortFeature } from './Parts';
 
 interface Props {
   asked: Asked;
-  /** What is rolled out. What is gone back from the plan tells: not always the newest rollout. */
+  /** What is rolled out or removed. What is gone back from the plan tells: not always the newest rollout. */
   title?: string;
   onClose: () => void;
 }
 
 /** What a rollout will change, in which order of hosts, and what stays; Confirm orders it. */
-export function PlanDialog({ asked, title, onClose }: Props) {
+export function PlanDialog({ asked: given, title, onClose }: Props) {
+  const [first, setFirst] = useState('');
+  const asked = 'release' in given && first ? { ...given, first: [first] } : given;
   const planned = useLook<UpdatePlan>(JSON.stringify(asked), (more) => plan(asked, more));
-  const back = 'back' in asked;
+  const forward = 'release' in asked;
   const [failures, setFailures] = useState('0');
   const unclear = /^\d{1,6}$/.test(failures) ? null : 'Say on how many hosts it may fail.';
   return (
     <Confirm
-      title={back ? backFrom(planned) : `Roll out ${title}?`}
-      danger={back}
+      title={'back' in asked ? backFrom(planned) : `${forward ? 'Roll out' : 'Remove'} ${title}?`}
+      danger={!forward}
       reason={whyNot(planned, unclear)}
-      action={() => order(back ? asked : { ...asked, maxFailures: Number(failures) })}
+      action={() => order(forward ? { ...asked, maxFailures: Number(failures) } : asked)}
       onClose={onClose}
       wide
     >
@@ -37,8 +40,9 @@ export function PlanDialog({ asked, title, onClose }: Props) {
         </p>
       )}
       {planned && 'failed' in planned && <ProblemNotice problem={planned.failed} />}
-      {planned && 'steps' in planned && <Rows plan={planned} back={back} />}
-      {!back && (
+      {planned && 'steps' in planned && <Rows plan={planned} asked={asked} />}
+      {forward && <FirstHost value={first} onChange={setFirst} />}
+      {forward && (
         <Field
           label="Hosts that may fail"
           value={failures}
@@ -55,14 +59,34 @@ function backFrom(planned: Look<UpdatePlan>): string {
   return `Roll back “${planned.title.replace(/^back from /, '')}”?`;
 }
 
-function Rows({ plan, back }: { plan: UpdatePlan; back: boolean }) {
+function FirstHost({ value, onChange }: { value: string; onChange: (id: string) => void }) {
+  const id = useId();
+  return (
+    <div class="field">
+      <label for={id}>First host</label>
+      <select id={id} value={value} onChange={(event) => onChange(event.currentTarget.value)}>
+        <option value="">Let Bowline choose</option>
+        {useStore().hosts.map((host) => (
+          <option value={host.id}>{host.name}</option>
+        ))}
+      </select>
+    </div>
+  );
+}
+
+function summary(plan: UpdatePlan, asked: Asked): string {
+  const hosts = many(plan.steps.length, 'host');
+  if ('back' in asked) return `All ${hosts} of the group go back to what they had before. `;
+  if ('remove' in asked) return `${asked.remove} is taken off ${hosts}. `;
+  return `${plan.title} goes to ${hosts}. `;
+}
+
+function Rows({ plan, asked }: { plan: UpdatePlan; asked: Asked }) {
   return (
     <div class="plan">
       <ProblemNotice problem={plan.refused} />
       <p>
-        {back
-          ? `All ${many(plan.steps.length, 'host')} of the group go back to what they had before. `
-          : `${plan.title} goes to ${many(plan.steps.length, 'host')}. `}
+        {summary(plan, asked)}
         {plan.parts.length > 0 && effectOf(plan.grade)}
       </p>
       {plan.parts.length > 0 && (

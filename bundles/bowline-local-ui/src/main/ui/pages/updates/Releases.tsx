@@ -9,6 +9,8 @@ import { notYours } from './actions';
 import { PartList } from './Parts';
 import { PlanDialog } from './PlanDialog';
 
+/** The name of Bowline's own releases; all others are plug-ins. */
+const PRODUCT_LINE = 'bowline';
 const COLUMNS = ['Release', 'Brings', 'Signed by', 'State'];
 
 /** The releases among the group's content, and whether this host accepts them. */
@@ -98,8 +100,27 @@ function Row({ release, updates, onPlan }: RowProps) {
         >
           Roll out
         </Button>
+        {isWanted(release) && release.name !== PRODUCT_LINE && <RemoveButton name={release.name} />}
       </td>
     </tr>
+  );
+}
+
+function RemoveButton({ name }: { name: string }) {
+  const [asked, ask] = useState(false);
+  return (
+    <>
+      {' '}
+      <Button
+        label={`Remove ${name}`}
+        reason={notYours(useStore())}
+        reasonAs="tip"
+        onClick={() => ask(true)}
+      >
+        Remove
+      </Button>
+      {asked && <PlanDialog asked={{ remove: name }} title={name} onClose={() => ask(false)} />}
+    </>
   );
 }
 

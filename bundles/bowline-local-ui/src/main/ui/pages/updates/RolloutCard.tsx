@@ -70,7 +70,8 @@ function Actions({ rollout }: { rollout: Rollout }) {
   const [failed, setFailed] = useState<Problem | null>(null);
   useEffect(() => {
     setFailed(null);
-    if (rollout.state === 'ended') ask(null); // the way back would lead from another one now
+    const wentBack = rollout.state === 'done' && !rollout.release;
+    if (rollout.state === 'ended' || wentBack) ask(null); // the way back would lead from another one now
   }, [rollout.id, rollout.state]);
   const action = async (what: () => Promise<void>) => {
     setBusy(true);

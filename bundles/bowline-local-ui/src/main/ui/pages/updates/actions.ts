@@ -8,15 +8,19 @@ const ROOT = '/updates';
 const DRY = '?dryRun=true';
 
 /**
- * What is ordered: a release, by its digest, and on how many hosts it may fail; or the way back
- * from a rollout, by its id.
+ * What is ordered: a release, by its digest, with the hosts that go first and the number that may
+ * fail; the way back from a rollout, by its id; or the removal of a plug-in, by its name.
  */
-export type Asked = { release: string; maxFailures?: number } | { back: string };
+export type Asked =
+  | { release: string; first?: string[]; maxFailures?: number }
+  | { back: string }
+  | { remove: string };
 
-const ask = <T>(asked: Asked, how: string, more?: Record<string, string>) =>
-  'back' in asked
-    ? call<T>('POST', `${ROOT}/${asked.back}/rollback${how}`, {}, more)
-    : call<T>('POST', `${ROOT}${how}`, asked, more);
+function ask<T>(asked: Asked, how: string, more?: Record<string, string>) {
+  if ('back' in asked) return call<T>('POST', `${ROOT}/${asked.back}/rollback${how}`, {}, more);
+  if ('release' in asked) return call<T>('POST', `${ROOT}${how}`, asked, more);
+  return call<T>('DELETE', `${ROOT}/plugins/${asked.remove}${how}`, undefined, more);
+}
 
 export const plan = (asked: Asked, more: Record<string, string>) =>
   ask<UpdatePlan>(asked, DRY, more);

@@ -111,8 +111,8 @@ class PluginSlowIT {
 
     @Test
     @Order(5)
-    void aPluginThatIsRolledBackIsGone() throws Exception {
-        Rollouts.done(rollouts.ended(rollouts.rollBack()));
+    void aPluginThatIsRemovedIsGone() throws Exception {
+        run("update:remove hello --wait 600 -y".split(" "));
 
         assertThat(Rollouts.versions(a, NAME)).isEmpty();
         assertThat(Rollouts.versions(b, NAME)).isEmpty();
@@ -142,7 +142,7 @@ class PluginSlowIT {
         run(Stream.of(pack.split(" "), bundle).flatMap(Stream::of).toArray(String[]::new));
         run("sign", "--key", files.resolve("acme.key").toString(), release);
         run("content:add", release);
-        run(("update:apply " + name + " 1.0.0 --max-failures 1 --wait 600 -y").split(" "));
+        run(("update:apply " + name + " 1.0.0 --first beta --max-failures 1 --wait 600 -y").split(" "));
     }
 
     /** On the leader, as docs/plugins.md says. */

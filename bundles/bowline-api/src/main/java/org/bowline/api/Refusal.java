@@ -161,6 +161,7 @@ public enum Refusal {
     NOT_A_RELEASE(
             400, 5, "This content is not a release", "Make releases with bin/bowline bundle and bin/bowline sign."),
     RELEASE_UNSIGNED(403, 5, "The release is not signed", "Sign it with bin/bowline sign, offline."),
+    PLUGIN_UNKNOWN(404, 4, "The group has no such plug-in", "Look at the Updates page, or at update:status."),
     PUBLISHER_UNKNOWN(
             403,
             5,

@@ -6,9 +6,13 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.bowline.api.Refusal;
 import org.bowline.api.RefusedException;
 import org.bowline.api.content.Digest;
+import org.bowline.api.identity.HostId;
 import org.bowline.api.update.ReleaseView;
 import org.bowline.api.update.RolloutView;
 import org.bowline.api.update.Updates;
@@ -33,7 +37,10 @@ public final class UpdatesServlet extends ApiServlet {
     private static final String NEWEST = "rollout";
 
     /** Without a number no host may fail. */
-    private record Order(@Nullable String release, int maxFailures) {}
+    private record Order(
+            @Nullable String release,
+            int maxFailures,
+            @Nullable List<@Nullable String> first) {}
 
     private record Why(@Nullable String reason) {}
 
@@ -54,6 +61,8 @@ public final class UpdatesServlet extends ApiServlet {
                 Route.of("POST", "/updates", Role.DEPLOYER, this::start).withDryRun(),
                 Route.of("POST", "/updates/freeze", Role.ADMIN, this::freeze),
                 Route.of("DELETE", "/updates/freeze", Role.ADMIN, this::unfreeze),
+                Route.of("DELETE", "/updates/plugins/{name}", Role.DEPLOYER, this::remove)
+                        .withDryRun(),
                 Route.of("GET", "/updates/{id}", Role.VIEWER, this::show),
                 Route.of("POST", "/updates/{id}/pause", Role.DEPLOYER, this::pause),
                 Route.of("POST", "/updates/{id}/resume", Role.DEPLOYER, this::resume),
@@ -76,9 +85,29 @@ public final class UpdatesServlet extends ApiServlet {
         }
         Digest release = ContentServlet.digest(text);
         if (exchange.dryRun()) {
-            exchange.answer(updates.plan(release));
+            exchange.answer(updates.plan(release, first(order)));
         } else {
-            begun(exchange, updates.start(release, order.maxFailures(), exchange.actor()));
+            begun(exchange, updates.start(release, order.maxFailures(), first(order), exchange.actor()));
+        }
+    }
+
+    private static Set<HostId> first(Order order) throws RefusedException {
+        try {
+            return Stream.ofNullable(order.first())
+                    .flatMap(List::stream)
+                    .map(id -> new HostId(String.valueOf(id)))
+                    .collect(Collectors.toSet());
+        } catch (IllegalArgumentException e) {
+            throw Exchange.invalid("first is a list of host ids");
+        }
+    }
+
+    private void remove(Exchange exchange) throws IOException {
+        String name = exchange.value("name");
+        if (exchange.dryRun()) {
+            exchange.answer(updates.planRemoval(name));
+        } else {
+            begun(exchange, updates.remove(name, exchange.actor()));
         }
     }
 

@@ -5,6 +5,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.bowline.api.Actor;
 import org.bowline.api.Reason;
@@ -100,7 +101,7 @@ final class FakeUpdates implements Updates {
     }
 
     @Override
-    public UpdatePlan plan(Digest release) throws IOException {
+    public UpdatePlan plan(Digest release, Set<HostId> first) throws IOException {
         mustKnow(release);
         return new UpdatePlan(
                 "bowline 0.1.1",
@@ -135,6 +136,17 @@ final class FakeUpdates implements Updates {
                 Optional.of(new Reason(Refusal.NO_WAY_BACK, "It says so")));
     }
 
+    @Override
+    public UpdatePlan planRemoval(String name) throws IOException {
+        return plan(RELEASE);
+    }
+
+    @Override
+    public String remove(String name, Actor actor) {
+        acts.add("remove " + name);
+        return begin("r3", Optional.empty(), "removal of " + name, actor);
+    }
+
     private void mustHaveRollout() throws RefusedException {
         if (rollout.isEmpty()) {
             throw new RefusedException(Refusal.NO_ROLLOUT, "There never was one");
@@ -142,10 +154,11 @@ final class FakeUpdates implements Updates {
     }
 
     @Override
-    public String start(Digest release, int maxFailures, Actor actor) throws IOException {
+    public String start(Digest release, int maxFailures, Set<HostId> first, Actor actor) throws IOException {
         mustKnow(release);
         String most = maxFailures == 0 ? "" : ", may fail on " + maxFailures;
-        acts.add("start by " + actor.name() + " through " + actor.via() + most);
+        acts.add("start by " + actor.name() + " through " + actor.via() + most
+                + (first.isEmpty() ? "" : ", first " + first));
         return begin("r1", Optional.of(release), "bowline 0.1.1", actor);
     }
 

@@ -5,6 +5,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.bowline.api.Actor;
 import org.bowline.api.Reason;
@@ -118,7 +119,7 @@ public final class FakeUpdates implements Updates {
     }
 
     @Override
-    public UpdatePlan plan(Digest release) {
+    public UpdatePlan plan(Digest release, Set<HostId> first) {
         ReleaseView found = releases.stream()
                 .filter(one -> one.digest().equals(release))
                 .findFirst()
@@ -155,9 +156,20 @@ public final class FakeUpdates implements Updates {
     }
 
     @Override
-    public String start(Digest release, int maxFailures, Actor actor) {
+    public String start(Digest release, int maxFailures, Set<HostId> first, Actor actor) {
         String most = maxFailures == 0 ? "" : ", may fail on " + maxFailures;
         acts.add("start " + release.hex().charAt(0) + " by " + actor.name() + most);
+        return begin();
+    }
+
+    @Override
+    public UpdatePlan planRemoval(String name) {
+        return plan("removal of " + name, List.of(), refused);
+    }
+
+    @Override
+    public String remove(String name, Actor actor) {
+        acts.add("remove " + name);
         return begin();
     }
 

@@ -170,6 +170,7 @@ public final class GroupUpdates implements Updates, HealthCheck {
                 self.product(),
                 self.homes(),
                 self.rest(),
+                self.ui(),
                 timing,
                 self.folder(),
                 nanos);
@@ -252,8 +253,13 @@ public final class GroupUpdates implements Updates, HealthCheck {
     }
 
     @Override
-    public UpdatePlan plan(Digest release) throws IOException {
-        return views.plan(verified(release));
+    public UpdatePlan plan(Digest release, Set<HostId> first) throws IOException {
+        return views.plan(verified(release), first);
+    }
+
+    @Override
+    public UpdatePlan planRemoval(String name) throws IOException {
+        return views.planRemoval(name);
     }
 
     @Override
@@ -269,11 +275,16 @@ public final class GroupUpdates implements Updates, HealthCheck {
     }
 
     @Override
-    public String start(Digest release, int maxFailures, Actor actor) throws IOException {
+    public String start(Digest release, int maxFailures, Set<HostId> first, Actor actor) throws IOException {
         return recorded(actor, "update.start", release.value(), () -> {
             commands.requireLeader(); // before this host reads the whole file
-            return commands.start(verified(release), maxFailures, actor);
+            return commands.start(verified(release), maxFailures, first, actor);
         });
+    }
+
+    @Override
+    public String remove(String name, Actor actor) throws IOException {
+        return recorded(actor, "update.remove", name, () -> commands.remove(name, actor));
     }
 
     @Override

@@ -19,6 +19,7 @@ import org.osgi.framework.BundleContext;
  * @param homes from which it may run
  * @param releases the homes that came by releases
  * @param rest whether this host's own REST answers
+ * @param ui whether its Local UI does
  * @param folder of this module, {@code data/update}
  * @param publishers folder of the publishers' keys
  * @param allowed those of them whom the group's settings name now; none: all
@@ -28,6 +29,7 @@ record ThisHost(
         ActiveHome homes,
         ReleaseHomes releases,
         BooleanSupplier rest,
+        BooleanSupplier ui,
         Path folder,
         Path publishers,
         Supplier<List<String>> allowed) {
@@ -39,11 +41,13 @@ record ThisHost(
         ActiveHome homes = running == null || running.isEmpty()
                 ? new ActiveHome(releases, ActiveHome.OWN, product, home)
                 : new ActiveHome(releases, running, product, folder(context, "bowline.home.own"));
+        HttpsProbe probe = new HttpsProbe(host::facts);
         return new ThisHost(
                 product,
                 homes,
                 releases,
-                new HttpsProbe(host::facts)::answers,
+                probe::answers,
+                probe::servesUi,
                 host.data().resolve("update"),
                 folder(context, "bowline.etc").resolve("publishers"),
                 allowed);

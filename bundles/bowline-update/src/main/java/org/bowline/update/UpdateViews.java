@@ -6,6 +6,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.bowline.api.Reason;
@@ -37,6 +38,7 @@ import org.bowline.update.state.HostRolloutValue;
 import org.bowline.update.state.ReleaseSlice;
 import org.bowline.update.state.Rollout;
 import org.bowline.update.state.RolloutHistoryEntry;
+import org.bowline.update.state.WantedReleases;
 
 /** What people are shown. Safe for use by any thread; no call waits. */
 final class UpdateViews {
@@ -211,11 +213,12 @@ final class UpdateViews {
     }
 
     /** What ordering a release would do. */
-    UpdatePlan plan(VerifiedRelease release) throws RefusedException {
+    UpdatePlan plan(VerifiedRelease release, Set<HostId> first) throws RefusedException {
         if (release.manifest().isEmpty()) {
             release.required();
         }
         ReleaseSlice.Snapshot now = slice.snapshot();
+        RolloutChecks.requireMembers(now, first);
         ReleaseManifest manifest = release.manifest().orElseThrow();
         List<ReleaseView.Part> parts = FeatureSets.parts(
                 manifest, product, FeatureSets.full(product, now.want().parts()));
@@ -223,9 +226,24 @@ final class UpdateViews {
                 manifest.title(),
                 parts,
                 FeatureSets.greatest(parts),
-                steps(now, Optional.of(release)),
+                steps(now, Optional.of(release), first),
                 stays(manifest.wayBack()),
                 RolloutChecks.reason(() -> checks.requireOrder(now, release)));
+    }
+
+    /** What removing a plug-in would do. */
+    UpdatePlan planRemoval(String name) throws RefusedException {
+        ReleaseSlice.Snapshot now = slice.snapshot();
+        WantedReleases rest = checks.without(now, name);
+        List<ReleaseView.Part> parts = FeatureSets.between(
+                FeatureSets.full(product, now.want().parts()), FeatureSets.full(product, rest.parts()));
+        return new UpdatePlan(
+                Rollout.removalOf(name),
+                parts,
+                FeatureSets.greatest(parts),
+                steps(now, Optional.empty(), Set.of()),
+                stays(true),
+                RolloutChecks.reason(() -> checks.requireRemoval(now, rest)));
     }
 
     /** What going back would do. */
@@ -245,7 +263,7 @@ final class UpdateViews {
                 "back from " + from.title(),
                 parts,
                 FeatureSets.greatest(parts),
-                steps(now, Optional.empty()),
+                steps(now, Optional.empty(), Set.of()),
                 stays(true),
                 RolloutChecks.reason(() -> checks.wayBack(now))
                         .or(() -> RolloutChecks.reason(() -> checks.requireWayBack(now))));
@@ -262,8 +280,9 @@ final class UpdateViews {
         return stays;
     }
 
-    private List<UpdatePlan.Step> steps(ReleaseSlice.Snapshot now, Optional<VerifiedRelease> release) {
-        return RolloutSequence.of(now.view(), hosts::well).stream()
+    private List<UpdatePlan.Step> steps(
+            ReleaseSlice.Snapshot now, Optional<VerifiedRelease> release, Set<HostId> first) {
+        return RolloutSequence.of(now.view(), hosts::well, first).stream()
                 .map(slot -> new UpdatePlan.Step(slot.host(), slot.name(), slot.wave(), note(slot.host(), release)))
                 .toList();
     }

@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BooleanSupplier;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.bowline.api.Actor;
 import org.bowline.api.Refusal;
@@ -173,6 +174,7 @@ final class Fleet implements AutoCloseable {
         final FakeInstaller installer;
         final Path releases;
         volatile boolean restAnswers = true;
+        volatile BooleanSupplier uiAnswers = () -> true;
         final AtomicLong restAsked = new AtomicLong();
         private InstalledProduct product = product();
         private String home = ActiveHome.OWN;
@@ -208,6 +210,7 @@ final class Fleet implements AutoCloseable {
                                     homes, home, product, base.resolve(name).resolve("own")),
                             homes,
                             () -> restAsked.incrementAndGet() > 0 && restAnswers,
+                            () -> uiAnswers.getAsBoolean(),
                             folder,
                             publishers,
                             List::of),

@@ -218,6 +218,7 @@ class OrdersTest {
                 "9-abcd",
                 9,
                 set.parts().get(0).release(),
+                0,
                 "bowline 0.1.1",
                 true,
                 0,

@@ -7,7 +7,10 @@ import static org.bowline.update.Fleet.soon;
 
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Set;
+import org.bowline.api.Refusal;
 import org.bowline.api.content.Digest;
+import org.bowline.api.identity.HostId;
 import org.bowline.api.update.HostRollout;
 import org.bowline.api.update.RolloutView.State;
 import org.bowline.api.update.UpdateImpact;
@@ -59,6 +62,50 @@ class RolloutTest {
         assertThat(host.folder.resolve(
                         "repository/org/bowline/org.bowline.content/0.1.1/org.bowline.content-0.1.1.jar"))
                 .exists();
+    }
+
+    @Test
+    void chosenHostsGoFirst() throws Exception {
+        List<Fleet.Node> all = fleet.group("edge-1", "edge-2", "edge-3");
+        Fleet.Node leader = all.get(0);
+        Digest release = fleet.share(next());
+        Set<HostId> first = Set.of(leader.identity.id(), all.get(2).identity.id());
+        fleet.awaitUpToDate(leader);
+        leader.installer.sleep(true);
+        Set<HostId> stranger = Set.of(new HostId("a".repeat(26)));
+        Fleet.refused(Refusal.HOST_UNKNOWN, () -> leader.updates().start(release, 0, stranger, ADMIN));
+
+        assertThat(leader.updates().plan(release, first).steps())
+                .extracting(step -> step.name() + " " + step.wave())
+                .containsExactly("edge-3 0", "edge-1 0", "edge-2 1");
+        leader.updates().start(release, 0, first, ADMIN);
+
+        soon(() -> assertThat(leader.lane(leader).state()).isEqualTo(HostRollout.State.INSTALLING));
+        assertThat(all.get(1).installer.orders()).isEmpty();
+        leader.installer.sleep(false);
+        soon(() -> assertThat(all).allMatch(box -> box.installer.features().equals(CONTENT_NEXT)));
+    }
+
+    @Test
+    void aReleaseThatSilencesTheLocalUiHasFailed() throws Exception {
+        Fleet.Node host = fleet.host("edge-1");
+        host.uiAnswers = () -> host.installer.orders().isEmpty();
+
+        host.updates().start(fleet.share(next()), 0, ADMIN);
+
+        fleet.inTime(() -> assertThat(host.rollout().state()).isEqualTo(State.ENDED));
+        assertThat(host.rollout().reason().orElseThrow()).contains("Its Local UI does not answer any more");
+        assertThat(host.installer.features()).isEqualTo(Fleet.AS_PRODUCED);
+    }
+
+    @Test
+    void aLocalUiThatWasSilentBeforeHoldsNothingUp() throws Exception {
+        Fleet.Node host = fleet.host("edge-1");
+        host.uiAnswers = () -> false;
+
+        host.updates().start(fleet.share(next()), 0, ADMIN);
+
+        soon(() -> assertThat(host.rollout().state()).isEqualTo(State.DONE));
     }
 
     @Test

@@ -11,7 +11,7 @@ import org.bowline.api.content.Digest;
  * The rollout under way, or the last one.
  *
  * @param id names it
- * @param release what is rolled out; empty if it leads back to the set before
+ * @param release what is rolled out; empty if it leads back to the set before, or removes a plug-in
  * @param title for people, such as {@code bowline 0.1.1}
  * @param state how far it is
  * @param reason why it does not go on, or failed; empty if nothing is wrong

@@ -1,6 +1,7 @@
 package org.bowline.api.update;
 
 import java.io.IOException;
+import java.util.Set;
 import org.bowline.api.Actor;
 import org.bowline.api.Subscription;
 import org.bowline.api.content.Digest;
@@ -24,7 +25,25 @@ public interface Updates {
      *
      * @throws org.bowline.api.RefusedException {@code CONTENT_UNKNOWN}, {@code NOT_A_RELEASE}
      */
-    UpdatePlan plan(Digest release) throws IOException;
+    default UpdatePlan plan(Digest release) throws IOException {
+        return plan(release, Set.of());
+    }
+
+    /**
+     * The same if those hosts go first.
+     *
+     * @throws org.bowline.api.RefusedException also {@code HOST_UNKNOWN}
+     * @since 1.1
+     */
+    UpdatePlan plan(Digest release, Set<HostId> first) throws IOException;
+
+    /**
+     * What {@link #remove} would do.
+     *
+     * @throws org.bowline.api.RefusedException {@code PLUGIN_UNKNOWN}
+     * @since 1.1
+     */
+    UpdatePlan planRemoval(String name) throws IOException;
 
     /** What going back to the set before the rollout under way, else the last that held, would do. */
     UpdatePlan planRollBack() throws IOException;
@@ -40,7 +59,29 @@ public interface Updates {
      *     {@code NO_PUBLISHER_KEY}, {@code RELEASE_TAMPERED}, {@code RELEASE_OLDER}, {@code RELEASE_MISMATCH},
      *     {@code RELEASE_UNFIT}, {@code ROLLOUT_UNDER_WAY}, {@code UPDATES_FROZEN}, or as the group's commit
      */
-    String start(Digest release, int maxFailures, Actor actor) throws IOException;
+    default String start(Digest release, int maxFailures, Actor actor) throws IOException {
+        return start(release, maxFailures, Set.of(), actor);
+    }
+
+    /**
+     * The same with chosen hosts first.
+     *
+     * @param first no other host begins before these are done; empty: Bowline chooses one
+     * @throws org.bowline.api.RefusedException also {@code HOST_UNKNOWN}
+     * @since 1.1
+     */
+    String start(Digest release, int maxFailures, Set<HostId> first, Actor actor) throws IOException;
+
+    /**
+     * Takes a plug-in off all hosts, by a rollout that can be rolled back. A module that it has replaced returns.
+     *
+     * @param name of its releases, or of one of its features
+     * @return the id of the rollout
+     * @throws org.bowline.api.RefusedException {@code PLUGIN_UNKNOWN}, {@code NO_WAY_BACK} if its release says so,
+     *     {@code ROLLOUT_UNDER_WAY}, {@code UPDATES_FROZEN}, or as the group's commit
+     * @since 1.1
+     */
+    String remove(String name, Actor actor) throws IOException;
 
     /** No further host begins; no effect if it is paused. Refused {@code NO_ROLLOUT} if none is. */
     void pause(Actor actor) throws IOException;

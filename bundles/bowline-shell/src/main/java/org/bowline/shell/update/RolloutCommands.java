@@ -1,7 +1,9 @@
 package org.bowline.shell.update;
 
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import org.apache.karaf.shell.api.action.Argument;
 import org.apache.karaf.shell.api.action.Command;
@@ -11,6 +13,7 @@ import org.apache.karaf.shell.api.action.lifecycle.Service;
 import org.bowline.api.Refusal;
 import org.bowline.api.RefusedException;
 import org.bowline.api.content.Digest;
+import org.bowline.api.identity.HostId;
 import org.bowline.api.update.RolloutView;
 import org.bowline.api.update.UpdatePlan;
 import org.bowline.api.update.Updates;
@@ -61,6 +64,10 @@ public final class RolloutCommands {
         @Option(name = "--max-failures", description = "Hosts that may fail; one more stops the rollout.")
         String maxFailures = "0";
 
+        @Option(name = "--first", description = "Hosts that go before all others, separated by commas.")
+        @Completion(Completers.HostName.class)
+        String first = "";
+
         @Override
         protected int run(CommandOutput out) throws Exception {
             List<String> wanted = arguments(words);
@@ -68,10 +75,36 @@ public final class RolloutCommands {
             Updates updates = service(Updates.class);
 
             Digest release = ReleaseLookup.find(updates, wanted).digest();
-            UpdatePlan plan = updates.plan(release);
+            Set<HostId> chosen = new HashSet<>();
+            for (String host : first.isEmpty() ? new String[0] : first.split(",")) {
+                chosen.add(hosts().named(host).id());
+            }
+            UpdatePlan plan = updates.plan(release, chosen);
             String question = "Roll %s out to %d hosts?"
                     .formatted(plan.title(), plan.steps().size());
-            return start(out, plan, question, () -> updates.start(release, most, out.actor()));
+            return start(out, plan, question, () -> updates.start(release, most, chosen, out.actor()));
+        }
+    }
+
+    /** {@code update:remove}: takes a plug-in off all hosts. */
+    @Service
+    @Command(scope = "update", name = "remove", description = "Takes a plug-in off all hosts of the group.")
+    public static final class RemovePluginCommand extends RolloutCommand {
+        @Argument(
+                name = "plug-in",
+                description = "The name of its releases, or of one of its features.",
+                multiValued = true,
+                valueToShowInHelp = "")
+        List<String> words = List.of();
+
+        @Override
+        protected int run(CommandOutput out) throws Exception {
+            String name = required(words, "plug-in");
+            Updates updates = service(Updates.class);
+            UpdatePlan plan = updates.planRemoval(name);
+            String question =
+                    "Remove %s from %d hosts?".formatted(name, plan.steps().size());
+            return start(out, plan, question, () -> updates.remove(name, out.actor()));
         }
     }
 
@@ -90,7 +123,8 @@ public final class RolloutCommands {
             String question = "Roll back (%s) on %d hosts?"
                     .formatted(plan.title(), plan.steps().size());
             return start(out, plan, question, () -> {
-                if (!newest(updates).equals(newest) || !updates.planRollBack().title().equals(plan.title())) {
+                if (!newest(updates).equals(newest)
+                        || !updates.planRollBack().title().equals(plan.title())) {
                     throw new RefusedException(
                             Refusal.STALE_REVISION, "Another rollout was ordered since, or this one has ended");
                 }

@@ -1,7 +1,6 @@
 package org.bowline.update.host;
 
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.OutputStream;
 import java.net.InetSocketAddress;
 import java.net.Socket;
@@ -19,8 +18,8 @@ import org.bowline.api.identity.HostFacts;
 import org.bowline.base.connection.AcceptAnyCertificate;
 
 /**
- * This host's own REST over HTTPS. It asks as a stranger would, and believes nothing of what it hears but that somebody
- * answered; so no certificate is looked at.
+ * This host's own REST and Local UI over HTTPS. It asks as a stranger would, and believes nothing of what it hears but
+ * that somebody answered; so no certificate is looked at.
  */
 public final class HttpsProbe {
     private static final int LIMIT = 3000; // milliseconds
@@ -48,33 +47,38 @@ public final class HttpsProbe {
         this.port = port;
     }
 
-    /** Whether it says that it is ready; waits for it, some seconds at most. */
+    /** Whether REST says that it is ready; waits for it, some seconds at most. */
     public boolean answers() {
-        return addresses.get().stream().anyMatch(this::answers);
+        return get("/api/v1/health")
+                .anyMatch(answer -> answer.replaceAll("\\s", "").contains("\"ready\":true"));
     }
 
-    private boolean answers(String ip) {
+    /** Whether the Local UI sends its first page; waits as long. */
+    public boolean servesUi() {
+        return get("/").findAny().isPresent();
+    }
+
+    /** The answers with status 200; an address is asked only when its answer is needed. */
+    private Stream<String> get(String path) {
+        return addresses.get().stream().map(ip -> get(ip, path)).filter(answer -> answer.startsWith("HTTP/1.1 200 "));
+    }
+
+    /** The beginning of the answer; empty if there is none. */
+    private String get(String ip, String path) {
         try (Socket plain = new Socket()) {
             plain.connect(new InetSocketAddress(ip, port), LIMIT);
             plain.setSoTimeout(LIMIT);
             try (SSLSocket socket = (SSLSocket) anyone().getSocketFactory().createSocket(plain, ip, port, true)) {
-                return ready(socket, ip);
+                OutputStream out = socket.getOutputStream();
+                String host = (ip.indexOf(':') < 0 ? ip : "[" + ip + "]") + ":" + port;
+                out.write(("GET " + path + " HTTP/1.1\r\nHost: " + host + "\r\nConnection: close\r\n\r\n")
+                        .getBytes(StandardCharsets.US_ASCII));
+                out.flush();
+                return new String(socket.getInputStream().readNBytes(LONGEST), StandardCharsets.UTF_8);
             }
         } catch (IOException e) {
-            return false; // not yet
+            return ""; // not yet
         }
-    }
-
-    private boolean ready(Socket socket, String ip) throws IOException {
-        OutputStream out = socket.getOutputStream();
-        String host = (ip.indexOf(':') < 0 ? ip : "[" + ip + "]") + ":" + port;
-        out.write(("GET /api/v1/health HTTP/1.1\r\nHost: " + host + "\r\nConnection: close\r\n\r\n")
-                .getBytes(StandardCharsets.US_ASCII));
-        out.flush();
-        InputStream in = socket.getInputStream();
-        String answer = new String(in.readNBytes(LONGEST), StandardCharsets.UTF_8);
-        return answer.startsWith("HTTP/1.1 200 ")
-                && answer.replaceAll("\\s", "").contains("\"ready\":true");
     }
 
     private static SSLContext anyone() throws IOException {

@@ -12,18 +12,22 @@ import org.bowline.api.peers.PresenceReport;
 
 /**
  * Whether this host still hears others once something was installed: of those whom it heard before, one at least must
- * have reported since. Where the whole agent started again, its own REST must answer too. Only the thread of the module
- * uses it.
+ * have reported since. Where the whole agent started again, its own REST must answer too. So must the Local UI, if it
+ * did before. Only the thread of the module uses it.
  */
 final class PeerProbe {
     /** How long it waits for a report. */
     static final Duration PATIENCE = Duration.ofSeconds(15);
+
+    /** The same for the Local UI, whose web server may have to start again. The installer waits 30 s for a verdict. */
+    static final Duration FOR_THE_UI = Duration.ofSeconds(22);
 
     /** The same after a start of the whole agent, which other hosts dial less and less often. */
     static final Duration AFTER_A_START = Duration.ofSeconds(40);
 
     private final Presence presence;
     private final BooleanSupplier rest;
+    private final BooleanSupplier ui;
     private final HostId self;
     private final LongSupplier nanos;
     private final Duration steady;
@@ -32,11 +36,19 @@ final class PeerProbe {
 
     /**
      * @param rest whether this host's own REST answers
+     * @param ui whether its Local UI does
      * @param steady for how long all was well when the installer said so: reports of that time count
      */
-    PeerProbe(Presence presence, BooleanSupplier rest, HostId self, LongSupplier nanos, Duration steady) {
+    PeerProbe(
+            Presence presence,
+            BooleanSupplier rest,
+            BooleanSupplier ui,
+            HostId self,
+            LongSupplier nanos,
+            Duration steady) {
         this.presence = presence;
         this.rest = rest;
+        this.ui = ui;
         this.self = self;
         this.nanos = nanos;
         this.steady = steady;
@@ -51,6 +63,11 @@ final class PeerProbe {
                 .toList();
     }
 
+    /** Whether the Local UI answers now. */
+    boolean servesUi() {
+        return ui.getAsBoolean();
+    }
+
     /** What is wrong after that order: an empty text if nothing is; empty while it is not known. */
     Optional<String> wrong(UpdateAttempt last) {
         if (!last.order().equals(order)) {
@@ -59,15 +76,18 @@ final class PeerProbe {
         }
         Duration passed = Duration.ofNanos(nanos.getAsLong() - since);
         if (!last.peers().isEmpty() && !spoke(last, passed)) {
-            return late(last, passed, "None of the hosts that it could reach before answers any more");
+            return late(last, passed, PATIENCE, "None of the hosts that it could reach before answers any more");
         }
-        return last.cold() && !rest.getAsBoolean()
-                ? late(last, passed, "Its own REST does not answer")
+        if (last.cold() && !rest.getAsBoolean()) {
+            return late(last, passed, PATIENCE, "Its own REST does not answer");
+        }
+        return last.ui() && !servesUi()
+                ? late(last, passed, FOR_THE_UI, "Its Local UI does not answer any more")
                 : Optional.of("");
     }
 
-    private static Optional<String> late(UpdateAttempt last, Duration passed, String why) {
-        Duration patience = last.cold() ? AFTER_A_START : PATIENCE;
+    private static Optional<String> late(UpdateAttempt last, Duration passed, Duration usual, String why) {
+        Duration patience = last.cold() ? AFTER_A_START : usual;
         return passed.compareTo(patience) < 0 ? Optional.empty() : Optional.of(why);
     }
 

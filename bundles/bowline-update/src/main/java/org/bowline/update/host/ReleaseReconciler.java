@@ -76,7 +76,10 @@ public final class ReleaseReconciler {
     private String refused = ""; // as it was recorded last
     private String trouble = ""; // as it was logged last
 
-    /** @param rest whether this host's own REST answers */
+    /**
+     * @param rest whether this host's own REST answers
+     * @param ui whether its Local UI does
+     */
     public ReleaseReconciler(
             Group group,
             ReleaseSlice slice,
@@ -90,6 +93,7 @@ public final class ReleaseReconciler {
             InstalledProduct product,
             ActiveHome homes,
             BooleanSupplier rest,
+            BooleanSupplier ui,
             RolloutTiming timing,
             Path folder,
             LongSupplier nanos)
@@ -106,7 +110,7 @@ public final class ReleaseReconciler {
         this.staging = staging;
         preparation = new ReleasePreparation(content, releases, homes);
         requests = new InstallRequestBuilder(releases, timing);
-        probe = new PeerProbe(presence, rest, group.view().self(), nanos, timing.steady());
+        probe = new PeerProbe(presence, rest, ui, group.view().self(), nanos, timing.steady());
         lastOrder = new InstallMonitor(installer, probe, audit, nanos, this::save);
         saved = UpdateStateFile.read(folder);
     }
@@ -247,7 +251,7 @@ public final class ReleaseReconciler {
             if (round.installer().phase() == InstallPhase.INSTALLED) { // what was before it may still go back
                 return RolloutTiming.AT_REST;
             }
-            save(saved.trying(attempt("", round, Outcome.REFUSED, e.detail(), from, List.of())));
+            save(saved.trying(attempt("", round, Outcome.REFUSED, e.detail(), from, List.of(), false)));
             return WHILE_OPEN;
         } catch (IOException e) {
             report(round, HostRollout.State.STAGING, "It cannot be prepared: " + e);
@@ -319,13 +323,13 @@ public final class ReleaseReconciler {
         }
         String title = home.isEmpty() ? "" : homes.title(home);
         // before the order itself: one that was never written is made anew
-        save(next.trying(attempt(id, round, Outcome.OPEN, "", title, probe.reached())));
+        save(next.trying(attempt(id, round, Outcome.OPEN, "", title, probe.reached(), probe.servesUi())));
         installer.order(order);
         LOG.info("Order {}: {}{}", id, home.isEmpty() ? "" : "from another home, " + title + ", ", order.features());
     }
 
     private static UpdateAttempt attempt(
-            String order, Round round, Outcome outcome, String reason, String home, List<HostId> peers) {
+            String order, Round round, Outcome outcome, String reason, String home, List<HostId> peers, boolean ui) {
         HostTarget target = round.target();
         return new UpdateAttempt(
                 order,
@@ -337,7 +341,8 @@ public final class ReleaseReconciler {
                 reason,
                 round.publishers().fingerprint(),
                 home,
-                peers);
+                peers,
+                ui);
     }
 
     private void recordOnce(HostTarget target, RefusedException why) {

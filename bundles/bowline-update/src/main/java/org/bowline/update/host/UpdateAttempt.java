@@ -14,6 +14,7 @@ import org.bowline.update.state.WantedReleases;
  * @param keys fingerprint of the publisher keys at that time
  * @param home what it had to start from for it; empty if it was to stay in the home that it had
  * @param peers who could be reached before
+ * @param ui whether the Local UI answered before
  */
 record UpdateAttempt(
         String order,
@@ -25,7 +26,8 @@ record UpdateAttempt(
         String reason,
         String keys,
         String home,
-        List<HostId> peers) {
+        List<HostId> peers,
+        boolean ui) {
     enum Outcome {
         /** The installer has the order. */
         OPEN,
@@ -42,7 +44,7 @@ record UpdateAttempt(
     }
 
     UpdateAttempt to(Outcome next, String why) {
-        return new UpdateAttempt(order, set, want, rollout, attempt, next, why, keys, home, peers);
+        return new UpdateAttempt(order, set, want, rollout, attempt, next, why, keys, home, peers, ui);
     }
 
     /** Whether the whole agent was to be exchanged. */

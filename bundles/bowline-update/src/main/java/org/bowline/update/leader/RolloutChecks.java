@@ -1,17 +1,21 @@
 package org.bowline.update.leader;
 
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import org.bowline.api.Reason;
 import org.bowline.api.Refusal;
 import org.bowline.api.RefusedException;
 import org.bowline.api.content.Catalog;
 import org.bowline.api.content.Digest;
 import org.bowline.api.group.Entry;
+import org.bowline.api.identity.HostId;
 import org.bowline.api.update.RolloutView.State;
 import org.bowline.base.release.ReleaseManifest;
 import org.bowline.update.plan.ExtraFeature;
@@ -110,6 +114,44 @@ public final class RolloutChecks {
         RefusedException.throwIf(hosts.report(now.view().self())
                 .flatMap(report -> report.lacks(ReleaseContentsCheck.unpacked(manifest)))
                 .map(lacking -> new Reason(Refusal.STORE_FULL, lacking)));
+    }
+
+    /** That each of those hosts is a member. */
+    public static void requireMembers(ReleaseSlice.Snapshot now, Set<HostId> hosts) throws RefusedException {
+        RefusedException.throwIf(hosts.stream()
+                .filter(host -> now.view().member(host).isEmpty())
+                .findFirst()
+                .map(host -> new Reason(Refusal.HOST_UNKNOWN, host + " is no member")));
+    }
+
+    /** What the group would want without the feature of that name, or the features of the releases of that name. */
+    public WantedReleases without(ReleaseSlice.Snapshot now, String name) throws RefusedException {
+        List<ExtraFeature> parts = new ArrayList<>(now.want().parts());
+        boolean found = parts.removeIf(part -> part.feature().equals(name)
+                || manifest(part).filter(release -> release.name().equals(name)).isPresent());
+        if (!found) {
+            String has = parts.stream().map(ExtraFeature::feature).collect(Collectors.joining(", "));
+            throw new RefusedException(
+                    Refusal.PLUGIN_UNKNOWN, "Nothing is called " + name + "; it has " + (has.isEmpty() ? "none" : has));
+        }
+        return now.want().with(parts);
+    }
+
+    /** That the group could be ordered on this host now to keep only that set. */
+    public void requireRemoval(ReleaseSlice.Snapshot now, WantedReleases rest) throws RefusedException {
+        requireWayBack(now);
+        RefusedException.throwIf(now.run().filter(run -> !run.over()).map(RolloutChecks::underWay));
+        RefusedException.throwIf(now.want().parts().stream()
+                .filter(part -> !rest.parts().contains(part))
+                .flatMap(part -> manifest(part).stream())
+                .filter(release -> !release.wayBack())
+                .findFirst()
+                .map(release ->
+                        new Reason(Refusal.NO_WAY_BACK, release.title() + " says that it cannot be taken back")));
+    }
+
+    private Optional<ReleaseManifest> manifest(ExtraFeature part) {
+        return known.apply(part.release()).flatMap(VerifiedRelease::manifest);
     }
 
     /** That a release, signed by a publisher of this host, fits what the group has. */

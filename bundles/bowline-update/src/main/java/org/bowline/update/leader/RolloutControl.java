@@ -1,11 +1,11 @@
 package org.bowline.update.leader;
 
-import org.bowline.update.state.KeptRollouts;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
@@ -18,6 +18,7 @@ import org.bowline.api.group.Commit;
 import org.bowline.api.group.Entry;
 import org.bowline.api.group.Group;
 import org.bowline.api.group.Precondition;
+import org.bowline.api.identity.HostId;
 import org.bowline.api.update.RolloutView.State;
 import org.bowline.base.release.ReleaseManifest;
 import org.bowline.update.plan.ExtraFeature;
@@ -26,6 +27,7 @@ import org.bowline.update.plan.RolloutSequence;
 import org.bowline.update.release.Publishers;
 import org.bowline.update.release.VerifiedRelease;
 import org.bowline.update.state.HostRolloutValue;
+import org.bowline.update.state.KeptRollouts;
 import org.bowline.update.state.LastOrderedRelease;
 import org.bowline.update.state.ReleaseSlice;
 import org.bowline.update.state.Rollout;
@@ -66,13 +68,15 @@ public final class RolloutControl {
      * Orders a release to be rolled out.
      *
      * @param maxFailures hosts that may fail without stopping the rollout
+     * @param first hosts that go before all others
      */
-    public Rollout start(VerifiedRelease release, int maxFailures, Actor actor) throws IOException {
+    public Rollout start(VerifiedRelease release, int maxFailures, Set<HostId> first, Actor actor) throws IOException {
         if (maxFailures < 0) {
             throw new IllegalArgumentException("at most " + maxFailures + " failures");
         }
         ReleaseSlice.Snapshot now = slice.snapshot();
         checks.requireOrder(now, release);
+        RolloutChecks.requireMembers(now, first);
         ReleaseManifest manifest = release.required();
         Optional<Entry<LastOrderedRelease>> line = slice.line(manifest.name());
         List<ExtraFeature> parts = FeatureSets.with(now.want().parts(), manifest, release.digest());
@@ -82,7 +86,8 @@ public final class RolloutControl {
         WantedReleases before = checks.before(now, manifest, set);
         Optional<Rollout> stuck = now.run().filter(checks::stuck);
         boolean canGoBack = manifest.wayBack() && stuck.isEmpty();
-        Rollout run = rollout(now, release.digest(), 0, manifest.title(), canGoBack, maxFailures, set, before, actor);
+        Rollout run =
+                rollout(now, release.digest(), 0, manifest.title(), canGoBack, maxFailures, set, before, first, actor);
         List<String> signers =
                 release.signers().stream().map(Publishers.Publisher::id).toList();
         List<Change> changes = changes(now, run, signers);
@@ -97,6 +102,16 @@ public final class RolloutControl {
         List<Precondition> preconditions = preconditions(now);
         preconditions.add(ReleaseSlice.still(LastOrderedRelease.key(manifest.name()), line));
         group.commit(new Commit(changes, preconditions, actor));
+        return run;
+    }
+
+    /** Orders a plug-in to be taken off all hosts. */
+    public Rollout remove(String name, Actor actor) throws IOException {
+        ReleaseSlice.Snapshot now = slice.snapshot();
+        WantedReleases rest = checks.without(now, name);
+        checks.requireRemoval(now, rest);
+        Rollout run = rollout(now, null, 0, Rollout.removalOf(name), true, 0, rest, now.want(), Set.of(), actor);
+        group.commit(new Commit(changes(now, run, List.of()), preconditions(now), actor));
         return run;
     }
 
@@ -126,8 +141,17 @@ public final class RolloutControl {
         checks.requireWayBack(now);
         Rollout old = checks.wayBack(now);
         boolean kept = old.state() == State.DONE;
-        Rollout run =
-                rollout(now, null, old.number(), "back from " + old.title(), kept, old.maxFailures(), old.before(), old.set(), actor);
+        Rollout run = rollout(
+                now,
+                null,
+                old.number(),
+                "back from " + old.title(),
+                kept,
+                old.maxFailures(),
+                old.before(),
+                old.set(),
+                Set.of(),
+                actor);
         List<Change> changes = changes(now, run, List.of());
         end(old, "Rolled back", changes);
         group.commit(new Commit(changes, preconditions(now), actor));
@@ -153,6 +177,7 @@ public final class RolloutControl {
             int maxFailures,
             WantedReleases set,
             WantedReleases before,
+            Set<HostId> first,
             Actor actor) {
         long time = millis.getAsLong();
         long number = 1
@@ -162,7 +187,7 @@ public final class RolloutControl {
                         .orElse(0L);
         String random =
                 HexFormat.of().toHexDigits((short) ThreadLocalRandom.current().nextInt());
-        List<HostRolloutValue> lanes = RolloutSequence.of(now.view(), hosts::well).stream()
+        List<HostRolloutValue> lanes = RolloutSequence.of(now.view(), hosts::well, first).stream()
                 .map(one -> HostRolloutValue.waiting(one.host(), one.name(), one.wave(), time))
                 .toList();
         return new Rollout(

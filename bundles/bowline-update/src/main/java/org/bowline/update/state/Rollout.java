@@ -47,6 +47,11 @@ public record Rollout(
         lanes = List.copyOf(lanes);
     }
 
+    /** The title of the rollout that removes that plug-in. */
+    public static String removalOf(String name) {
+        return "removal of " + name;
+    }
+
     /** Whether another one may begin. */
     public boolean over() {
         return state == State.DONE || state == State.ENDED;

@@ -20,7 +20,7 @@ class UpdateStateFileTest {
     Path folder;
 
     private static UpdateAttempt attempt(WantedReleases want, Outcome outcome) {
-        return new UpdateAttempt("1", "set", want, "", 0, outcome, "it throws", "", "", List.of());
+        return new UpdateAttempt("1", "set", want, "", 0, outcome, "it throws", "", "", List.of(), true);
     }
 
     @Test

@@ -98,7 +98,7 @@ final class RolloutSimulation {
     }
 
     private Rollout ordered(int maxFailures) {
-        List<HostRolloutValue> lanes = RolloutSequence.of(view, host -> true).stream()
+        List<HostRolloutValue> lanes = RolloutSequence.of(view, host -> true, Set.of()).stream()
                 .map(one -> HostRolloutValue.waiting(one.host(), one.name(), one.wave(), 0))
                 .toList();
         return new Rollout(
