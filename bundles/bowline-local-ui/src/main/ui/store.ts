@@ -42,6 +42,8 @@ export interface State {
   config: Setting[] | null;
   /** What everybody is to read before signing in. */
   banner: string;
+  /** What has changed since this browser was here last, a line each. */
+  news: string[];
   /** Whether everything above was read at least once. */
   loaded: boolean;
   connected: boolean;
@@ -66,6 +68,7 @@ export const EMPTY: State = {
   cluster: null,
   config: null,
   banner: '',
+  news: [],
   loaded: false,
   connected: false,
   lastHeard: 0,

@@ -2,6 +2,7 @@ import type { ComponentChildren } from 'preact';
 import { follow, usePath } from '../router';
 import { useStore } from '../store';
 import { Icon, Logo, type IconName } from '../parts/Icon';
+import { useLastVisit } from '../visit';
 import { TopBar } from './TopBar';
 
 interface Page {
@@ -23,6 +24,7 @@ const PAGES: Page[] = [
 
 /** Main Menu on the left, top bar, and the page. */
 export function Frame({ children }: { children: ComponentChildren }) {
+  useLastVisit();
   return (
     <div class="frame">
       <a class="skip" href="#page">

@@ -2,13 +2,15 @@ import { leads } from '../cluster';
 import { valuesOf } from '../config';
 import { bytes, clock, many } from '../format';
 import { hostNow } from '../http';
+import { Button } from '../parts/Button';
 import { Chip } from '../parts/Chip';
 import { Icon } from '../parts/Icon';
 import { follow } from '../router';
-import { leaderOf, self, groupRole, useNow, useStore, type State } from '../store';
+import { leaderOf, self, groupRole, useNow, useStore, write, type State } from '../store';
 import { ClusterTile } from './ClusterTile';
 import { nextStep, synced } from './nextStep';
 import { Tile } from './Tile';
+import { Topology } from './Topology';
 
 export function Overview() {
   useNow(5000);
@@ -22,6 +24,7 @@ export function Overview() {
         </div>
       </div>
       <NextStep state={state} />
+      <News lines={state.news} />
       <div class="tiles">
         <GroupTile state={state} />
         <ContentTile state={state} />
@@ -29,7 +32,23 @@ export function Overview() {
         <VersionTile state={state} />
         <ClockTile state={state} />
       </div>
+      <Topology hosts={state.hosts} />
     </>
+  );
+}
+
+function News({ lines }: { lines: string[] }) {
+  if (lines.length === 0) return null;
+  return (
+    <section class="card next-step" aria-labelledby="news-title">
+      <div>
+        <h2 id="news-title">Since your last visit</h2>
+        {lines.map((line) => (
+          <p>{line}</p>
+        ))}
+      </div>
+      <Button onClick={() => write({ news: [] })}>Dismiss</Button>
+    </section>
   );
 }
 

@@ -198,7 +198,7 @@ class LocalUiIT {
         assertThat(b.button("Upload")).hasAttribute("aria-disabled", "true");
         b.look("content-follower");
         b.menu("Overview");
-        b.see("Linked to alpha");
+        b.see("Linked to alpha", "Topology", "Follower, this host");
         b.look("overview-follower");
     }
 

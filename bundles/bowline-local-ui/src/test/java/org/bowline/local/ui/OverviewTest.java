@@ -27,6 +27,30 @@ class OverviewTest extends PageTest {
     }
 
     @Test
+    void theTopologyShowsHowEachHostIs() throws Exception {
+        agent.state.set("leader");
+        browser.open("/");
+
+        browser.see("Topology", "Leader, this host · Healthy", "Follower · Unreachable");
+    }
+
+    @Test
+    void whatChangedWhileThePageWasClosedIsNews() throws Exception {
+        agent.state.set("leader");
+        browser.open("/");
+        browser.see("Topology");
+        assertThat(browser.text()).doesNotContain("Since your last visit");
+        browser.open("/404.html"); // nothing of the Local UI runs there
+
+        ObjectNode hosts = agent.state.get("hosts").deepCopy();
+        ((ObjectNode) hosts.path("items").get(1)).put("id", "fifth").put("name", "edge-5");
+        agent.state.put("hosts", hosts);
+        browser.open("/");
+
+        browser.see("Since your last visit", "Linked: edge-5.", "No longer linked: edge-2.");
+    }
+
+    @Test
     void manyHostsOfAnotherVersionAreCountedAndFewAreNamed() throws Exception {
         agent.state.set("leader");
         ObjectNode hosts = agent.state.get("hosts").deepCopy();
