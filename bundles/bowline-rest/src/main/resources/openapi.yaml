@@ -77,6 +77,133 @@ paths:
       responses:
         '204': {description: Signed out.}
         default: {$ref: '#/components/responses/Problem'}
+  /session/password:
+    put:
+      summary: Changes the password of who is signed in; ends all their sessions, and sets the cookie of a new one.
+      operationId: changePassword
+      x-bowline-role: viewer
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              required: [oldPassword, password]
+              properties:
+                oldPassword: {type: string}
+                password: {type: string, minLength: 12, maxLength: 1024}
+      responses:
+        '200': {description: Changed., content: {application/json: {schema: {$ref: '#/components/schemas/Session'}}}}
+        default: {$ref: '#/components/responses/Problem'}
+  /sessions:
+    get:
+      summary: The browsers that are signed in on this host.
+      operationId: listSessions
+      x-bowline-role: admin
+      responses:
+        '200':
+          description: All of them.
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [items]
+                properties:
+                  items: {type: array, items: {$ref: '#/components/schemas/OpenSession'}}
+        default: {$ref: '#/components/responses/Problem'}
+  /sessions/{id}:
+    parameters:
+      - {name: id, in: path, required: true, schema: {type: string}}
+    delete:
+      summary: Signs a browser out.
+      operationId: endSession
+      x-bowline-role: admin
+      responses:
+        '204': {description: Ended.}
+        default: {$ref: '#/components/responses/Problem'}
+  /users:
+    get:
+      summary: Who can sign in on this host.
+      operationId: listUsers
+      x-bowline-role: admin
+      responses:
+        '200':
+          description: All of them.
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [items]
+                properties:
+                  items: {type: array, items: {$ref: '#/components/schemas/User'}}
+        default: {$ref: '#/components/responses/Problem'}
+    post:
+      summary: Adds a user of this host or, on a leader, of the group.
+      operationId: addUser
+      x-bowline-role: admin
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              required: [name, role, password]
+              properties:
+                name: {type: string, minLength: 1, maxLength: 64}
+                role: {enum: [viewer, operator, deployer, admin]}
+                scope: {enum: [host, group], default: host}
+                password: {type: string, minLength: 12, maxLength: 1024}
+      responses:
+        '204': {description: Added.}
+        default: {$ref: '#/components/responses/Problem'}
+  /users/{name}:
+    parameters:
+      - {name: name, in: path, required: true, schema: {type: string}}
+    delete:
+      summary: Removes a user and ends their sessions; never the last admin.
+      operationId: removeUser
+      x-bowline-role: admin
+      responses:
+        '204': {description: Gone.}
+        default: {$ref: '#/components/responses/Problem'}
+  /users/{name}/role:
+    parameters:
+      - {name: name, in: path, required: true, schema: {type: string}}
+    put:
+      summary: Gives a user another role and ends their sessions.
+      operationId: changeRole
+      x-bowline-role: admin
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              required: [role]
+              properties:
+                role: {enum: [viewer, operator, deployer, admin]}
+      responses:
+        '204': {description: Changed.}
+        default: {$ref: '#/components/responses/Problem'}
+  /users/{name}/password:
+    parameters:
+      - {name: name, in: path, required: true, schema: {type: string}}
+    put:
+      summary: Gives a user another password and ends their sessions.
+      operationId: resetPassword
+      x-bowline-role: admin
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              required: [password]
+              properties:
+                password: {type: string, minLength: 12, maxLength: 1024}
+      responses:
+        '204': {description: Changed.}
+        default: {$ref: '#/components/responses/Problem'}
   /tokens:
     get:
       summary: API tokens that are good now, without their text.
@@ -1264,15 +1391,34 @@ components:
             name: {type: string}
     Session:
       type: object
-      required: [user, role, csrf]
+      required: [id, user, role, csrf]
       properties:
+        id: {type: string, description: As in the list of sessions; empty for an API token.}
         user: {type: string}
         role: {enum: [viewer, operator, deployer, admin]}
         csrf: {type: string}
+    OpenSession:
+      type: object
+      required: [id, user, source, signedInAt, usedAt]
+      properties:
+        id: {type: string}
+        user: {type: string}
+        source: {type: string, description: The IP address from which the user signed in.}
+        signedInAt: {type: string, format: date-time}
+        usedAt: {type: string, format: date-time}
+    User:
+      type: object
+      required: [name, role, scope, hidesGroupUser]
+      properties:
+        name: {type: string}
+        role: {enum: [viewer, operator, deployer, admin]}
+        scope: {enum: [host, file, group], description: Where the user is kept; the file is etc/bowline.yaml.}
+        hidesGroupUser: {type: boolean, description: The group has a user of this name who cannot sign in here.}
     ApiToken:
       type: object
-      required: [id, name, role, expiresAt]
+      required: [id, name, role, expiresAt, inFile]
       properties:
+        inFile: {type: boolean, description: It is in etc/bowline.yaml and can only be revoked there.}
         id: {type: string}
         name: {type: string}
         role: {enum: [viewer, operator, deployer, admin]}

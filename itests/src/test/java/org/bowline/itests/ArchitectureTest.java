@@ -54,7 +54,8 @@ class ArchitectureTest {
     private static final Map<String, String> ALLOWED = Map.of(
             "content -> pairing", "LinkParticipant: pairing asks the modules what a host brings",
             "pairing -> cluster", "Cluster: the table of hosts shows who is in use, and by what role",
-            "pairing -> content", "ContentReport: the table of hosts reads what each host says");
+            "pairing -> content", "ContentReport: the table of hosts reads what each host says",
+            "shell -> rest", "Accounts: REST owns who may use it, and the shell is the way in when nobody can sign in");
 
     /** Large libraries, each of which only one module may use. */
     private static final Map<String, String> LIBRARY_USERS = Map.of(
@@ -230,7 +231,7 @@ class ArchitectureTest {
                     .results()
                     .forEach(found -> commands.add(found.group(1) + ":" + found.group(2)));
         }
-        Pattern named = Pattern.compile("\\b(link|content|cluster|update|site|diag):[a-z][a-z-]*");
+        Pattern named = Pattern.compile("\\b(link|content|cluster|update|site|user|diag):[a-z][a-z-]*");
         List<Path> texts = files("bundles/bowline-local-ui/src/main/ui", ".tsx");
         texts.addAll(files("", ".md"));
         for (Path text : texts) {

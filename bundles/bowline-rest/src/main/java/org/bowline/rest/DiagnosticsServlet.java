@@ -31,8 +31,8 @@ import org.osgi.service.component.annotations.Reference;
 @RestServlet(servlet_pattern = "/diagnostics/state")
 public final class DiagnosticsServlet extends ApiServlet {
     /**
-     * Of every module that agrees on something with the group, also of those to come. Secrets have a slice of their
-     * own, which is not among them.
+     * Of every module that agrees on something with the group, also of those to come. Secrets and users have slices of
+     * their own, which are not among them.
      */
     private static final List<String> SLICES =
             List.of("cluster", "content", "departures", "group", "pairing", "releases", "settings", "settings-journal");

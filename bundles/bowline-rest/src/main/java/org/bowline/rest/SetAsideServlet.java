@@ -9,6 +9,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.bowline.api.Actor;
 import org.bowline.api.Reason;
 import org.bowline.api.Refusal;
@@ -18,6 +19,7 @@ import org.bowline.api.group.Group;
 import org.bowline.api.group.GroupView;
 import org.bowline.api.group.SetAsideChanges;
 import org.bowline.api.identity.HostId;
+import org.bowline.api.rest.Accounts;
 import org.bowline.api.settings.Settings;
 import org.bowline.rest.auth.SignInAudit;
 import org.bowline.rest.http.ApiServlet;
@@ -50,7 +52,7 @@ public final class SetAsideServlet extends ApiServlet {
             @Nullable HostId host,
             @Nullable Instant time) {
         static SetAsideItem of(SetAsideChanges.Item item) {
-            byte[] value = item.slice().equals(Settings.SECRETS) ? null : item.value();
+            byte[] value = Set.of(Settings.SECRETS, Accounts.SLICE).contains(item.slice()) ? null : item.value();
             return new SetAsideItem(
                     item.what(),
                     item.slice(),

@@ -9,6 +9,7 @@ import java.util.List;
 import org.bowline.api.Actor;
 import org.bowline.api.audit.AuditEvent;
 import org.bowline.api.group.SetAsideChanges;
+import org.bowline.api.rest.Accounts;
 import org.bowline.api.settings.Settings;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -89,6 +90,16 @@ class SetAsideTest {
         assertThat(api.get("admin", "/group/aside").body())
                 .contains(Settings.SECRETS)
                 .doesNotContain("hunter2");
+    }
+
+    @Test
+    void showsNoHashOfAPassword() throws Exception {
+        SetAsideChanges.Item users = put(Accounts.SLICE, "all", "{\"users\":[{\"hash\":\"$argon2id\"}]}");
+        api.group.set(new SetAsideChanges("first", "g", 1, "h", Instant.EPOCH, List.of(users)));
+
+        assertThat(api.get("admin", "/group/aside").body())
+                .contains(Accounts.SLICE)
+                .doesNotContain("argon2id");
     }
 
     @Test

@@ -305,13 +305,13 @@ class SignInTest {
         var asked = api.to("/hosts").header("Authorization", "Bearer " + text);
         assertThat(TestApi.problem(api.send(asked))).isEqualTo("sign-in-required");
         assertThat(TestApi.problem(api.send("admin", "DELETE", "/tokens/" + id, "")))
-                .isEqualTo("not-found");
+                .isEqualTo("api-token-unknown");
     }
 
     @Test
     void makesNoTokenOfARoleThatIsNone() throws Exception {
         var refused = api.send("admin", "POST", "/tokens", "{\"name\":\"x\",\"role\":\"anyone\"}");
 
-        assertThat(TestApi.problem(refused)).isEqualTo("request-invalid");
+        assertThat(TestApi.problem(refused)).isEqualTo("role-unknown");
     }
 }

@@ -26,6 +26,7 @@ import org.bowline.rest.auth.SetupServlet;
 import org.bowline.rest.auth.TestAccess;
 import org.bowline.rest.auth.TestRestSettings;
 import org.bowline.rest.auth.TokensServlet;
+import org.bowline.rest.auth.UsersServlet;
 import org.bowline.rest.http.ApiServlet;
 import org.bowline.rest.http.HttpsListener;
 import org.bowline.rest.http.JettyTuning;
@@ -146,7 +147,8 @@ public final class TestApi implements AutoCloseable {
         all.add(new UploadsServlet(content, content, access.records));
         all.add(new SessionServlet(access.access, access.records));
         all.add(new SetupServlet(access.access, identity, access.records, access.banner));
-        all.add(new TokensServlet(access.access, access.records));
+        all.add(new TokensServlet(access.accounts));
+        all.add(new UsersServlet(access.accounts));
         return all;
     }
 

@@ -23,8 +23,8 @@ import org.osgi.service.component.annotations.ConfigurationPolicy;
 import org.osgi.service.component.annotations.Reference;
 
 /**
- * Who may use this host's Local UI and REST API: users, sessions, API tokens, the first run. All of it is host-local,
- * under {@code data/ui}. Safe for use by any thread.
+ * Who may use this host's Local UI and REST API: users, sessions, API tokens, the first run. Its files are under
+ * {@code data/ui}. Safe for use by any thread.
  */
 @Component(
         service = AccessControl.class,
@@ -43,6 +43,7 @@ public final class AccessControl {
     final Host host;
     final HostNames names;
     final Users users;
+    final GroupUsers groupUsers;
     final Sessions sessions;
     final ApiTokens tokens;
     final SetupCode setup;
@@ -68,20 +69,18 @@ public final class AccessControl {
         this.host = host;
         this.names = new HostNames(host, List.of(config.hostNames()));
         this.cookie = "__Host-bowline-" + identity.id();
-        this.users = new Users(file(directory, "users.json"), passwords, provisioned(config));
+        this.setup = new SetupCode(file(directory, "setup-code"));
+        this.groupUsers = new GroupUsers(directory);
+        this.users = new Users(new HostUsers(directory, provisioned(config)), groupUsers, setup, passwords);
         this.tokens = new ApiTokens(
                 file(directory, "tokens.json"),
                 clock,
                 Arrays.stream(config.apiTokens())
                         .map(ApiTokens.ApiToken::ofLine)
                         .toList());
-        this.sessions = new Sessions(nanos);
+        this.sessions = new Sessions(users, clock, nanos);
         this.bySource = new SignInThrottle(nanos, FREE_TRIES, SOURCE_WAIT);
         this.byUser = new SignInThrottle(nanos, FREE_TRIES_OF_USER, USER_WAIT);
-        this.setup = new SetupCode(file(directory, "setup-code"));
-        if (!users.any()) {
-            setup.show();
-        }
     }
 
     /** The secret of the session that a browser sent. */

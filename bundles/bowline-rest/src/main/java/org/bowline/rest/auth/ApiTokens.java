@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -82,12 +83,17 @@ final class ApiTokens {
 
     /** The moment that lies so far ahead, by this host's clock. */
     Instant after(Duration life) {
-        return clock.instant().plus(life);
+        return clock.instant().plus(life).truncatedTo(ChronoUnit.SECONDS);
     }
 
     /** Whether that token is still good. */
     boolean alive(ApiToken token) {
         return all().contains(token);
+    }
+
+    /** Whether the operator provisioned it. */
+    boolean isProvisioned(ApiToken token) {
+        return provisioned.contains(token);
     }
 
     /** Those that are good now. */
@@ -123,15 +129,15 @@ final class ApiTokens {
     /**
      * Takes a token away.
      *
-     * @throws RefusedException {@code NOT_FOUND}; {@code REQUEST_INVALID} for a provisioned one
+     * @throws RefusedException {@code API_TOKEN_UNKNOWN}; {@code SETTING_IN_FILE} for a provisioned one
      */
     synchronized void remove(String id) throws IOException {
         if (provisioned.stream().anyMatch(token -> token.id().equals(id))) {
-            throw new RefusedException(Refusal.REQUEST_INVALID, "It is in etc/bowline.yaml; remove it there");
+            throw new RefusedException(Refusal.SETTING_IN_FILE, "This token is one of apiTokens");
         }
         List<ApiToken> next = new ArrayList<>(own);
         if (!next.removeIf(token -> token.id().equals(id))) {
-            throw new RefusedException(Refusal.NOT_FOUND, "No API token has the id " + id);
+            throw new RefusedException(Refusal.API_TOKEN_UNKNOWN, "No API token of this host has that id");
         }
         save(next);
     }

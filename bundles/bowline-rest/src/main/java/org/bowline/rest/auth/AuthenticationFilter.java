@@ -154,7 +154,7 @@ public final class AuthenticationFilter implements Filter {
             RequestRules.checkCsrf(request, found.csrf);
         }
         request.setAttribute(SessionServlet.SESSION, found);
-        return client(request, found.user, found.role, () -> access.sessions.alive(found));
+        return client(request, found.user.name(), found.user.role(), () -> access.sessions.alive(found));
     }
 
     /** What a page loads without its user keeps nobody signed in. */

@@ -22,12 +22,14 @@ import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
 
-/** {@code /api/v1/session}: signs in, tells who is signed in, signs out. */
+/** {@code /api/v1/session}: signs in, tells who is signed in, changes their password, signs out. */
 @Component(service = Servlet.class)
-@RestServlet(servlet_pattern = "/session")
+@RestServlet(servlet_pattern = {"/session", "/session/password"})
 public final class SessionServlet extends ApiServlet {
     /** The attribute of a request that holds the session of a browser. */
     static final String SESSION = "org.bowline.rest.session";
+
+    private static final String PASSWORD = "user.password";
 
     private record SignIn(@Nullable String name, @Nullable String password) {
         @Override
@@ -36,7 +38,21 @@ public final class SessionServlet extends ApiServlet {
         }
     }
 
-    private record SessionView(String user, String role, String csrf) {}
+    private record PasswordChange(
+            @Nullable String oldPassword, @Nullable String password) {
+        @Override
+        public String toString() {
+            return "change of a password";
+        }
+    }
+
+    /** An API token has neither id nor csrf. */
+    private record SessionView(String id, String user, String role, String csrf) {
+        static SessionView of(Sessions.Session session) {
+            return new SessionView(
+                    session.id(), session.user.name(), session.user.role().word(), session.csrf);
+        }
+    }
 
     private final AccessControl access;
     private final SignInAudit records;
@@ -52,15 +68,17 @@ public final class SessionServlet extends ApiServlet {
         return List.of(
                 Route.of("GET", "/session", Role.VIEWER, this::show),
                 Route.of("POST", "/session", Role.ANYONE, limited(access, this::begin)),
-                Route.of("DELETE", "/session", Role.ANYONE, this::end));
+                Route.of("DELETE", "/session", Role.ANYONE, this::end),
+                Route.of("PUT", "/session/password", Role.VIEWER, limited(access, this::changePassword)));
     }
 
     private void show(Exchange exchange) throws IOException {
         Object session = exchange.request().getAttribute(SESSION);
         exchange.answer(
                 session instanceof Sessions.Session own
-                        ? new SessionView(own.user, own.role.word(), own.csrf)
+                        ? SessionView.of(own)
                         : new SessionView(
+                                "",
                                 exchange.client().name(),
                                 exchange.client().role().word(),
                                 ""));
@@ -73,8 +91,38 @@ public final class SessionServlet extends ApiServlet {
         }
         String source = exchange.request().getRemoteAddr();
         String user = signIn.name().length() > User.MAX_NAME ? "" : signIn.name();
+        User found = authenticate(exchange, user, signIn.password());
+        Sessions.Session session = open(exchange, found);
+        records.record(AuditEvent.done(new Actor(user, "rest"), "session.open", user, "From " + source));
+        exchange.answer(SessionView.of(session));
+    }
+
+    /** All sessions of the user end with the old password, so this browser gets a new one. */
+    private void changePassword(Exchange exchange) throws IOException {
+        if (!(exchange.request().getAttribute(SESSION) instanceof Sessions.Session session)) {
+            throw Exchange.invalid("An API token has no password");
+        }
+        PasswordChange change = exchange.body(PasswordChange.class);
+        if (change.oldPassword() == null || change.password() == null) {
+            throw Exchange.invalid("A change of the password has oldPassword and password");
+        }
+        User user = authenticate(exchange, session.user.name(), change.oldPassword());
+        Actor actor = exchange.actor();
+        try {
+            user = access.users.changePassword(user, change.password().toCharArray(), actor);
+        } catch (IOException e) {
+            records.record(AuditEvent.failed(actor, PASSWORD, user.name(), e));
+            throw e;
+        }
+        records.record(AuditEvent.done(
+                actor, PASSWORD, user.name(), "From " + exchange.request().getRemoteAddr()));
+        exchange.answer(SessionView.of(open(exchange, user)));
+    }
+
+    private User authenticate(Exchange exchange, String user, String password) throws RefusedException {
+        String source = exchange.request().getRemoteAddr();
         throttle(exchange, source, user);
-        Optional<User> found = access.users.check(user, signIn.password().toCharArray());
+        Optional<User> found = access.users.check(user, password.toCharArray());
         if (found.isEmpty()) {
             access.bySource.failed(source);
             access.byUser.failed(user);
@@ -86,12 +134,13 @@ public final class SessionServlet extends ApiServlet {
         access.bySource.succeeded(source);
         access.byUser.succeeded(user);
         access.addresses.add(user, source);
-        String secret = access.sessions.begin(found.get());
+        return found.get();
+    }
+
+    private Sessions.Session open(Exchange exchange, User user) {
+        String secret = RandomSecrets.random();
         exchange.response().addCookie(cookie(secret, -1));
-        Sessions.Session session = access.sessions.use(secret).orElseThrow();
-        Actor actor = new Actor(session.user, "rest");
-        records.record(AuditEvent.done(actor, "session.open", session.user, "From " + source));
-        exchange.answer(new SessionView(session.user, session.role.word(), session.csrf));
+        return access.sessions.begin(secret, user, exchange.request().getRemoteAddr());
     }
 
     private void throttle(Exchange exchange, String source, String user) throws RefusedException {
@@ -106,7 +155,7 @@ public final class SessionServlet extends ApiServlet {
         }
     }
 
-    /** For routes without sign-in: answers only so many requests at once, each when its whole body is there. */
+    /** For routes that check a secret: answers only so many requests at once, each when its whole body is there. */
     static Route.Handler limited(AccessControl access, Route.Handler handler) {
         return exchange -> {
             String source = exchange.request().getRemoteAddr();

@@ -1,58 +1,75 @@
 package org.bowline.rest.auth;
 
+import java.time.Clock;
 import java.time.Duration;
-import java.util.Iterator;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.LongSupplier;
-import org.bowline.rest.http.Role;
+import org.bowline.api.rest.Accounts.SessionRow;
 
 /**
  * Who is signed in. Kept in memory alone: a restart signs everybody out. A session ends after 15 minutes without a
- * request and after 8 hours in any case, by the monotonic clock. Safe for use by any thread.
+ * request and after 8 hours in any case, by the monotonic clock. It also ends when its user is removed, or gets another
+ * role or password. Safe for use by any thread.
  */
 final class Sessions {
     static final Duration IDLE = Duration.ofMinutes(15);
     static final Duration ABSOLUTE = Duration.ofHours(8);
     private static final int MAX = 1000; // the oldest gives way
+    private static final int ID_LENGTH = 12;
 
     /** One browser that is signed in; {@code csrf} proves that a request comes from its page. */
     static final class Session {
-        final String user;
-        final Role role;
+        final User user;
         final String csrf = RandomSecrets.random();
         private final String key;
+        private final String source;
         private final long began;
         private volatile long used;
 
-        private Session(String key, String user, Role role, long now) {
+        private Session(String key, User user, String source, long now) {
             this.key = key;
             this.user = user;
-            this.role = role;
+            this.source = source;
             this.began = now;
             this.used = now;
         }
+
+        /** Names it without telling its secret. */
+        String id() {
+            return key.substring(0, ID_LENGTH);
+        }
     }
 
+    private final Users users;
+    private final Clock clock;
     private final LongSupplier nanos;
     private final Map<String, Session> byHash = new LinkedHashMap<>(); // guarded by this
 
-    Sessions(LongSupplier nanos) {
+    Sessions(Users users, Clock clock, LongSupplier nanos) {
+        this.users = users;
+        this.clock = clock;
         this.nanos = nanos;
     }
 
     /**
      * Begins a session.
      *
-     * @return the secret for the cookie; only its hash is kept
+     * @param secret for the cookie; only its hash is kept
+     * @param source the IP address of the browser
      */
-    synchronized String begin(User user) {
-        drop();
-        String secret = RandomSecrets.random();
-        String key = RandomSecrets.sha256(secret);
-        byHash.put(key, new Session(key, user.name(), user.role(), nanos.getAsLong()));
-        return secret;
+    synchronized Session begin(String secret, User user, String source) {
+        List<Session> open = open();
+        if (open.size() >= MAX) {
+            byHash.remove(open.get(0).key);
+        }
+        Session session = new Session(RandomSecrets.sha256(secret), user, source, nanos.getAsLong());
+        byHash.put(session.key, session);
+        return session;
     }
 
     /** The session of that secret; using it keeps it from idling out. */
@@ -70,8 +87,8 @@ final class Sessions {
     /** Whether that session is still good, without using it. */
     synchronized boolean alive(Session session) {
         long now = nanos.getAsLong();
-        boolean good = now - session.used < IDLE.toNanos() && now - session.began < ABSOLUTE.toNanos();
-        if (!good) {
+        boolean inTime = now - session.used < IDLE.toNanos() && now - session.began < ABSOLUTE.toNanos();
+        if (!inTime || !users.find(session.user.name()).equals(Optional.of(session.user))) {
             byHash.remove(session.key);
         }
         return byHash.containsKey(session.key);
@@ -79,17 +96,30 @@ final class Sessions {
 
     /** Signs out, and tells whom; empty if nobody was signed in by that secret. */
     synchronized Optional<String> end(String secret) {
-        return Optional.ofNullable(byHash.remove(RandomSecrets.sha256(secret))).map(session -> session.user);
+        return Optional.ofNullable(byHash.remove(RandomSecrets.sha256(secret))).map(session -> session.user.name());
     }
 
-    private void drop() {
-        for (Session session : byHash.values().toArray(Session[]::new)) {
-            alive(session);
-        }
-        Iterator<Session> oldest = byHash.values().iterator();
-        for (int over = byHash.size() - MAX; over >= 0 && oldest.hasNext(); over--) {
-            oldest.next();
-            oldest.remove();
-        }
+    /** Ends the session of that id, and tells whose it was; empty if there is none. */
+    synchronized Optional<String> endById(String id) {
+        Optional<Session> found =
+                open().stream().filter(session -> session.id().equals(id)).findFirst();
+        found.ifPresent(session -> byHash.remove(session.key));
+        return found.map(session -> session.user.name());
+    }
+
+    /** The oldest first. */
+    synchronized List<SessionRow> rows() {
+        return open().stream()
+                .map(one -> new SessionRow(one.id(), one.user.name(), one.source, time(one.began), time(one.used)))
+                .toList();
+    }
+
+    private Instant time(long nanoTime) {
+        return clock.instant().minusNanos(nanos.getAsLong() - nanoTime).truncatedTo(ChronoUnit.SECONDS);
+    }
+
+    /** The oldest first; drops those that have ended. */
+    private List<Session> open() {
+        return List.copyOf(byHash.values()).stream().filter(this::alive).toList();
     }
 }

@@ -2,6 +2,7 @@ package org.bowline.rest.auth;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.util.Locale;
 import java.util.Optional;
 import org.bowline.base.file.StateFile;
@@ -11,7 +12,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Proves in the first run that whoever sets this host up can read its files or its log. It has no timer, stays the same
- * between starts, and is gone once it was used.
+ * between starts, and is gone once the host has a user.
  */
 final class SetupCode {
     private static final Logger LOG = LoggerFactory.getLogger(SetupCode.class);
@@ -24,8 +25,18 @@ final class SetupCode {
         this.file = file;
     }
 
+    /** Makes it exist while it is needed, and ends it otherwise. */
+    void needed(boolean needed) throws IOException {
+        if (needed && code == null) {
+            show();
+        } else if (!needed && (code != null || Files.exists(file.path()))) {
+            code = null;
+            file.delete();
+        }
+    }
+
     /** Makes it, or takes the one that is there, and tells it in the log. */
-    void show() throws IOException {
+    private void show() throws IOException {
         Optional<String> there = file.readOrDrop(SetupCode::parse);
         String shown = there.orElseGet(RandomSecrets::readable);
         if (there.isEmpty()) {
@@ -47,12 +58,6 @@ final class SetupCode {
     boolean is(String tried) {
         String now = code;
         return now != null && RandomSecrets.same(letters(now), letters(tried));
-    }
-
-    /** Ends it. */
-    void use() throws IOException {
-        code = null;
-        file.delete();
     }
 
     private static String letters(String text) {

@@ -99,7 +99,6 @@ public final class SetupServlet extends ApiServlet {
             access.bySource.failed(source);
             throw new RefusedException(Refusal.SETUP_CODE_WRONG, "It is another than the one in data/ui/setup-code");
         }
-        access.users.addFirst(first.name().strip(), first.password().toCharArray());
-        access.setup.use();
+        access.users.addFirst(first.name().strip(), first.password().toCharArray(), exchange.actor());
     }
 }

@@ -1,6 +1,7 @@
 package org.bowline.rest.auth;
 
 import jakarta.servlet.http.HttpServletRequest;
+import java.io.IOException;
 import java.time.Clock;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayDeque;
@@ -65,6 +66,22 @@ public final class SignInAudit {
             keep(event);
         } else {
             there.get(0).record(event);
+        }
+    }
+
+    /** A change that is audited. */
+    public interface AuditedChange {
+        /** Makes it, and returns the detail for the audit. */
+        String make() throws IOException;
+    }
+
+    /** Makes a change, and records that it was done, or why not. */
+    public void audited(Actor actor, String action, String subject, AuditedChange change) throws IOException {
+        try {
+            record(AuditEvent.done(actor, action, clean(subject), change.make()));
+        } catch (IOException e) {
+            record(AuditEvent.failed(actor, action, clean(subject), e));
+            throw e;
         }
     }
 

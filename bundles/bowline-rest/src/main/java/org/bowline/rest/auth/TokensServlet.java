@@ -1,14 +1,11 @@
 package org.bowline.rest.auth;
 
-import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import jakarta.servlet.Servlet;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
-import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
-import java.util.Optional;
-import org.bowline.api.audit.AuditEvent;
+import java.util.OptionalInt;
+import org.bowline.api.rest.Accounts;
 import org.bowline.rest.http.ApiServlet;
 import org.bowline.rest.http.Exchange;
 import org.bowline.rest.http.ListAnswer;
@@ -24,33 +21,16 @@ import org.osgi.service.component.annotations.Reference;
 @Component(service = Servlet.class)
 @RestServlet(servlet_pattern = {"/tokens", "/tokens/*"})
 public final class TokensServlet extends ApiServlet {
-    private static final int MAX_DAYS = 3660;
-
-    private record TokenRow(String id, String name, Role role, Optional<Instant> expiresAt) {
-        static TokenRow of(ApiTokens.ApiToken token) {
-            return new TokenRow(token.id(), token.name(), token.role(), token.expiresAt());
-        }
-    }
-
-    private record NewToken(@JsonUnwrapped TokenRow row, String token) {
-        @Override
-        public String toString() {
-            return "token " + row.id();
-        }
-    }
-
     private record Wanted(
             @Nullable String name,
             @Nullable String role,
             @Nullable Integer days) {}
 
-    private final AccessControl access;
-    private final SignInAudit records;
+    private final Accounts accounts;
 
     @Activate
-    public TokensServlet(@Reference AccessControl access, @Reference SignInAudit records) {
-        this.access = access;
-        this.records = records;
+    public TokensServlet(@Reference Accounts accounts) {
+        this.accounts = accounts;
     }
 
     @Override
@@ -62,8 +42,7 @@ public final class TokensServlet extends ApiServlet {
     }
 
     private void list(Exchange exchange) throws IOException {
-        exchange.answer(
-                new ListAnswer<>(access.tokens.all().stream().map(TokenRow::of).toList()));
+        exchange.answer(new ListAnswer<>(accounts.tokens()));
     }
 
     private void make(Exchange exchange) throws IOException {
@@ -71,29 +50,14 @@ public final class TokensServlet extends ApiServlet {
         if (wanted.name() == null || wanted.role() == null) {
             throw Exchange.invalid("A token has name and role");
         }
-        Integer days = wanted.days();
-        if (days != null && (days < 1 || days > MAX_DAYS)) {
-            throw Exchange.invalid("days is " + days + ", expected 1 to " + MAX_DAYS);
-        }
-        Optional<Instant> expiresAt =
-                Optional.ofNullable(days).map(count -> access.tokens.after(Duration.ofDays(count)));
-        String text;
-        try {
-            text = access.tokens.make(wanted.name(), Role.ofWord(wanted.role()), expiresAt);
-        } catch (IllegalArgumentException e) {
-            throw Exchange.invalid(String.valueOf(e.getMessage()));
-        }
-        TokenRow row = TokenRow.of(access.tokens.check(text).orElseThrow());
-        String what =
-                "API token " + SignInAudit.clean(row.name()) + ", " + row.role().word();
-        records.record(AuditEvent.done(exchange.actor(), "token.make", row.id(), what));
-        exchange.answer(HttpServletResponse.SC_CREATED, new NewToken(row, text));
+        OptionalInt days = wanted.days() == null ? OptionalInt.empty() : OptionalInt.of(wanted.days());
+        exchange.answer(
+                HttpServletResponse.SC_CREATED,
+                accounts.makeToken(wanted.name(), wanted.role(), days, exchange.actor()));
     }
 
     private void remove(Exchange exchange) throws IOException {
-        String id = exchange.value("id");
-        access.tokens.remove(id);
-        records.record(AuditEvent.done(exchange.actor(), "token.remove", id, "API token"));
+        accounts.revokeToken(exchange.value("id"), exchange.actor());
         exchange.done();
     }
 }

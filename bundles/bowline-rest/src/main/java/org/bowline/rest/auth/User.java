@@ -1,5 +1,6 @@
 package org.bowline.rest.auth;
 
+import java.util.Objects;
 import org.bowline.rest.http.Role;
 
 /**
@@ -18,6 +19,20 @@ record User(String name, Role role, String hash) {
             throw new IllegalArgumentException(
                     "user name of " + name.length() + " characters, expected 1 to " + MAX_NAME);
         }
+        Objects.requireNonNull(role, "role");
+        Objects.requireNonNull(hash, "hash");
+    }
+
+    boolean isAdmin() {
+        return role == Role.ADMIN;
+    }
+
+    User withRole(Role other) {
+        return new User(name, other, hash);
+    }
+
+    User withHash(String other) {
+        return new User(name, role, other);
     }
 
     /** Without the hash. */

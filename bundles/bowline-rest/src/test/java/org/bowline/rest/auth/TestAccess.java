@@ -14,6 +14,7 @@ import org.bowline.api.audit.Audit;
 import org.bowline.api.identity.Host;
 import org.bowline.api.identity.Identity;
 import org.bowline.api.identity.Passwords;
+import org.bowline.api.rest.Accounts;
 import org.bowline.rest.http.RestSettings;
 
 /** Access by a clock that a test moves, with passwords that cost nothing. */
@@ -21,12 +22,14 @@ public final class TestAccess implements Passwords {
     private final AtomicLong nanos = new AtomicLong(1_000_000_000L);
     public final AtomicInteger checks = new AtomicInteger();
     public final AccessControl access;
+    public final Accounts accounts;
     public final SignInBanner banner = new SignInBanner();
 
     public final SignInAudit records = new SignInAudit(new Moved());
 
     public TestAccess(Host host, Identity identity, RestSettings settings, Audit audit) throws IOException {
         access = new AccessControl(host, identity, this, settings, new Moved(), nanos::get);
+        accounts = new AuditedAccounts(access, records);
         records.audits = List.of(audit);
     }
 

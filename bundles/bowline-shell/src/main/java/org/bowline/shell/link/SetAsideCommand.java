@@ -17,6 +17,7 @@ import org.bowline.api.RefusedException;
 import org.bowline.api.audit.AuditEvent;
 import org.bowline.api.group.Group;
 import org.bowline.api.group.SetAsideChanges;
+import org.bowline.api.rest.Accounts;
 import org.bowline.api.settings.Settings;
 import org.bowline.shell.command.ApiJson;
 import org.bowline.shell.command.CommandOutput;
@@ -126,6 +127,6 @@ public final class SetAsideCommand extends ListingCommand {
     }
 
     private static boolean isSecret(SetAsideChanges.Item item) {
-        return item.slice().equals(Settings.SECRETS);
+        return item.slice().equals(Settings.SECRETS) || item.slice().equals(Accounts.SLICE);
     }
 }

@@ -1,0 +1,162 @@
+package org.bowline.rest.auth;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+import org.bowline.api.Actor;
+import org.bowline.api.Refusal;
+import org.bowline.api.RefusedException;
+import org.bowline.api.audit.AuditEvent;
+import org.bowline.api.rest.Accounts;
+import org.bowline.api.rest.Accounts.NewToken;
+import org.bowline.api.rest.Accounts.SessionRow;
+import org.bowline.api.rest.Accounts.TokenRow;
+import org.bowline.api.rest.Accounts.UserRow;
+import org.bowline.api.rest.Accounts.UserScope;
+import org.bowline.rest.http.Exchange;
+import org.bowline.rest.http.Role;
+import org.osgi.service.component.annotations.Activate;
+import org.osgi.service.component.annotations.Component;
+import org.osgi.service.component.annotations.Reference;
+
+/** What an admin does with users, sessions and API tokens, through REST or the shell. */
+@Component
+public final class AuditedAccounts implements Accounts {
+    private static final int MAX_DAYS = 3660;
+
+    private final AccessControl access;
+    private final SignInAudit records;
+
+    @Activate
+    public AuditedAccounts(@Reference AccessControl access, @Reference SignInAudit records) {
+        this.access = access;
+        this.records = records;
+    }
+
+    @Override
+    public List<UserRow> users() {
+        return access.users.rows();
+    }
+
+    @Override
+    public void addUser(String name, String role, boolean ofGroup, char[] password, Actor actor) throws IOException {
+        records.audited(actor, "user.add", name, () -> {
+            access.users.add(name, role(role), ofGroup ? UserScope.GROUP : UserScope.HOST, password, actor);
+            return role + (ofGroup ? ", on all hosts of the group" : ", on this host");
+        });
+    }
+
+    @Override
+    public void changeRole(String name, String role, Actor actor) throws IOException {
+        records.audited(actor, "user.role", access.users.told(name), () -> {
+            String before = roleOf(name);
+            access.users.changeRole(name, role(role), actor);
+            return role + ", before it " + before;
+        });
+    }
+
+    @Override
+    public void resetPassword(String name, char[] password, Actor actor) throws IOException {
+        records.audited(actor, "user.reset", access.users.told(name), () -> {
+            access.users.resetPassword(name, password, actor);
+            access.byUser.succeeded(name); // who forgot the password has tried a few
+            return "A new password was set";
+        });
+    }
+
+    @Override
+    public void removeUser(String name, Actor actor) throws IOException {
+        records.audited(actor, "user.remove", access.users.told(name), () -> {
+            String before = roleOf(name);
+            access.users.remove(name, actor);
+            return "Was " + before;
+        });
+    }
+
+    @Override
+    public List<SessionRow> sessions() {
+        return access.sessions.rows();
+    }
+
+    @Override
+    public void endSession(String id, Actor actor) throws IOException {
+        records.audited(
+                actor,
+                "session.end",
+                told(id),
+                () -> access.sessions
+                        .endById(id)
+                        .map(user -> "A session of " + user)
+                        .orElseThrow(
+                                () -> new RefusedException(Refusal.SESSION_UNKNOWN, "No open session has that id")));
+    }
+
+    @Override
+    public List<TokenRow> tokens() {
+        return access.tokens.all().stream()
+                .map(token -> new TokenRow(
+                        token.id(),
+                        token.name(),
+                        token.role().word(),
+                        token.expiresAt(),
+                        access.tokens.isProvisioned(token)))
+                .toList();
+    }
+
+    @Override
+    public NewToken makeToken(String name, String role, OptionalInt days, Actor actor) throws IOException {
+        try {
+            NewToken made = newToken(name, role(role), days);
+            String what = "API token " + SignInAudit.clean(name) + ", " + role;
+            records.record(AuditEvent.done(actor, "token.make", made.id(), what));
+            return made;
+        } catch (IOException e) {
+            records.record(AuditEvent.failed(actor, "token.make", "", e));
+            throw e;
+        }
+    }
+
+    private NewToken newToken(String name, Role role, OptionalInt days) throws IOException {
+        if (days.orElse(1) < 1 || days.orElse(1) > MAX_DAYS) {
+            throw Exchange.invalid("days is " + days.getAsInt() + ", expected 1 to " + MAX_DAYS);
+        }
+        Optional<Instant> expiresAt = days.stream()
+                .mapToObj(Duration::ofDays)
+                .map(access.tokens::after)
+                .findFirst();
+        try {
+            String text = access.tokens.make(name, role, expiresAt);
+            return new NewToken(access.tokens.check(text).orElseThrow().id(), name, role.word(), expiresAt, text);
+        } catch (IllegalArgumentException e) {
+            throw Exchange.invalid(String.valueOf(e.getMessage()));
+        }
+    }
+
+    @Override
+    public void revokeToken(String id, Actor actor) throws IOException {
+        records.audited(actor, "token.remove", told(id), () -> {
+            access.tokens.remove(id);
+            return "API token";
+        });
+    }
+
+    /** What the audit may say of an id: people pass the token itself in its place. */
+    private static String told(String id) {
+        return id.matches("[0-9a-f]{12}") ? id : "";
+    }
+
+    private String roleOf(String name) {
+        return access.users.find(name).map(user -> user.role().word()).orElse("");
+    }
+
+    private static Role role(String word) throws RefusedException {
+        try {
+            return Role.ofWord(word);
+        } catch (IllegalArgumentException e) {
+            throw new RefusedException(Refusal.ROLE_UNKNOWN, "It is " + SignInAudit.clean(word), e);
+        }
+    }
+}

@@ -1,0 +1,62 @@
+package org.bowline.rest.auth;
+
+import java.io.IOException;
+import java.time.Duration;
+import org.bowline.api.Actor;
+import org.bowline.api.Subscription;
+import org.bowline.api.audit.AuditEvent;
+import org.bowline.api.group.Group;
+import org.bowline.base.thread.ReconcileLoop;
+import org.osgi.service.component.annotations.Activate;
+import org.osgi.service.component.annotations.Component;
+import org.osgi.service.component.annotations.Deactivate;
+import org.osgi.service.component.annotations.Reference;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Keeps this host's copy of the group's users current. Owns one thread, {@code bowline-users}. */
+@Component(service = {})
+public final class GroupUsersWatcher {
+    private static final Logger LOG = LoggerFactory.getLogger(GroupUsersWatcher.class);
+    private static final Duration AGAIN = Duration.ofSeconds(10);
+
+    private final Group group;
+    private final AccessControl access;
+    private final SignInAudit records;
+    private final ReconcileLoop loop = new ReconcileLoop("bowline-users", this::follow);
+    private Subscription watch = () -> {};
+
+    @Activate // wiring only
+    public GroupUsersWatcher(@Reference Group group, @Reference AccessControl access, @Reference SignInAudit records) {
+        this.group = group;
+        this.access = access;
+        this.records = records;
+    }
+
+    @Activate
+    void start() {
+        access.groupUsers.use(group);
+        watch = group.watch(loop::wake);
+        loop.start();
+    }
+
+    @Deactivate
+    void stop() {
+        watch.close();
+        access.groupUsers.use(null);
+        loop.close();
+    }
+
+    private Duration follow() {
+        try {
+            for (String name : access.users.followGroup()) {
+                String why = "An admin of the former group is now a user of this host, which has no other admin";
+                records.record(AuditEvent.done(Actor.SYSTEM, "user.keep", name, why));
+            }
+            return ReconcileLoop.IDLE;
+        } catch (IOException e) {
+            LOG.warn("The group's users were not saved; tried again in {} s: {}", AGAIN.toSeconds(), e.toString());
+            return AGAIN;
+        }
+    }
+}

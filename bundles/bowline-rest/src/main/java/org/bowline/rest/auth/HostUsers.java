@@ -1,0 +1,56 @@
+package org.bowline.rest.auth;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import org.bowline.base.file.StateFile;
+import org.bowline.rest.http.RestJson;
+
+/**
+ * The users that this host alone has: those in its state, and the admin that the operator provisioned. Any thread may
+ * read; one at a time may write.
+ */
+final class HostUsers {
+    /** The provisioned admin with a password that was set later. It counts while the configuration has the old one. */
+    private record NewPassword(User provisioned, String hash) {}
+
+    private final StateFile file;
+    private final StateFile passwordFile;
+    private final Optional<User> inConfiguration;
+    private volatile Optional<User> provisioned;
+    private volatile List<User> stored;
+
+    HostUsers(Path directory, Optional<User> inConfiguration) throws IOException {
+        this.file = new StateFile(directory.resolve("users.json"));
+        this.passwordFile = new StateFile(directory.resolve("admin-password.json"));
+        this.inConfiguration = inConfiguration;
+        this.stored = file.readOrSetAside(bytes -> List.of(RestJson.mapper().readValue(bytes, User[].class)))
+                .orElse(List.of());
+        Optional<NewPassword> changed =
+                passwordFile.readOrSetAside(bytes -> RestJson.mapper().readValue(bytes, NewPassword.class));
+        this.provisioned = inConfiguration.map(admin -> changed.filter(later -> admin.equals(later.provisioned()))
+                .map(later -> admin.withHash(later.hash()))
+                .orElse(admin));
+    }
+
+    Optional<User> provisioned() {
+        return provisioned;
+    }
+
+    List<User> stored() {
+        return stored;
+    }
+
+    void store(List<User> next) throws IOException {
+        file.write(RestJson.bytes(next));
+        stored = List.copyOf(next);
+    }
+
+    /** Gives the provisioned admin another password. */
+    void storeProvisionedHash(String hash) throws IOException {
+        User admin = inConfiguration.orElseThrow();
+        passwordFile.write(RestJson.bytes(new NewPassword(admin, hash)));
+        provisioned = Optional.of(admin.withHash(hash));
+    }
+}

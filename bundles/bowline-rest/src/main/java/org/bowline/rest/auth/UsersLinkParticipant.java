@@ -1,0 +1,49 @@
+package org.bowline.rest.auth;
+
+import java.util.List;
+import org.bowline.api.Actor;
+import org.bowline.api.identity.HostId;
+import org.bowline.api.pairing.LinkParticipant;
+import org.osgi.service.component.annotations.Activate;
+import org.osgi.service.component.annotations.Component;
+import org.osgi.service.component.annotations.Reference;
+
+/**
+ * A joining host brings no users. Those of its present group give way to the new group's, and are listed before that.
+ */
+@Component
+public final class UsersLinkParticipant implements LinkParticipant {
+    private final AccessControl access;
+
+    @Activate
+    public UsersLinkParticipant(@Reference AccessControl access) {
+        this.access = access;
+    }
+
+    @Override
+    public String module() {
+        return "users";
+    }
+
+    @Override
+    public byte[] offer() {
+        return new byte[0];
+    }
+
+    @Override
+    public List<String> brings() {
+        return List.of();
+    }
+
+    @Override
+    public List<String> givesWay() {
+        return access.groupUsers.copy().users().stream()
+                .map(user -> "User of the group: " + user.name())
+                .toList();
+    }
+
+    @Override
+    public void accept(HostId host, byte[] offer, Actor actor) {
+        // nothing comes with it
+    }
+}

@@ -1,0 +1,200 @@
+package org.bowline.rest.auth;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.OptionalLong;
+import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
+import org.bowline.api.Actor;
+import org.bowline.api.Refusal;
+import org.bowline.api.RefusedException;
+import org.bowline.api.group.Change;
+import org.bowline.api.group.Commit;
+import org.bowline.api.group.Member;
+import org.bowline.api.rest.Accounts;
+import org.bowline.api.rest.Accounts.UserRow;
+import org.bowline.api.rest.Accounts.UserScope;
+import org.bowline.testkit.MemoryAudit;
+import org.bowline.testkit.MemoryGroup;
+import org.bowline.testkit.TestHost;
+import org.bowline.testkit.TestIdentity;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class GroupUsersTest {
+    private static final Actor ROOT = new Actor("root", "shell");
+    private static final char[] PASSWORD = "long enough it is".toCharArray();
+
+    private final MemoryGroup.World world = new MemoryGroup.World();
+    private Node leader;
+    private Node follower;
+
+    /** A host without a user, which takes over the group's users when the test says so. */
+    private final class Node {
+        final TestIdentity identity = new TestIdentity();
+        final TestHost host;
+        final Member member;
+        final MemoryGroup group;
+        AccessControl access;
+        Accounts accounts;
+
+        Node(Path data) throws IOException {
+            host = TestHost.linkable(data.getFileName().toString(), data);
+            member = new Member(identity.id(), "key", host.facts(), 1);
+            group = new MemoryGroup(world, member);
+            restart();
+            access.groupUsers.use(group);
+            access.users.followGroup();
+        }
+
+        /** Without the group's module. */
+        void restart() throws IOException {
+            TestAccess made =
+                    new TestAccess(host, identity, TestRestSettings.fresh(5080), new MemoryAudit(identity.id()));
+            access = made.access;
+            accounts = made.accounts;
+        }
+
+        void link() throws IOException {
+            leader.group.commit(Commit.of(ROOT, new Change.Admit(member)));
+            group.follow(leader.group.invitation(identity.id()));
+        }
+
+        List<String> follow() throws IOException {
+            return access.users.followGroup();
+        }
+
+        boolean letsIn(String name) {
+            return access.users.check(name, PASSWORD).isPresent();
+        }
+
+        Path setupCode() {
+            return host.data().resolve("ui/setup-code");
+        }
+    }
+
+    @BeforeEach
+    void start(@TempDir Path folder) throws IOException {
+        leader = new Node(folder.resolve("alpha"));
+        follower = new Node(folder.resolve("beta"));
+        leader.accounts.addUser("ann", "admin", true, PASSWORD, ROOT);
+        leader.accounts.addUser("bob", "viewer", true, PASSWORD, ROOT);
+    }
+
+    private static void refused(Refusal why, ThrowingCallable change) {
+        assertThatThrownBy(change)
+                .isInstanceOfSatisfying(
+                        RefusedException.class, e -> assertThat(e.refusal()).isEqualTo(why));
+    }
+
+    @Test
+    void aLinkedHostLetsTheGroupsUsersInAndNeedsNoSetup() throws IOException {
+        assertThat(follower.setupCode()).exists();
+
+        follower.link();
+        follower.follow();
+
+        assertThat(follower.letsIn("bob")).isTrue();
+        assertThat(follower.setupCode()).doesNotExist();
+        refused(Refusal.USE_THE_LEADER, () -> follower.accounts.removeUser("bob", ROOT));
+
+        leader.accounts.removeUser("bob", ROOT);
+        follower.follow();
+        assertThat(follower.letsIn("bob")).isFalse();
+    }
+
+    @Test
+    void signInGoesOnWithoutTheGroupsModuleAndWhileTheStateIsNotKnown() throws IOException {
+        follower.link();
+        follower.follow();
+
+        follower.restart();
+        assertThat(follower.letsIn("bob")).isTrue();
+        assertThat(follower.setupCode()).doesNotExist();
+
+        follower.access.groupUsers.use(follower.group);
+        for (long revision : new long[] {0, follower.group.view().revision()}) {
+            follower.group.starve(OptionalLong.of(revision));
+            follower.follow();
+            assertThat(follower.letsIn("bob")).isTrue();
+        }
+    }
+
+    @Test
+    void aUserOfTheHostHidesTheGroupsUserOfTheSameName() throws IOException {
+        follower.accounts.addUser("bob", "admin", false, "another password".toCharArray(), ROOT);
+
+        follower.link();
+        follower.follow();
+
+        assertThat(follower.letsIn("bob")).isFalse();
+        assertThat(follower.accounts.users()).contains(new UserRow("bob", "admin", UserScope.HOST, true));
+        follower.accounts.removeUser("bob", ROOT);
+        assertThat(follower.accounts.users()).contains(new UserRow("bob", "viewer", UserScope.GROUP, false));
+    }
+
+    @Test
+    void anUnlinkedHostWithoutAnAdminKeepsTheGroupsAdmins() throws IOException {
+        follower.link();
+        follower.follow();
+
+        follower.group.leave();
+
+        assertThat(follower.follow()).containsExactly("ann");
+        follower.restart();
+        assertThat(follower.accounts.users()).containsExactly(new UserRow("ann", "admin", UserScope.HOST, false));
+        assertThat(follower.letsIn("ann")).isTrue();
+        assertThat(follower.setupCode()).doesNotExist();
+    }
+
+    @Test
+    void anUnlinkedHostWithAnAdminKeepsNobodyOfTheGroup() throws IOException {
+        follower.accounts.addUser("eve", "admin", false, PASSWORD, ROOT);
+        follower.link();
+        follower.follow();
+
+        follower.group.leave();
+
+        assertThat(follower.follow()).isEmpty();
+        assertThat(follower.accounts.users()).extracting(UserRow::name).containsExactly("eve");
+    }
+
+    @Test
+    void aJoiningHostBringsNoUsers() throws IOException {
+        follower.accounts.addUser("eve", "admin", true, PASSWORD, ROOT);
+        assertThat(new UsersLinkParticipant(follower.access).givesWay()).containsExactly("User of the group: eve");
+
+        follower.link();
+        follower.follow();
+
+        assertThat(follower.letsIn("eve")).isFalse();
+        assertThat(leader.accounts.users()).extracting(UserRow::name).containsExactly("ann", "bob");
+    }
+
+    @Test
+    void theLastAdminOfAHostStays() throws IOException {
+        refused(Refusal.ADMIN_NEEDED, () -> follower.accounts.addUser("eve", "viewer", false, PASSWORD, ROOT));
+        follower.accounts.addUser("eve", "admin", false, PASSWORD, ROOT);
+
+        refused(Refusal.ADMIN_NEEDED, () -> follower.accounts.removeUser("eve", ROOT));
+        refused(Refusal.ADMIN_NEEDED, () -> follower.accounts.changeRole("eve", "deployer", ROOT));
+    }
+
+    @Test
+    void theLastAdminOfAGroupStaysWhileOtherHostsMayNeedThem() throws IOException {
+        leader.accounts.addUser("eve", "admin", false, PASSWORD, ROOT);
+        refused(Refusal.ADMIN_NEEDED, () -> leader.accounts.changeRole("ann", "viewer", ROOT));
+        leader.accounts.removeUser("bob", ROOT);
+        follower.link();
+
+        refused(Refusal.ADMIN_NEEDED, () -> leader.accounts.removeUser("ann", ROOT));
+
+        leader.group.commit(Commit.of(ROOT, new Change.Expel(follower.identity.id(), 0)));
+        leader.accounts.removeUser("ann", ROOT);
+        assertThat(leader.letsIn("ann")).isFalse();
+    }
+}
