@@ -31,10 +31,15 @@ final class SingleCommand {
         return new AgentOutput(wire, input).run();
     }
 
-    /** A word such as {@code password=-} has the agent ask for it; a word may be a whole line. */
+    /**
+     * The agent asks for it in some commands, and for a word such as {@code password=-}; a word may be a whole line.
+     */
     static boolean asksForSecret(List<String> command) {
         for (String word : command) {
-            if (word.endsWith("=-") || word.contains("=- ")) {
+            if (word.endsWith("=-")
+                    || word.contains("=- ")
+                    || word.contains("user:add")
+                    || word.contains("user:reset")) {
                 return true;
             }
         }

@@ -46,10 +46,10 @@ final class Terminal {
         stty("raw", "-echo");
     }
 
-    /** Shows nothing of what is typed, until {@link #restore}. */
+    /** Shows nothing of what is typed but the end of a line, until {@link #restore}. */
     synchronized void quiet() throws IOException {
         saved = stty("-g");
-        stty("-echo");
+        stty("-echo", "echonl");
     }
 
     /** As it was before; also called when it never was changed. */

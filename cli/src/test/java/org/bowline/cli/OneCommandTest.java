@@ -12,6 +12,9 @@ class OneCommandTest {
         assertThat(asks("site:config-set bowline.proxy password=- -y")).isTrue();
         assertThat(asks("site:config-set bowline.proxy password=-")).isTrue();
         assertThat(asks("site:config-set", "bowline.proxy", "user=a-b")).isFalse();
+        assertThat(asks("user:add", "ann")).isTrue();
+        assertThat(asks("user:reset ann")).isTrue();
+        assertThat(asks("user:remove", "ann")).isFalse();
     }
 
     private static boolean asks(String... words) {

@@ -24,6 +24,7 @@ import org.bowline.api.pairing.HostRow;
 import org.bowline.api.pairing.JoinTokens;
 import org.bowline.api.pairing.Pairing;
 import org.bowline.api.peers.Transports;
+import org.bowline.api.rest.Accounts;
 import org.bowline.api.settings.Setting;
 import org.bowline.api.settings.SettingChange;
 import org.bowline.api.settings.Settings;
@@ -88,6 +89,33 @@ public final class Completers {
             return ask(Clusters.class, clusters -> clusters.view().hosts())
                     .filter(host -> host.unfit().isEmpty() && !named.contains(host.name()))
                     .map(host -> before + host.name());
+        }
+    }
+
+    /** Names of users. */
+    @Service
+    public static final class UserName extends WordCompleter {
+        @Override
+        Stream<String> words(CommandLine line) {
+            return ask(Accounts.class, Accounts::users).map(Accounts.UserRow::name);
+        }
+    }
+
+    /** Ids of the sessions of the Local UI. */
+    @Service
+    public static final class SessionId extends WordCompleter {
+        @Override
+        Stream<String> words(CommandLine line) {
+            return ask(Accounts.class, Accounts::sessions).map(Accounts.SessionRow::id);
+        }
+    }
+
+    /** Ids of API tokens. */
+    @Service
+    public static final class TokenId extends WordCompleter {
+        @Override
+        Stream<String> words(CommandLine line) {
+            return ask(Accounts.class, Accounts::tokens).map(Accounts.TokenRow::id);
         }
     }
 

@@ -1,0 +1,96 @@
+package org.bowline.shell.user;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.OptionalInt;
+import org.apache.karaf.shell.api.action.Argument;
+import org.apache.karaf.shell.api.action.Command;
+import org.apache.karaf.shell.api.action.Completion;
+import org.apache.karaf.shell.api.action.Option;
+import org.apache.karaf.shell.api.action.lifecycle.Service;
+import org.apache.karaf.shell.support.completers.StringsCompleter;
+import org.bowline.api.rest.Accounts;
+import org.bowline.api.rest.Accounts.NewToken;
+import org.bowline.api.rest.Accounts.TokenRow;
+import org.bowline.shell.command.BowlineCommand;
+import org.bowline.shell.command.CommandOutput;
+import org.bowline.shell.command.Completers;
+import org.bowline.shell.command.DetailCommand;
+import org.bowline.shell.command.ListingCommand;
+import org.bowline.shell.command.Table;
+
+/** The commands that list, make and revoke API tokens. */
+public final class ApiTokenCommands {
+    private ApiTokenCommands() {}
+
+    /** {@code user:tokens}. */
+    @Service
+    @Command(scope = "user", name = "tokens", description = "Lists the API tokens of this host.")
+    public static final class ListTokens extends ListingCommand {
+        @Override
+        protected int run(CommandOutput out) throws Exception {
+            Table<TokenRow> table = new Table<TokenRow>()
+                    .column("id", TokenRow::id)
+                    .column("name", TokenRow::name)
+                    .column("role", TokenRow::role)
+                    .column(
+                            "expires",
+                            row -> row.expiresAt().map(Instant::toString).orElse("never"))
+                    .column("note", row -> row.inFile() ? "in etc/bowline.yaml" : "");
+            print(out, table, service(Accounts.class).tokens(), "This host has no API token.");
+            return OK;
+        }
+    }
+
+    /** {@code user:token-add}: standard output is the token alone, for a variable of a script. */
+    @Service
+    @Command(scope = "user", name = "token-add", description = "Makes an API token for this host, and shows it once.")
+    public static final class AddToken extends DetailCommand {
+        @Argument(
+                name = "name",
+                description = "What it is for, as the audit will call it.",
+                multiValued = true,
+                valueToShowInHelp = "")
+        List<String> words = List.of();
+
+        @Option(name = "--role", description = "viewer, operator, deployer or admin.")
+        @Completion(
+                value = StringsCompleter.class,
+                values = {"viewer", "operator", "deployer", "admin"})
+        String role = "viewer";
+
+        @Option(name = "--days", description = "Days until it expires, or never.")
+        String days = "90";
+
+        @Override
+        protected int run(CommandOutput out) throws Exception {
+            String name = required(words, "name");
+            requireFormat();
+            OptionalInt life =
+                    days.equals("never") ? OptionalInt.empty() : OptionalInt.of(number("--days", days, 1, 3660));
+            NewToken made = service(Accounts.class).makeToken(name, role, life, out.actor());
+            print(out, made, () -> {
+                String end = made.expiresAt().map(time -> "expires at " + time).orElse("never expires");
+                out.progress("Token %s has the role %s and %s. It is not shown again:", made.id(), made.role(), end);
+                out.line(made.token());
+            });
+            return OK;
+        }
+    }
+
+    /** {@code user:token-revoke}. */
+    @Service
+    @Command(scope = "user", name = "token-revoke", description = "Revokes an API token.")
+    public static final class RevokeToken extends BowlineCommand {
+        @Argument(name = "id", description = "As user:tokens shows it.", multiValued = true, valueToShowInHelp = "")
+        @Completion(Completers.TokenId.class)
+        List<String> words = List.of();
+
+        @Override
+        protected int run(CommandOutput out) throws Exception {
+            service(Accounts.class).revokeToken(required(words, "token"), out.actor());
+            out.line("The token is revoked.");
+            return OK;
+        }
+    }
+}

@@ -1,0 +1,52 @@
+package org.bowline.shell.user;
+
+import java.util.List;
+import org.apache.karaf.shell.api.action.Argument;
+import org.apache.karaf.shell.api.action.Command;
+import org.apache.karaf.shell.api.action.Completion;
+import org.apache.karaf.shell.api.action.lifecycle.Service;
+import org.bowline.api.rest.Accounts;
+import org.bowline.api.rest.Accounts.SessionRow;
+import org.bowline.shell.command.BowlineCommand;
+import org.bowline.shell.command.CommandOutput;
+import org.bowline.shell.command.Completers;
+import org.bowline.shell.command.ListingCommand;
+import org.bowline.shell.command.Table;
+
+/** The commands that list and end the sessions of the Local UI. */
+public final class SessionCommands {
+    private SessionCommands() {}
+
+    /** {@code user:sessions}. */
+    @Service
+    @Command(scope = "user", name = "sessions", description = "Lists who is signed in to the Local UI of this host.")
+    public static final class ListSessions extends ListingCommand {
+        @Override
+        protected int run(CommandOutput out) throws Exception {
+            Table<SessionRow> table = new Table<SessionRow>()
+                    .column("id", SessionRow::id)
+                    .column("user", SessionRow::user)
+                    .column("from", SessionRow::source)
+                    .column("since", SessionRow::signedInAt)
+                    .column("used", SessionRow::usedAt);
+            print(out, table, service(Accounts.class).sessions(), "Nobody is signed in.");
+            return OK;
+        }
+    }
+
+    /** {@code user:sign-out}. */
+    @Service
+    @Command(scope = "user", name = "sign-out", description = "Ends a session of the Local UI.")
+    public static final class EndSession extends BowlineCommand {
+        @Argument(name = "id", description = "As user:sessions shows it.", multiValued = true, valueToShowInHelp = "")
+        @Completion(Completers.SessionId.class)
+        List<String> words = List.of();
+
+        @Override
+        protected int run(CommandOutput out) throws Exception {
+            service(Accounts.class).endSession(required(words, "session"), out.actor());
+            out.line("The session has ended.");
+            return OK;
+        }
+    }
+}
