@@ -12,6 +12,10 @@ import type {
 } from 'rest';
 
 export type {
+  AccountsNewToken as NewApiToken,
+  AccountsSessionRow as OpenSession,
+  AccountsTokenRow as ApiToken,
+  AccountsUserRow as User,
   Actor,
   AsideView as Aside,
   AuditLine,

@@ -3,6 +3,7 @@ import { useEffect } from 'preact/hooks';
 import { Frame } from './frame/Frame';
 import { begin } from './live';
 import { Away } from './pages/Away';
+import { Access } from './pages/access/Access';
 import { Activity } from './pages/activity/Activity';
 import { Cluster } from './pages/cluster/Cluster';
 import { Configuration } from './pages/config/Configuration';
@@ -26,6 +27,7 @@ const TITLES: Record<string, string> = {
   '/cluster': 'Cluster',
   '/updates': 'Updates',
   '/config': 'Configuration',
+  '/access': 'Access',
   '/activity': 'Activity',
   '/diagnostics': 'Diagnostics',
 };
@@ -53,6 +55,7 @@ function Page({ path }: { path: string }) {
   if (path === '/cluster') return <Cluster />;
   if (path === '/updates') return <Updates />;
   if (path === '/config') return <Configuration />;
+  if (path === '/access') return <Access />;
   if (path === '/activity') return <Activity />;
   if (path === '/diagnostics') return <Diagnostics />;
   const doc = path.replace(/^\/docs\//, '');

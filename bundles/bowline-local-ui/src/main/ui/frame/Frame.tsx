@@ -18,6 +18,7 @@ const PAGES: Page[] = [
   { path: '/cluster', title: 'Cluster', icon: 'cluster' },
   { path: '/updates', title: 'Updates', icon: 'updates' },
   { path: '/config', title: 'Configuration', icon: 'sliders' },
+  { path: '/access', title: 'Access', icon: 'key' },
   { path: '/activity', title: 'Activity', icon: 'activity' },
   { path: '/diagnostics', title: 'Diagnostics', icon: 'pulse' },
 ];

@@ -80,6 +80,16 @@ const TOPICS: Record<string, Topic> = {
       'site:history': 'who changed what',
     },
   },
+  '/access': {
+    doc: 'users',
+    about: 'Shows who may use this host: users, their sessions, and API tokens for scripts.',
+    commands: {
+      'user:list': 'who can sign in',
+      'user:add NAME --role ROLE': 'adds a user',
+      'user:reset NAME': 'sets a new password, also when nobody can sign in',
+      'user:token-add NAME': 'makes an API token',
+    },
+  },
   '/activity': {
     doc: 'operating',
     about: 'Lists what was done and refused, by whom, and how it ended.',

@@ -3,6 +3,7 @@ import type { Problem } from '../api';
 import { clock, seconds } from '../format';
 import { hostNow, problem, remove, told } from '../http';
 import { leave } from '../live';
+import { ChangePassword } from '../pages/access/Password';
 import { Button } from '../parts/Button';
 import { Chip } from '../parts/Chip';
 import { Dialog } from '../parts/Dialog';
@@ -112,6 +113,7 @@ function ThemeMenu() {
 function UserMenu() {
   const { session } = useStore();
   const [failed, fail] = useState<Problem | null>(null);
+  const [changing, setChanging] = useState(false);
   const out = async () => {
     try {
       await remove('/session');
@@ -124,7 +126,10 @@ function UserMenu() {
     <>
       <Menu
         label={`User ${session?.user ?? ''}`}
-        entries={[{ text: 'Sign out', icon: 'out', action: () => void out() }]}
+        entries={[
+          { text: 'Change password', icon: 'key', action: () => setChanging(true) },
+          { text: 'Sign out', icon: 'out', action: () => void out() },
+        ]}
         header={
           <div class="menu-header">
             <strong>{session?.user}</strong>
@@ -134,6 +139,7 @@ function UserMenu() {
       >
         <Icon name="user" />
       </Menu>
+      {changing && <ChangePassword onClose={() => setChanging(false)} />}
       {failed && <StillIn failed={failed} onClose={() => fail(null)} />}
     </>
   );

@@ -8,6 +8,7 @@ import { follow } from '../router';
 export const DOCS: Record<string, string> = {
   operating: 'Operating',
   configuration: 'Configuration',
+  users: 'Users',
   images: 'Images',
   workloads: 'Workloads',
   containers: 'Containers',

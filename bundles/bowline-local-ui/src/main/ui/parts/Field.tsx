@@ -11,6 +11,41 @@ interface Props {
   autofocus?: boolean;
 }
 
+interface ChoiceProps {
+  label: string;
+  value: string;
+  /** The text of each value. */
+  options: Record<string, string>;
+  onPick: (value: string) => void;
+  hint?: ComponentChildren;
+}
+
+export function Choice({ label, value, options, onPick, hint }: ChoiceProps) {
+  const id = useId();
+  return (
+    <div class="field">
+      <label for={id}>{label}</label>
+      <select
+        id={id}
+        value={value}
+        aria-describedby={hint ? `${id}-hint` : undefined}
+        onChange={(event) => onPick(event.currentTarget.value)}
+      >
+        {Object.entries(options).map(([key, text]) => (
+          <option key={key} value={key}>
+            {text}
+          </option>
+        ))}
+      </select>
+      {hint && (
+        <p class="hint" id={`${id}-hint`}>
+          {hint}
+        </p>
+      )}
+    </div>
+  );
+}
+
 export function Field(props: Props) {
   const id = useId();
   return (

@@ -38,6 +38,7 @@ const TITLES: Record<string, string> = {
   'link.unlink': 'Unlink',
   'request.refused': 'Request',
   'session.close': 'Sign-out',
+  'session.end': 'Session ended',
   'session.open': 'Sign-in',
   'session.refused': 'Sign-in',
   'setup.admin': 'First-run setup',
@@ -45,7 +46,7 @@ const TITLES: Record<string, string> = {
   'shell.open': 'Shell session opened',
   'shell.run': 'Shell commands',
   'token.make': 'API token made',
-  'token.remove': 'API token removed',
+  'token.remove': 'API token revoked',
   'transport.prefer': 'Transport preferred',
   'update.freeze': 'Updates frozen',
   'update.install': 'Update of this host',
@@ -55,6 +56,12 @@ const TITLES: Record<string, string> = {
   'update.roll-back': 'Roll back',
   'update.start': 'Rollout ordered',
   'update.unfreeze': 'Updates unfrozen',
+  'user.add': 'User added',
+  'user.keep': 'Admin of the former group kept',
+  'user.password': 'Password changed',
+  'user.remove': 'User removed',
+  'user.reset': 'Password reset',
+  'user.role': 'Role changed',
 };
 
 export const titleOf = (action: string) => TITLES[action] ?? action;

@@ -1,0 +1,32 @@
+import { Notice } from '../../parts/Notice';
+import { useStore } from '../../store';
+import { ApiTokens } from './ApiTokens';
+import { Sessions } from './Sessions';
+import { Users } from './Users';
+
+/** Who may use this host. */
+export function Access() {
+  const { session } = useStore();
+  return (
+    <>
+      <div class="page-head">
+        <div>
+          <h1>Access</h1>
+          <p class="lead">Who may use the Local UI and the REST API of this host.</p>
+        </div>
+      </div>
+      {session?.role === 'admin' ? (
+        <>
+          <Users />
+          <Sessions />
+          <ApiTokens />
+        </>
+      ) : (
+        <Notice kind="info">
+          Only an admin sees and changes this. To change your own password, open the user menu at the
+          upper right.
+        </Notice>
+      )}
+    </>
+  );
+}

@@ -1,0 +1,134 @@
+import { useState } from 'preact/hooks';
+import type { Items, User } from '../../api';
+import { call, post, remove } from '../../http';
+import { Button } from '../../parts/Button';
+import { Confirm } from '../../parts/Dialog';
+import { Choice, Field } from '../../parts/Field';
+import { Icon } from '../../parts/Icon';
+import { Menu, type Entry } from '../../parts/Menu';
+import { groupRole, useStore } from '../../store';
+import { FormDialog, RoleChoice, TableCard, usePolled } from './parts';
+import { useNewPassword } from './Password';
+
+const SCOPES: Record<User['scope'], string> = {
+  host: 'This host',
+  file: 'This host, from etc/bowline.yaml',
+  group: 'All hosts of the group',
+};
+
+interface Props {
+  user: User;
+  after: () => Promise<void>;
+  onClose: () => void;
+}
+
+type Asked = { user: User; Dialog: typeof RemoveUser };
+
+const path = (user: User) => `/users/${encodeURIComponent(user.name)}`;
+
+/** Who can sign in here. */
+export function Users() {
+  const follower = groupRole(useStore()) === 'follower';
+  const [users, failed, after] = usePolled<Items<User>>('/users');
+  const [adding, setAdding] = useState(false);
+  const [asked, ask] = useState<Asked | null>(null);
+  const entries = (user: User): Entry[] => {
+    const remote = follower && user.scope === 'group' ? 'Do this on the leader.' : null;
+    const fixed = user.scope === 'file' ? 'Do this in etc/bowline.yaml.' : remote;
+    const open = (Dialog: Asked['Dialog']) => () => ask({ user, Dialog });
+    return [
+      { text: 'Change role', icon: 'shield', reason: fixed, action: open(ChangeRole) },
+      { text: 'Reset password', icon: 'key', reason: remote, action: open(ResetPassword) },
+      { text: 'Remove', icon: 'trash', danger: true, reason: fixed, action: open(RemoveUser) },
+    ];
+  };
+  return (
+    <>
+      <TableCard
+        title="Users"
+        hint="A user of the group signs in on every host with the same password."
+        button={
+          <Button kind="primary" icon="user" onClick={() => setAdding(true)}>
+            Add user
+          </Button>
+        }
+        failed={failed}
+        columns={['Name', 'Role', 'Signs in on']}
+        rows={(users?.items ?? []).map((user) => (
+          <tr key={user.name}>
+            <th scope="row">{user.name}</th>
+            <td>{user.role}</td>
+            <td>
+              {SCOPES[user.scope]}
+              {user.hidesGroupUser && <p class="hint">The group’s user of this name cannot sign in here.</p>}
+            </td>
+            <td>
+              <Menu label={`Actions for ${user.name}`} entries={entries(user)}>
+                <Icon name="dots" />
+              </Menu>
+            </td>
+          </tr>
+        ))}
+      />
+      {adding && <AddUser follower={follower} after={after} onClose={() => setAdding(false)} />}
+      {asked && <asked.Dialog user={asked.user} after={after} onClose={() => ask(null)} />}
+    </>
+  );
+}
+
+function AddUser({ follower, after, onClose }: Omit<Props, 'user'> & { follower: boolean }) {
+  const [name, setName] = useState('');
+  const [role, setRole] = useState('viewer');
+  const [scope, setScope] = useState('host');
+  const [password, reason, fields] = useNewPassword();
+  const action = () => post('/users', { name: name.trim(), role, scope, password }).then(after);
+  return (
+    <FormDialog title="Add a user" verb="Add" reason={reason} action={action} onClose={onClose}>
+      <Field label="Name" value={name} onInput={setName} autofocus />
+      <RoleChoice role={role} onPick={setRole} />
+      <Choice
+        label="Signs in on"
+        value={scope}
+        options={follower ? { host: SCOPES.host } : { host: SCOPES.host, group: SCOPES.group }}
+        onPick={setScope}
+        hint={follower ? 'Add users of the group on the leader.' : scope === 'group' && 'The first user of the group must be an admin.'}
+      />
+      {fields}
+    </FormDialog>
+  );
+}
+
+function ChangeRole({ user, after, onClose }: Props) {
+  const [role, setRole] = useState(user.role);
+  const action = () => call('PUT', `${path(user)}/role`, { role }).then(after);
+  return (
+    <FormDialog title={`Change the role of ${user.name}`} verb="Change" action={action} onClose={onClose}>
+      <RoleChoice role={role} onPick={setRole} />
+      <p class="hint">{user.name} is signed out, and has to sign in again.</p>
+    </FormDialog>
+  );
+}
+
+function ResetPassword({ user, after, onClose }: Props) {
+  const [password, reason, fields] = useNewPassword();
+  const action = () => call('PUT', `${path(user)}/password`, { password }).then(after);
+  const title = `Reset the password of ${user.name}`;
+  return (
+    <FormDialog title={title} verb="Reset" reason={reason} action={action} onClose={onClose}>
+      {fields}
+      <p class="hint">{user.name} is signed out, and the old password stops working.</p>
+    </FormDialog>
+  );
+}
+
+function RemoveUser({ user, after, onClose }: Props) {
+  return (
+    <Confirm title={`Remove ${user.name}?`} danger action={() => remove(path(user)).then(after)} onClose={onClose}>
+      <p>
+        <strong>{user.name}</strong> is signed out, and cannot sign in again on{' '}
+        {user.scope === 'group' ? 'any host of the group' : 'this host'}.
+      </p>
+      <p class="hint">API tokens that this user made stay valid.</p>
+    </Confirm>
+  );
+}
