@@ -49,6 +49,7 @@ export type {
   SetAsideItem as AsideItem,
   SetAsideRow as AsideRow,
   SetupView as Setup,
+  SiteCertificateView as ServedCertificate,
   SyncRow,
   TokenView as Token,
   Unpacked,

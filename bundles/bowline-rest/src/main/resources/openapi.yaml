@@ -204,6 +204,37 @@ paths:
       responses:
         '204': {description: Changed.}
         default: {$ref: '#/components/responses/Problem'}
+  /certificate:
+    get:
+      summary: The certificate with which this host serves its Local UI and REST.
+      operationId: showCertificate
+      x-bowline-role: viewer
+      responses:
+        '200': {description: As it is., content: {application/json: {schema: {$ref: '#/components/schemas/Certificate'}}}}
+        default: {$ref: '#/components/responses/Problem'}
+    put:
+      summary: Installs the site's certificate, without a restart.
+      operationId: installCertificate
+      x-bowline-role: admin
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              required: [pem]
+              properties:
+                pem: {type: string, description: 'The certificate, those that signed it, and its private key.'}
+      responses:
+        '200': {description: It serves now., content: {application/json: {schema: {$ref: '#/components/schemas/Certificate'}}}}
+        default: {$ref: '#/components/responses/Problem'}
+    delete:
+      summary: Goes back to the host's own key.
+      operationId: removeCertificate
+      x-bowline-role: admin
+      responses:
+        '204': {description: Gone.}
+        default: {$ref: '#/components/responses/Problem'}
   /tokens:
     get:
       summary: API tokens that are good now, without their text.
@@ -1414,6 +1445,18 @@ components:
         role: {enum: [viewer, operator, deployer, admin]}
         scope: {enum: [host, file, group], description: Where the user is kept; the file is etc/bowline.yaml.}
         hidesGroupUser: {type: boolean, description: The group has a user of this name who cannot sign in here.}
+    Certificate:
+      type: object
+      required: [ofSite, subject, issuer, names, expiresAt, sha256, inFiles, problem]
+      properties:
+        ofSite: {type: boolean, description: False while the host's own key serves.}
+        subject: {type: string}
+        issuer: {type: string}
+        names: {type: array, items: {type: string}}
+        expiresAt: {type: string, format: date-time}
+        sha256: {type: string}
+        inFiles: {type: boolean, description: There are files in etc/tls; then only they change it.}
+        problem: {$ref: '#/components/schemas/MaybeReason'}
     ApiToken:
       type: object
       required: [id, name, role, expiresAt, inFile]

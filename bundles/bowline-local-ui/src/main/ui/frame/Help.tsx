@@ -88,6 +88,7 @@ const TOPICS: Record<string, Topic> = {
       'user:add NAME --role ROLE': 'adds a user',
       'user:reset NAME': 'sets a new password, also when nobody can sign in',
       'user:token-add NAME': 'makes an API token',
+      'site:certificate FILES': 'installs the site’s certificate',
     },
   },
   '/activity': {

@@ -1,6 +1,7 @@
 import { Notice } from '../../parts/Notice';
 import { useStore } from '../../store';
 import { ApiTokens } from './ApiTokens';
+import { Certificate } from './Certificate';
 import { Sessions } from './Sessions';
 import { Users } from './Users';
 
@@ -12,7 +13,7 @@ export function Access() {
       <div class="page-head">
         <div>
           <h1>Access</h1>
-          <p class="lead">Who may use the Local UI and the REST API of this host.</p>
+          <p class="lead">Who may use the Local UI and the REST API of this host, and the certificate that they see.</p>
         </div>
       </div>
       {session?.role === 'admin' ? (
@@ -20,6 +21,7 @@ export function Access() {
           <Users />
           <Sessions />
           <ApiTokens />
+          <Certificate />
         </>
       ) : (
         <Notice kind="info">

@@ -3,6 +3,8 @@ const TITLES: Record<string, string> = {
   'audit.dropped': 'Audit lines dropped',
   'audit.gap': 'Gap in the audit log',
   'audit.mended': 'Audit log mended',
+  'certificate.install': 'Certificate installed',
+  'certificate.remove': 'Certificate removed',
   'cluster.add': 'Nodes added to the cluster',
   'cluster.create': 'Cluster created',
   'cluster.credentials': 'Credentials of a node read',

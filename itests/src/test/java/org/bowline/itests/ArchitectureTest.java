@@ -55,7 +55,8 @@ class ArchitectureTest {
             "content -> pairing", "LinkParticipant: pairing asks the modules what a host brings",
             "pairing -> cluster", "Cluster: the table of hosts shows who is in use, and by what role",
             "pairing -> content", "ContentReport: the table of hosts reads what each host says",
-            "shell -> rest", "Accounts: REST owns who may use it, and the shell is the way in when nobody can sign in");
+            "shell -> rest",
+                    "Accounts, SiteCertificate: REST owns who may use it, and the shell is the way in when nobody can sign in");
 
     /** Large libraries, each of which only one module may use. */
     private static final Map<String, String> LIBRARY_USERS = Map.of(

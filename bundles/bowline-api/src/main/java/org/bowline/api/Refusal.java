@@ -256,6 +256,23 @@ public enum Refusal {
     ADMIN_NEEDED(409, 5, "There would be no admin", "Add an admin first."),
     SESSION_UNKNOWN(404, 4, "No such session", "Look at the Access page, or at user:sessions."),
     API_TOKEN_UNKNOWN(404, 4, "No such API token", "Look at the Access page, or at user:tokens."),
+    CERTIFICATE_INVALID(
+            400,
+            2,
+            "The certificate cannot be used",
+            "Give the server's certificate in PEM first, and then those that signed it, in order."),
+    CERTIFICATE_KEY_INVALID(
+            400,
+            2,
+            "The key cannot be used",
+            "Give the key that the certificate was made for, in PEM and without a passphrase (openssl pkey -in KEY)."),
+    CERTIFICATE_IN_FILES(
+            409, 5, "The certificate comes from files on the host", "Replace or delete the files in etc/tls."),
+    CERTIFICATE_UNREADABLE(
+            409,
+            5,
+            "A file of the certificate cannot be read",
+            "Put both cert.pem and key.pem into etc/tls, and let the agent's user read them."),
     REQUEST_INVALID(400, 2, "The request is not valid", "Look at openapi.yaml."),
     REQUEST_TOO_LARGE(413, 2, "The request is too large", "Send less."),
     REQUEST_TOO_SLOW(429, 5, "The request arrives too slowly", "Send it in one go, and fewer at once."),

@@ -22,7 +22,7 @@ public final class UnavailableServlet extends ApiServlet {
     /** The paths of all other servlets. */
     private static final Pattern KNOWN = Pattern.compile(
             "/(diagnostics/state|events|health|openapi\\.yaml|setup"
-                    + "|session(/password)?|(sessions|users)(/.*)?"
+                    + "|certificate|session(/password)?|(sessions|users)(/.*)?"
                     + "|(audit|cluster|config|content|group/aside|hosts|images|join-tokens|leader|link|operations|registry|sync|tokens|updates|uploads)(/.*)?)");
 
     @Override

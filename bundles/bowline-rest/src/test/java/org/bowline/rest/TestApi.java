@@ -21,6 +21,7 @@ import org.bowline.api.group.Member;
 import org.bowline.api.identity.Endpoint;
 import org.bowline.api.identity.HostId;
 import org.bowline.rest.auth.AuthenticationFilter;
+import org.bowline.rest.auth.CertificateServlet;
 import org.bowline.rest.auth.SessionServlet;
 import org.bowline.rest.auth.SetupServlet;
 import org.bowline.rest.auth.TestAccess;
@@ -148,6 +149,7 @@ public final class TestApi implements AutoCloseable {
         all.add(new SessionServlet(access.access, access.records));
         all.add(new SetupServlet(access.access, identity, access.records, access.banner));
         all.add(new TokensServlet(access.accounts));
+        all.add(new CertificateServlet(access.certificate));
         all.add(new UsersServlet(access.accounts));
         return all;
     }

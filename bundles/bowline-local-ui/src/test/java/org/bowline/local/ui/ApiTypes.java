@@ -42,6 +42,7 @@ final class ApiTypes {
             "org.bowline.api.rest.Accounts$SessionRow",
             "org.bowline.api.rest.Accounts$TokenRow",
             "org.bowline.api.rest.Accounts$UserRow",
+            "org.bowline.api.rest.SiteCertificate$View",
             "org.bowline.api.settings.SettingChange",
             "org.bowline.api.settings.SettingPlan",
             "org.bowline.api.update.Inventory",

@@ -17,6 +17,7 @@ import org.bowline.api.identity.Passwords;
 import org.bowline.base.file.StateFile;
 import org.bowline.rest.http.RestSettings;
 import org.bowline.rest.http.Role;
+import org.bowline.rest.http.ServerKeys;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.ConfigurationPolicy;
@@ -57,17 +58,27 @@ public final class AccessControl {
 
     @Activate
     public AccessControl(
-            @Reference Host host, @Reference Identity identity, @Reference Passwords passwords, RestSettings config)
+            @Reference Host host,
+            @Reference Identity identity,
+            @Reference Passwords passwords,
+            @Reference ServerKeys keys,
+            RestSettings config)
             throws IOException {
-        this(host, identity, passwords, config, Clock.systemUTC(), System::nanoTime);
+        this(host, identity, passwords, keys, config, Clock.systemUTC(), System::nanoTime);
     }
 
     AccessControl(
-            Host host, Identity identity, Passwords passwords, RestSettings config, Clock clock, LongSupplier nanos)
+            Host host,
+            Identity identity,
+            Passwords passwords,
+            ServerKeys keys,
+            RestSettings config,
+            Clock clock,
+            LongSupplier nanos)
             throws IOException {
         Path directory = host.data().resolve("ui");
         this.host = host;
-        this.names = new HostNames(host, List.of(config.hostNames()));
+        this.names = new HostNames(host, List.of(config.hostNames()), keys);
         this.cookie = "__Host-bowline-" + identity.id();
         this.setup = new SetupCode(file(directory, "setup-code"));
         this.groupUsers = new GroupUsers(directory);

@@ -7,18 +7,21 @@ import org.bowline.api.Refusal;
 import org.bowline.api.RefusedException;
 import org.bowline.api.identity.Host;
 import org.bowline.api.identity.IpLiteral;
+import org.bowline.rest.http.ServerKeys;
 
 /**
- * By which names this host may be called: its addresses, loopback, its name and those that the operator adds. A page
- * that has its own name point here is thereby kept out.
+ * By which names this host may be called: its addresses, loopback, its name, those that the operator adds, and those of
+ * the site's certificate. A page that has its own name point here is thereby kept out.
  */
 final class HostNames {
     private static final String LOOPBACK = plain("::1");
 
     private final Host host;
     private final List<String> more;
+    private final ServerKeys keys;
 
-    HostNames(Host host, List<String> more) {
+    HostNames(Host host, List<String> more, ServerKeys keys) {
+        this.keys = keys;
         this.host = host;
         this.more = more.stream().map(HostNames::plain).toList();
     }
@@ -38,7 +41,16 @@ final class HostNames {
                 || name.equals(host.facts().name().toLowerCase(Locale.ROOT))
                 || more.contains(name)
                 || host.facts().endpoints().stream()
-                        .anyMatch(at -> plain(at.ip()).equals(name));
+                        .anyMatch(at -> plain(at.ip()).equals(name))
+                || isCertified(name);
+    }
+
+    private boolean isCertified(String name) {
+        String wildcard = name.replaceFirst("^[^.]+", "*");
+        return keys.site().stream()
+                .flatMap(key -> key.names().stream())
+                .map(HostNames::plain)
+                .anyMatch(certified -> certified.equals(name) || certified.equals(wildcard));
     }
 
     /** One form of what has several: browsers shorten IPv6 addresses, Java does not. */

@@ -3,8 +3,6 @@ package org.bowline.rest.http;
 import java.io.IOException;
 import java.util.Dictionary;
 import java.util.Hashtable;
-import org.bowline.api.identity.Host;
-import org.bowline.api.identity.Identity;
 import org.osgi.service.cm.Configuration;
 import org.osgi.service.cm.ConfigurationAdmin;
 import org.osgi.service.component.annotations.Activate;
@@ -17,9 +15,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Opens the one HTTPS listener for people and scripts: TLS 1.3 alone, with the host's own key. It configures Felix's
- * Jetty by its PID and takes the configuration away again when it ends, so that nothing listens while there is nothing
- * to answer.
+ * Opens the one HTTPS listener for people and scripts: TLS 1.3 alone, with the key of {@link ServerKeys}. It configures
+ * Felix's Jetty by its PID and takes the configuration away again when it ends, so that nothing listens while there is
+ * nothing to answer.
  */
 @Component(
         service = {},
@@ -42,20 +40,17 @@ public final class HttpsListener {
     private static final int IDLE = 60_000; // ms without a byte; slow uploads go on
 
     private final ConfigurationAdmin admin;
-    private final Host host;
-    private final Identity identity;
+    private final ServerKeys keys;
 
     @Activate // wiring only
-    public HttpsListener(@Reference ConfigurationAdmin admin, @Reference Host host, @Reference Identity identity) {
+    public HttpsListener(@Reference ConfigurationAdmin admin, @Reference ServerKeys keys) {
         this.admin = admin;
-        this.host = host;
-        this.identity = identity;
+        this.keys = keys;
     }
 
     @Activate
     void start(RestSettings config) throws IOException {
-        KeyFile keys = KeyFile.of(identity, host.data().resolve("ui"));
-        configuration().updateIfDifferent(settings(config, keys));
+        configuration().updateIfDifferent(settings(config, keys.keyFile()));
         LOG.info("Local UI and REST listen at https://{}:{}", config.bind(), config.port());
     }
 

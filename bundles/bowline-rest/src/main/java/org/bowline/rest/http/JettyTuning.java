@@ -1,5 +1,6 @@
 package org.bowline.rest.http;
 
+import java.io.IOException;
 import org.apache.felix.http.jetty.ConnectorFactory;
 import org.eclipse.jetty.server.ConnectionFactory;
 import org.eclipse.jetty.server.Connector;
@@ -7,8 +8,13 @@ import org.eclipse.jetty.server.HttpConfiguration;
 import org.eclipse.jetty.server.SecureRequestCustomizer;
 import org.eclipse.jetty.server.Server;
 import org.eclipse.jetty.server.ServerConnector;
+import org.eclipse.jetty.server.SslConnectionFactory;
+import org.eclipse.jetty.util.ssl.SslContextFactory;
 import org.eclipse.jetty.util.thread.QueuedThreadPool;
+import org.jspecify.annotations.Nullable;
 import org.osgi.service.component.annotations.Component;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * What Felix's configuration does not reach in Jetty. Felix hands every server that it starts to its connector
@@ -18,9 +24,39 @@ import org.osgi.service.component.annotations.Component;
  * differ. The host's certificate names its key, no addresses, so that check goes; {@code HostNames} makes its own and
  * explains it.
  */
-@Component(service = ConnectorFactory.class)
+@Component(service = {ConnectorFactory.class, JettyTuning.class})
 public final class JettyTuning implements ConnectorFactory {
     private static final int MIN_THREADS = 2;
+
+    private static final Logger LOG = LoggerFactory.getLogger(JettyTuning.class);
+
+    private @Nullable SslContextFactory tls; // of the newest server; guarded by this
+    private boolean missed; // a reload while no server ran; guarded by this
+
+    /** Makes new connections use what the key file has now. Open ones stay; a new configuration would close them. */
+    synchronized void reloadKeyFile() throws IOException {
+        SslContextFactory running = tls;
+        missed = running == null || !running.isRunning();
+        if (running != null && !missed) {
+            try {
+                running.reload(unchanged -> {});
+            } catch (Exception e) { // Jetty declares no less
+                throw new IOException("Jetty does not take the key", e);
+            }
+        }
+    }
+
+    /** The server may have read the key file just before it was replaced. */
+    private synchronized void started(SslContextFactory factory) {
+        tls = factory;
+        try {
+            if (missed) {
+                reloadKeyFile();
+            }
+        } catch (IOException e) {
+            LOG.error("The certificate of the Local UI cannot be used; install another one", e);
+        }
+    }
 
     @Override
     public Connector createConnector(Server server) {
@@ -31,6 +67,9 @@ public final class JettyTuning implements ConnectorFactory {
                 open.addEventListener(cap);
             }
             for (ConnectionFactory factory : connector.getConnectionFactories()) {
+                if (factory instanceof SslConnectionFactory secure) {
+                    started(secure.getSslContextFactory());
+                }
                 if (factory instanceof HttpConfiguration.ConnectionFactory http) {
                     tune(http.getHttpConfiguration());
                     http.getHttpConfiguration().addCustomizer(cap);

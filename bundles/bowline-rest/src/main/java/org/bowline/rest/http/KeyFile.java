@@ -13,12 +13,13 @@ import java.security.cert.Certificate;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
-import org.bowline.api.identity.Identity;
+import java.util.Optional;
+import org.bowline.api.identity.HostId;
 import org.bowline.base.file.StateFile;
 
 /**
- * The host's key and certificate as the PKCS #12 file that Jetty wants. The password beside it is a form that the
- * format asks for: what protects both is that their owner alone may read them.
+ * A {@link ServerKey} as the PKCS #12 file that Jetty wants. The password beside it is a form that the format asks for:
+ * what protects both is that their owner alone may read them.
  *
  * @param path of the file
  * @param password of the file and of the key in it
@@ -27,22 +28,19 @@ record KeyFile(Path path, String password) {
     private static final String ALIAS = "host";
     private static final int PASSWORD_BYTES = 16;
 
-    /** The file for this identity, made if it is not there; it stays the same between starts. */
-    static KeyFile of(Identity identity, Path directory) throws IOException {
-        StateFile keys = new StateFile(directory.resolve(identity.id() + ".p12"));
-        StateFile secret = new StateFile(directory.resolve(identity.id() + ".password"));
-        String password = secret.readOrDrop(KeyFile::password).orElse("");
-        if (keys.readOrDrop(bytes -> certificate(bytes, password))
-                .filter(identity.certificate()::equals)
-                .isPresent()) {
-            return new KeyFile(keys.path(), password);
+    /** The file of that host, written if it has another key. Path and password stay, so Jetty can read it again. */
+    static KeyFile of(HostId host, ServerKey key, Path directory) throws IOException {
+        StateFile keys = new StateFile(directory.resolve(host + ".p12"));
+        StateFile secret = new StateFile(directory.resolve(host + ".password"));
+        Optional<String> stored = secret.readOrDrop(KeyFile::password);
+        String password = stored.orElseGet(KeyFile::newPassword);
+        if (stored.isEmpty()) {
+            secret.write(password.getBytes(StandardCharsets.US_ASCII));
         }
-        byte[] random = new byte[PASSWORD_BYTES];
-        new SecureRandom().nextBytes(random);
-        String fresh = HexFormat.of().formatHex(random);
-        keys.write(pkcs12(identity, fresh.toCharArray()));
-        secret.write(fresh.getBytes(StandardCharsets.US_ASCII));
-        return new KeyFile(keys.path(), fresh);
+        if (!keys.readOrDrop(bytes -> chain(bytes, password)).equals(Optional.of(key.chain()))) {
+            keys.write(pkcs12(key, password.toCharArray()));
+        }
+        return new KeyFile(keys.path(), password);
     }
 
     /**
@@ -53,9 +51,7 @@ record KeyFile(Path path, String password) {
         Path file = directory.resolve("nobody.p12");
         Files.createDirectories(directory);
         Files.deleteIfExists(file);
-        byte[] random = new byte[PASSWORD_BYTES];
-        new SecureRandom().nextBytes(random);
-        String password = HexFormat.of().formatHex(random);
+        String password = newPassword();
         List<String> command = new ArrayList<>();
         command.add(Path.of(System.getProperty("java.home"), "bin", "keytool").toString());
         command.addAll(List.of("-genkeypair", "-alias", ALIAS, "-dname", "CN=bowline"));
@@ -76,6 +72,12 @@ record KeyFile(Path path, String password) {
         return new KeyFile(file, password);
     }
 
+    private static String newPassword() {
+        byte[] random = new byte[PASSWORD_BYTES];
+        new SecureRandom().nextBytes(random);
+        return HexFormat.of().formatHex(random);
+    }
+
     private static String password(byte[] stored) throws IOException {
         String password = new String(stored, StandardCharsets.US_ASCII);
         if (HexFormat.of().parseHex(password).length != PASSWORD_BYTES) {
@@ -84,28 +86,27 @@ record KeyFile(Path path, String password) {
         return password;
     }
 
-    /** The certificate in such a file, once its key was read too. */
-    private static Certificate certificate(byte[] pkcs12, String password)
+    /** The certificates in such a file, once its key was read too. */
+    private static List<Certificate> chain(byte[] pkcs12, String password)
             throws IOException, GeneralSecurityException {
         KeyStore store = KeyStore.getInstance("PKCS12");
         store.load(new ByteArrayInputStream(pkcs12), password.toCharArray());
         if (store.getKey(ALIAS, password.toCharArray()) == null) {
             throw new IOException("it holds no key");
         }
-        return store.getCertificate(ALIAS);
+        return List.of(store.getCertificateChain(ALIAS));
     }
 
-    private static byte[] pkcs12(Identity identity, char[] password) throws IOException {
+    private static byte[] pkcs12(ServerKey key, char[] password) throws IOException {
         try {
             KeyStore store = KeyStore.getInstance("PKCS12");
             store.load(null, null);
-            Certificate[] chain = {identity.certificate()};
-            store.setKeyEntry(ALIAS, identity.privateKey(), password, chain);
+            store.setKeyEntry(ALIAS, key.key(), password, key.chain().toArray(Certificate[]::new));
             ByteArrayOutputStream out = new ByteArrayOutputStream();
             store.store(out, password);
             return out.toByteArray();
         } catch (GeneralSecurityException e) {
-            throw new IOException("the host's key does not go into a PKCS #12 file", e);
+            throw new IOException("the key does not go into a PKCS #12 file", e);
         }
     }
 

@@ -15,7 +15,9 @@ import org.bowline.api.identity.Host;
 import org.bowline.api.identity.Identity;
 import org.bowline.api.identity.Passwords;
 import org.bowline.api.rest.Accounts;
+import org.bowline.rest.http.JettyTuning;
 import org.bowline.rest.http.RestSettings;
+import org.bowline.rest.http.ServerKeys;
 
 /** Access by a clock that a test moves, with passwords that cost nothing. */
 public final class TestAccess implements Passwords {
@@ -23,12 +25,15 @@ public final class TestAccess implements Passwords {
     public final AtomicInteger checks = new AtomicInteger();
     public final AccessControl access;
     public final Accounts accounts;
+    public final AuditedCertificate certificate;
     public final SignInBanner banner = new SignInBanner();
 
     public final SignInAudit records = new SignInAudit(new Moved());
 
     public TestAccess(Host host, Identity identity, RestSettings settings, Audit audit) throws IOException {
-        access = new AccessControl(host, identity, this, settings, new Moved(), nanos::get);
+        ServerKeys keys = new ServerKeys(host, identity, new JettyTuning());
+        certificate = new AuditedCertificate(keys, records, host.data().resolve("tls"));
+        access = new AccessControl(host, identity, this, keys, settings, new Moved(), nanos::get);
         accounts = new AuditedAccounts(access, records);
         records.audits = List.of(audit);
     }

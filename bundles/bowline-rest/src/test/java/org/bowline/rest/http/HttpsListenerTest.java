@@ -16,6 +16,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.security.KeyStore;
+import java.security.cert.Certificate;
 import java.security.cert.X509Certificate;
 import java.util.ArrayList;
 import java.util.Dictionary;
@@ -50,13 +51,17 @@ class HttpsListenerTest {
     private final TestIdentity identity = new TestIdentity();
     private final AtomicReference<Dictionary<?, ?>> pushed = new AtomicReference<>();
 
-    private HttpsListener listener() {
+    private final JettyTuning tuning = new JettyTuning();
+    private ServerKeys keys;
+
+    private HttpsListener listener() throws IOException {
         Configuration configuration = fake(Configuration.class, (method, args) -> {
             pushed.set(args == null ? null : (Dictionary<?, ?>) args[0]);
             return method.equals("delete") ? null : true;
         });
         ConfigurationAdmin admin = fake(ConfigurationAdmin.class, (method, args) -> configuration);
-        return new HttpsListener(admin, TestHost.linkable("edge-1", data), identity);
+        keys = new ServerKeys(TestHost.linkable("edge-1", data), identity, tuning);
+        return new HttpsListener(admin, keys);
     }
 
     private interface Answer {
@@ -141,6 +146,26 @@ class HttpsListenerTest {
                 assertThat(answer).startsWith("HTTP/1.1 200").contains("hello");
                 assertThat(answer).doesNotContain("Server:");
             }
+        }
+    }
+
+    @Test
+    void servesTheSitesCertificateWithoutClosingConnectionsAndAfterARestart() throws Exception {
+        try (Tls tls = new Tls();
+                SSLSocket before = tls.connect("TLSv1.3")) {
+            before.startHandshake();
+
+            keys.install(TestPem.of("edge.crt", "ca.crt", "edge.key"));
+
+            assertThat(tls.chain())
+                    .hasSize(2)
+                    .isEqualTo(keys.site().orElseThrow().chain());
+            assertThat(ask(before, "GET /hello HTTP/1.1\r\nHost: a\r\n")).startsWith("HTTP/1.1 200");
+        }
+        try (Tls tls = new Tls()) {
+            assertThat(tls.chain()).hasSize(2);
+            keys.remove();
+            assertThat(tls.chain()).containsExactly(identity.certificate());
         }
     }
 
@@ -249,11 +274,17 @@ class HttpsListenerTest {
             context.addServlet(new ServletHolder(new Hello()), "/hello");
             server.setHandler(context);
             server.start();
-            new JettyTuning().createConnector(server);
+            tuning.createConnector(server);
         }
 
         int port() {
             return connector.getLocalPort();
+        }
+
+        List<Certificate> chain() throws Exception {
+            try (SSLSocket socket = connect("TLSv1.3")) {
+                return List.of(socket.getSession().getPeerCertificates());
+            }
         }
 
         SSLSocket connect(String protocol) throws Exception {

@@ -1,0 +1,111 @@
+import { useId, useState } from 'preact/hooks';
+import type { ServedCertificate } from '../../api';
+import { dateTime } from '../../format';
+import { call, remove } from '../../http';
+import { Button } from '../../parts/Button';
+import { Confirm } from '../../parts/Dialog';
+import { Notice, ProblemNotice } from '../../parts/Notice';
+import { FormDialog, usePolled } from './parts';
+
+const WARN_MS = 30 * 86_400_000;
+
+/** The certificate with which this host serves this page. */
+export function Certificate() {
+  const [served, failed, after] = usePolled<ServedCertificate>('/certificate');
+  const [asked, ask] = useState<'install' | 'remove' | null>(null);
+  const reason = served?.inFiles ? 'It comes from the files in etc/tls on this host.' : null;
+  return (
+    <section class="card flush access" aria-labelledby="certificate-title">
+      <div class="card-head">
+        <div>
+          <h2 id="certificate-title">Certificate</h2>
+          <p class="hint">
+            {served?.ofSite
+              ? 'This host serves the site’s certificate.'
+              : 'Browsers warn until the site’s own certificate is installed.'}
+          </p>
+        </div>
+        <div class="buttons">
+          {served?.ofSite && (
+            <Button reason={reason} reasonAs="tip" onClick={() => ask('remove')}>
+              Remove certificate
+            </Button>
+          )}
+          <Button icon="shield" reason={reason} reasonAs="tip" onClick={() => ask('install')}>
+            Install certificate
+          </Button>
+        </div>
+      </div>
+      <ProblemNotice problem={failed ?? served?.problem ?? null} />
+      {served && <Facts served={served} />}
+      {asked === 'install' && <Install after={after} onClose={() => ask(null)} />}
+      {asked === 'remove' && (
+        <Confirm
+          title="Remove the site’s certificate?"
+          danger
+          action={() => remove('/certificate').then(after)}
+          onClose={() => ask(null)}
+        >
+          <p>This host serves the self-signed certificate of its own key again, and browsers warn.</p>
+          <p class="hint">A name that only the certificate had stops working; use an address then.</p>
+        </Confirm>
+      )}
+    </section>
+  );
+}
+
+function Facts({ served }: { served: ServedCertificate }) {
+  // By the browser's clock: that is the one which decides.
+  const left = Date.parse(served.expiresAt) - Date.now();
+  return (
+    <>
+      {left < WARN_MS && <Notice kind="warn">It {left < 0 ? 'has expired' : 'expires soon'}. Install a new one.</Notice>}
+      <dl class="facts">
+        {served.ofSite && (
+          <>
+            <dt>Names</dt>
+            <dd>{served.names.join(', ')}</dd>
+            <dt>Expires</dt>
+            <dd>{dateTime(served.expiresAt)}</dd>
+          </>
+        )}
+        <dt>Issuer</dt>
+        <dd>{served.ofSite ? served.issuer : 'This host itself'}</dd>
+        <dt>SHA-256</dt>
+        <dd>
+          <code>{served.sha256}</code>
+        </dd>
+      </dl>
+    </>
+  );
+}
+
+function Install({ after, onClose }: { after: () => Promise<void>; onClose: () => void }) {
+  const [chain, setChain] = useState('');
+  const [key, setKey] = useState('');
+  const action = () => call('PUT', '/certificate', { pem: `${chain}\n${key}` }).then(after);
+  return (
+    <FormDialog title="Install a certificate" verb="Install" action={action} onClose={onClose}>
+      <PemField label="Certificate, then those that signed it" value={chain} onInput={setChain} />
+      <PemField label="Private key" value={key} onInput={setKey} />
+      <p class="hint">Paste both as PEM. Nobody is signed out, and the key is never shown again.</p>
+    </FormDialog>
+  );
+}
+
+function PemField(props: { label: string; value: string; onInput: (value: string) => void }) {
+  const id = useId();
+  return (
+    <div class="field">
+      <label for={id}>{props.label}</label>
+      <textarea
+        id={id}
+        rows={5}
+        value={props.value}
+        spellcheck={false}
+        autocomplete="off"
+        onInput={(event) => props.onInput(event.currentTarget.value)}
+      />
+    </div>
+  );
+}

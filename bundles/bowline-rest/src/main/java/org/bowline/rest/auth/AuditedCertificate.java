@@ -1,0 +1,182 @@
+package org.bowline.rest.auth;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.security.cert.CertificateEncodingException;
+import java.security.cert.X509Certificate;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import org.bowline.api.Actor;
+import org.bowline.api.Reason;
+import org.bowline.api.Refusal;
+import org.bowline.api.RefusedException;
+import org.bowline.api.audit.AuditEvent;
+import org.bowline.api.peers.HealthCheck;
+import org.bowline.api.peers.HealthCheck.Complaint;
+import org.bowline.api.rest.SiteCertificate;
+import org.bowline.base.hash.Sha256;
+import org.bowline.base.thread.ReconcileLoop;
+import org.bowline.rest.http.ServerKey;
+import org.bowline.rest.http.ServerKeys;
+import org.osgi.framework.BundleContext;
+import org.osgi.service.component.annotations.Activate;
+import org.osgi.service.component.annotations.Component;
+import org.osgi.service.component.annotations.Deactivate;
+import org.osgi.service.component.annotations.Reference;
+
+/**
+ * Installs the site's certificate for an admin, or from {@code etc/tls}. Owns one thread, {@code bowline-certificate},
+ * which looks at that folder.
+ */
+@Component(
+        service = {SiteCertificate.class, HealthCheck.class},
+        immediate = true)
+public final class AuditedCertificate implements SiteCertificate, HealthCheck {
+    private static final String INSTALL = "certificate.install";
+    private static final Duration OFTEN = Duration.ofSeconds(5);
+
+    private final ServerKeys keys;
+    private final SignInAudit records;
+    private final List<Path> files;
+    private final ReconcileLoop loop = new ReconcileLoop("bowline-certificate", this::readFiles);
+    private volatile Optional<Reason> problem = Optional.empty();
+    private String installed = ""; // the hash of the files that were installed last; the thread's own
+
+    @Activate // wiring only
+    public AuditedCertificate(@Reference ServerKeys keys, @Reference SignInAudit records, BundleContext context) {
+        this(keys, records, Path.of(context.getProperty("bowline.etc"), "tls"));
+    }
+
+    AuditedCertificate(ServerKeys keys, SignInAudit records, Path folder) {
+        this.keys = keys;
+        this.records = records;
+        this.files = List.of(folder.resolve("cert.pem"), folder.resolve("key.pem"));
+    }
+
+    @Activate
+    void start() {
+        loop.start();
+    }
+
+    @Deactivate
+    void stop() {
+        loop.close();
+    }
+
+    @Override
+    public View view() {
+        ServerKey key = keys.current();
+        X509Certificate certificate = key.certificate();
+        return new View(
+                keys.site().isPresent(),
+                certificate.getSubjectX500Principal().toString(),
+                certificate.getIssuerX500Principal().toString(),
+                key.names(),
+                certificate.getNotAfter().toInstant(),
+                fingerprint(certificate),
+                inFiles(),
+                problem);
+    }
+
+    @Override
+    public void install(String pem, Actor actor) throws IOException {
+        records.audited(actor, INSTALL, "", () -> {
+            requireNoFiles();
+            keys.install(pem);
+            return described();
+        });
+    }
+
+    @Override
+    public void remove(Actor actor) throws IOException {
+        records.audited(actor, "certificate.remove", "", () -> {
+            requireNoFiles();
+            keys.remove();
+            return "The host's own key serves again";
+        });
+    }
+
+    @Override
+    public String name() {
+        return "certificate";
+    }
+
+    @Override
+    public Optional<Complaint> complaint() {
+        return problem.map(why -> new Complaint(
+                "The certificate in etc/tls was not installed. " + why.title() + ": " + why.detail(), why.fix()));
+    }
+
+    /** Installs the files if they have changed. A refusal is audited once, not in each round. */
+    Duration readFiles() {
+        try {
+            if (inFiles()) {
+                installFiles();
+            } else {
+                installed = "";
+            }
+            problem = Optional.empty();
+        } catch (IOException e) {
+            Reason why = e instanceof RefusedException refused
+                    ? refused.reason()
+                    : new Reason(Refusal.INTERNAL, e.toString());
+            if (!problem.equals(Optional.of(why))) {
+                records.record(AuditEvent.failed(Actor.SYSTEM, INSTALL, "etc/tls", e));
+            }
+            problem = Optional.of(why);
+        }
+        return OFTEN;
+    }
+
+    private void installFiles() throws IOException {
+        String pem = read(files.get(0)) + "\n" + read(files.get(1));
+        String hash = RandomSecrets.sha256(pem);
+        if (!hash.equals(installed) && keys.install(pem)) {
+            records.record(AuditEvent.done(Actor.SYSTEM, INSTALL, "etc/tls", described()));
+        }
+        installed = hash;
+    }
+
+    private static String read(Path file) throws RefusedException {
+        try (InputStream in = Files.newInputStream(file)) {
+            return new String(in.readNBytes(MOST_PEM), StandardCharsets.UTF_8);
+        } catch (IOException e) {
+            String why =
+                    e instanceof NoSuchFileException ? " is missing" : " is no file that the agent's user may read";
+            throw new RefusedException(Refusal.CERTIFICATE_UNREADABLE, file + why, e);
+        }
+    }
+
+    /** Also if the agent may not look into the folder: that has to be told, not ignored. */
+    private boolean inFiles() {
+        Path folder = files.get(0).getParent();
+        return Files.isDirectory(folder)
+                && !files.stream().allMatch(file -> Files.notExists(file, LinkOption.NOFOLLOW_LINKS));
+    }
+
+    private void requireNoFiles() throws RefusedException {
+        if (inFiles()) {
+            throw new RefusedException(
+                    Refusal.CERTIFICATE_IN_FILES, "They are in " + files.get(0).getParent());
+        }
+    }
+
+    private String described() {
+        View now = view();
+        return "SHA-256 " + now.sha256() + ", until " + now.expiresAt() + ", for " + String.join(", ", now.names());
+    }
+
+    private static String fingerprint(X509Certificate certificate) {
+        try {
+            return Sha256.hex(certificate.getEncoded());
+        } catch (CertificateEncodingException e) {
+            throw new IllegalStateException("a certificate that was read cannot be written", e);
+        }
+    }
+}

@@ -1,0 +1,47 @@
+package org.bowline.rest.http;
+
+import java.security.PrivateKey;
+import java.security.cert.CertificateParsingException;
+import java.security.cert.X509Certificate;
+import java.util.Collection;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * What the HTTPS listener proves itself with.
+ *
+ * @param chain the key's certificate first, then those that signed it
+ */
+public record ServerKey(PrivateKey key, List<X509Certificate> chain) {
+    /** The kinds of subject alternative names that browsers use, DNS name and IP address (RFC 5280). */
+    private static final Set<Object> NAME_KINDS = Set.of(2, 7);
+
+    public ServerKey {
+        chain = List.copyOf(chain);
+    }
+
+    /** The key's own certificate. */
+    public X509Certificate certificate() {
+        return chain.get(0);
+    }
+
+    /** The DNS names and IP addresses for which it is valid; a name may begin with {@code *.} */
+    public List<String> names() {
+        try {
+            return Stream.ofNullable(certificate().getSubjectAlternativeNames())
+                    .flatMap(Collection::stream)
+                    .filter(name -> NAME_KINDS.contains(name.get(0)))
+                    .map(name -> String.valueOf(name.get(1)))
+                    .toList();
+        } catch (CertificateParsingException e) {
+            throw new IllegalArgumentException("certificate with names that cannot be read", e);
+        }
+    }
+
+    /** Without the key. */
+    @Override
+    public String toString() {
+        return "key of " + certificate().getSubjectX500Principal();
+    }
+}

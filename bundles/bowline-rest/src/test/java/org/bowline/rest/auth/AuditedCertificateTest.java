@@ -1,0 +1,72 @@
+package org.bowline.rest.auth;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.bowline.api.Actor;
+import org.bowline.api.audit.AuditEvent;
+import org.bowline.rest.http.TestPem;
+import org.bowline.testkit.MemoryAudit;
+import org.bowline.testkit.TestHost;
+import org.bowline.testkit.TestIdentity;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class AuditedCertificateTest {
+    private static final Actor ROOT = new Actor("root", "shell");
+
+    private final TestIdentity identity = new TestIdentity();
+    private final MemoryAudit audit = new MemoryAudit(identity.id());
+    private AuditedCertificate certificate;
+    private Path folder;
+
+    @BeforeEach
+    void start(@TempDir Path data) throws IOException {
+        certificate = new TestAccess(TestHost.linkable("edge-1", data), identity, TestRestSettings.fresh(5080), audit)
+                .certificate;
+        folder = Files.createDirectory(data.resolve("tls"));
+    }
+
+    private void put(String file, String from) throws IOException {
+        Files.writeString(folder.resolve(file), TestPem.of(from));
+        certificate.readFiles();
+        certificate.readFiles();
+    }
+
+    @Test
+    void filesThatDoNotFitLeaveTheOldCertificateAndAreToldOnce() throws IOException {
+        put("cert.pem", "edge.crt");
+        assertThat(certificate.complaint().orElseThrow().reason()).contains("key.pem is missing");
+        put("key.pem", "edge.key");
+
+        put("cert.pem", "renewed.crt");
+        assertThat(certificate.view().subject()).isEqualTo("CN=edge");
+        assertThat(certificate.complaint().orElseThrow().reason()).contains("does not belong");
+
+        put("key.pem", "renewed.key");
+        assertThat(certificate.view().subject()).isEqualTo("CN=renewed");
+        assertThat(certificate.complaint()).isEmpty();
+        assertThat(audit.acts())
+                .extracting(AuditEvent::cause)
+                .containsExactly("certificate-unreadable", "", "certificate-key-invalid", "");
+    }
+
+    @Test
+    void whileThereAreFilesOnlyTheyChangeIt() throws IOException {
+        put("key.pem", "edge.key");
+        put("cert.pem", "edge.crt");
+        assertThatThrownBy(() -> certificate.remove(ROOT)).hasMessageContaining(folder.toString());
+
+        Files.delete(folder.resolve("cert.pem"));
+        Files.delete(folder.resolve("key.pem"));
+        certificate.readFiles();
+
+        assertThat(certificate.view().ofSite()).isTrue();
+        certificate.remove(ROOT);
+        assertThat(certificate.view().ofSite()).isFalse();
+    }
+}

@@ -1,0 +1,95 @@
+package org.bowline.shell.site;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+import org.apache.karaf.shell.api.action.Argument;
+import org.apache.karaf.shell.api.action.Command;
+import org.apache.karaf.shell.api.action.Completion;
+import org.apache.karaf.shell.api.action.Option;
+import org.apache.karaf.shell.api.action.lifecycle.Service;
+import org.apache.karaf.shell.support.completers.FileCompleter;
+import org.bowline.api.rest.SiteCertificate;
+import org.bowline.shell.command.CommandOutput;
+import org.bowline.shell.command.DetailCommand;
+import org.bowline.shell.command.UsageException;
+
+/** {@code site:certificate}: shows the certificate of Local UI and REST, installs the site's own, or removes it. */
+@Service
+@Command(
+        scope = "site",
+        name = "certificate",
+        description = "Shows the certificate of Local UI and REST, or installs one: site:certificate chain.pem key.pem")
+public final class CertificateCommand extends DetailCommand {
+    @Argument(
+            name = "files",
+            description = "PEM files with the certificate, those that signed it, and its key.",
+            multiValued = true,
+            valueToShowInHelp = "")
+    @Completion(FileCompleter.class)
+    List<String> words = List.of();
+
+    @Option(name = "--stdin", description = "Reads them from standard input; for files that the agent may not read.")
+    boolean piped;
+
+    @Option(name = "--remove", description = "Goes back to the host's own key.")
+    boolean remove;
+
+    @Override
+    protected int run(CommandOutput out) throws Exception {
+        List<String> files = arguments(words);
+        requireFormat();
+        if (Stream.of(!files.isEmpty(), piped, remove).filter(given -> given).count() > 1) {
+            throw new UsageException("Give files, --stdin or --remove, but only one of them.");
+        }
+        if (piped && out.answers()) {
+            throw new UsageException("Pipe it in: cat chain.pem key.pem | bowline site:certificate --stdin");
+        }
+        SiteCertificate certificate = service(SiteCertificate.class);
+        if (remove) {
+            certificate.remove(out.actor());
+        } else if (piped || !files.isEmpty()) {
+            certificate.install(piped ? text(System.in) : text(files), out.actor());
+        }
+        SiteCertificate.View view = certificate.view();
+        print(out, view, () -> describe(out, view));
+        return OK;
+    }
+
+    private String text(List<String> files) throws UsageException {
+        StringBuilder pem = new StringBuilder();
+        for (String file : files) {
+            Path path = session().currentDir().resolve(file).normalize();
+            try (InputStream in = Files.newInputStream(path)) {
+                pem.append(text(in)).append('\n');
+            } catch (IOException e) {
+                throw new UsageException(
+                        "The agent cannot read a file " + path + ". If you can, pipe it in with --stdin.");
+            }
+        }
+        return pem.toString();
+    }
+
+    /** One byte more than is allowed, so that it is refused and not cut. */
+    private static String text(InputStream in) throws IOException {
+        return new String(in.readNBytes(SiteCertificate.MOST_PEM + 1), StandardCharsets.UTF_8);
+    }
+
+    private static void describe(CommandOutput out, SiteCertificate.View view) {
+        if (view.ofSite()) {
+            out.line(
+                    "This host serves the site's certificate%s.", view.inFiles() ? ", and renews it from etc/tls" : "");
+            out.line("Names    %s", view.names());
+            out.line("Issuer   %s", view.issuer());
+            out.line("Expires  %s", view.expiresAt());
+        } else {
+            out.line("This host serves the self-signed certificate of its own key.");
+        }
+        out.line("SHA-256  %s", view.sha256());
+        view.problem().ifPresent(why -> out.line("The files in etc/tls were not installed. %s", why));
+    }
+}
