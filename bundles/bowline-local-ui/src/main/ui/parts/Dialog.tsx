@@ -45,7 +45,8 @@ export function Dialog({ title, onClose, children, actions, wide, busy: begun }:
         if (!busy) onClose();
       }}
     >
-      <header>
+      {/* No landmarks: a dialog may lie inside the top bar, which is one. */}
+      <header role="none">
         <h2 id={id}>{title}</h2>
         <button
           type="button"
@@ -58,7 +59,7 @@ export function Dialog({ title, onClose, children, actions, wide, busy: begun }:
         </button>
       </header>
       <div class="dialog-body">{children}</div>
-      {actions && <footer>{actions}</footer>}
+      {actions && <footer role="none">{actions}</footer>}
     </dialog>
   );
 }
