@@ -1,6 +1,7 @@
 package org.bowline.rest.auth;
 
 import jakarta.servlet.Servlet;
+import jakarta.servlet.ServletException;
 import jakarta.servlet.http.Cookie;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
@@ -10,8 +11,10 @@ import java.util.Optional;
 import org.bowline.api.Actor;
 import org.bowline.api.Refusal;
 import org.bowline.api.RefusedException;
+import org.bowline.api.Subscription;
 import org.bowline.api.audit.AuditEvent;
 import org.bowline.rest.http.ApiServlet;
+import org.bowline.rest.http.Client;
 import org.bowline.rest.http.Exchange;
 import org.bowline.rest.http.Problem;
 import org.bowline.rest.http.RestServlet;
@@ -165,11 +168,22 @@ public final class SessionServlet extends ApiServlet {
                 throw throttled(exchange.response(), Duration.ofSeconds(1));
             }
             try {
-                handler.on(exchange);
+                answerOnOpenConnection(exchange, handler);
             } finally {
                 access.unauthenticated.leave(source, known);
             }
         };
+    }
+
+    /** A password takes long to check. In a crowd its connection would be the oldest by then, and be closed. */
+    private static void answerOnOpenConnection(Exchange exchange, Route.Handler handler)
+            throws IOException, ServletException {
+        Subscription kept = exchange.request().getAttribute(Client.CONNECTION) instanceof Client.Connection connection
+                ? connection.keepOpen().orElseThrow(() -> throttled(exchange.response(), Duration.ofSeconds(1)))
+                : () -> {};
+        try (kept) {
+            handler.on(exchange);
+        }
     }
 
     /** A refusal that tells how long to wait. */

@@ -38,7 +38,7 @@ public abstract class ApiServlet extends HttpServlet {
             if (e.refusal() == Refusal.FORBIDDEN && request.getAttribute(Client.ATTRIBUTE) instanceof Client client) {
                 client.forbidden().accept(e);
             }
-            Problem.of(e).send(response);
+            tellIfStillThere(Problem.of(e), response);
         } catch (IOException | ServletException | RuntimeException e) {
             fail(request, response, e);
         }

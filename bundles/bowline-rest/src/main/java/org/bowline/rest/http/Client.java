@@ -2,11 +2,13 @@ package org.bowline.rest.http;
 
 import java.net.InetAddress;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.bowline.api.Actor;
 import org.bowline.api.Refusal;
 import org.bowline.api.RefusedException;
+import org.bowline.api.Subscription;
 
 /**
  * Who sent a request, as {@code AuthenticationFilter} found out.
@@ -30,6 +32,13 @@ public record Client(String name, Role role, BooleanSupplier alive, Consumer<Ref
     public interface Connection {
         /** It belongs to that user from now on, and is not closed to make place for anonymous clients. */
         void signedIn(String user);
+
+        /**
+         * It is not closed to make place for others until the result is closed. The caller limits how many are kept.
+         *
+         * @return empty if it has been closed already
+         */
+        Optional<Subscription> keepOpen();
 
         /** The address of the client. */
         InetAddress source();

@@ -11,8 +11,10 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import org.bowline.api.Subscription;
 import org.bowline.base.connection.HalfOpenConnections;
 import org.eclipse.jetty.http.HttpFields;
 import org.eclipse.jetty.io.Connection;
@@ -138,6 +140,13 @@ final class ConnectionCap implements SelectorManager.AcceptListener, Connection.
         }
 
         @Override
+        public Optional<Subscription> keepOpen() {
+            SelectableChannel channel = end.getChannel();
+            Subscription kept = cap.anonymous.leave(channel) ? () -> cap.enterAgain(channel, source) : () -> {};
+            return channel.isOpen() ? Optional.of(kept) : Optional.empty();
+        }
+
+        @Override
         public void close() {
             end.close();
         }
@@ -147,6 +156,15 @@ final class ConnectionCap implements SelectorManager.AcceptListener, Connection.
             long before = end.getIdleTimeout();
             end.setIdleTimeout(silence.toMillis());
             return Duration.ofMillis(before);
+        }
+    }
+
+    /** As the newest anonymous connection. */
+    private void enterAgain(SelectableChannel channel, InetAddress source) {
+        if (!anonymous.enter(channel, source)) {
+            close(channel);
+        } else if (!channel.isOpen()) { // onClosed may have come before
+            anonymous.leave(channel);
         }
     }
 
