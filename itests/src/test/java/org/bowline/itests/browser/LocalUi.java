@@ -25,6 +25,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
 /** One tab with the Local UI of one host, spoken of as a person sees it. */
@@ -261,17 +262,22 @@ final class LocalUi {
 
     /** Takes a picture by day and by night, and lets axe look at both. */
     void look(String name) {
-        look(name, new Page.ScreenshotOptions());
+        look(name, new Page.ScreenshotOptions(), SERIOUS::contains);
     }
 
-    private void look(String name, Page.ScreenshotOptions how) {
+    /** The same, and axe may find nothing at all. */
+    void lookStrictly(String name) {
+        look(name, new Page.ScreenshotOptions(), impact -> true);
+    }
+
+    private void look(String name, Page.ScreenshotOptions how, Predicate<String> counts) {
         for (ColorScheme scheme : List.of(ColorScheme.DARK, ColorScheme.LIGHT)) {
             page.emulateMedia(new Page.EmulateMediaOptions().setColorScheme(scheme));
             String file = name + "-" + scheme.name().toLowerCase(Locale.ROOT);
             page.screenshot(how.setAnimations(ScreenshotAnimations.DISABLED).setPath(SHOTS.resolve(file + ".png")));
             List<String> found = new AxeBuilder(page)
                     .analyze().getViolations().stream()
-                            .filter(rule -> SERIOUS.contains(rule.getImpact()))
+                            .filter(rule -> counts.test(rule.getImpact()))
                             .map(LocalUi::told)
                             .toList();
             assertThat(found).as("what axe finds on %s", file).isEmpty();
@@ -283,7 +289,7 @@ final class LocalUi {
     void lookNarrow(String name) {
         ViewportSize wide = page.viewportSize();
         page.setViewportSize(NARROW, wide.height);
-        look(name + "-narrow", new Page.ScreenshotOptions().setFullPage(true));
+        look(name + "-narrow", new Page.ScreenshotOptions().setFullPage(true), SERIOUS::contains);
         page.setViewportSize(wide.width, wide.height);
     }
 

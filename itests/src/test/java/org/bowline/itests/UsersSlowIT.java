@@ -1,0 +1,258 @@
+package org.bowline.itests;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.net.CookieManager;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpRequest.BodyPublishers;
+import java.net.http.HttpResponse;
+import java.net.http.HttpResponse.BodyHandlers;
+import java.net.http.HttpTimeoutException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import javax.net.ssl.SSLSocket;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
+
+/** Users, API tokens and the site's certificate on two packed agents, of which none has a user at first. */
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+class UsersSlowIT {
+    private static final String FIRST = "the first password";
+    private static final String SECOND = "the second password";
+    private static final Path PEM =
+            Path.of("../bundles/bowline-rest/src/test/resources/certificates").toAbsolutePath();
+    private static final Duration SOON = Duration.ofMinutes(1);
+
+    @AutoClose
+    private static Site site;
+
+    private static Agent alpha;
+    private static Agent beta;
+
+    /** A browser: it keeps cookies by the name of the host, whatever the port. */
+    private static final class Visitor {
+        final HttpClient client = HttpClient.newBuilder()
+                .sslContext(Rest.trusting())
+                .version(HttpClient.Version.HTTP_1_1)
+                .cookieHandler(new CookieManager())
+                .build();
+
+        static HttpRequest.Builder to(Agent agent) {
+            return HttpRequest.newBuilder(URI.create(agent.url() + "/api/v1/session"))
+                    .timeout(SOON);
+        }
+
+        static HttpRequest signInRequest(Agent agent, String name, String password) throws IOException {
+            return to(agent)
+                    .POST(Rest.json(Map.of("name", name, "password", password)))
+                    .build();
+        }
+
+        int signIn(Agent agent, String name, String password) throws IOException {
+            return status(signInRequest(agent, name, password));
+        }
+
+        boolean isSignedIn(Agent agent) throws IOException {
+            return status(to(agent).build()) == 200;
+        }
+
+        int status(HttpRequest request) {
+            return client.sendAsync(request, BodyHandlers.discarding()).join().statusCode();
+        }
+    }
+
+    @BeforeAll
+    static void start() throws Exception {
+        site = TestAgents.linked("users", "alpha", "beta");
+        alpha = site.agent("alpha");
+        beta = site.agent("beta");
+    }
+
+    private static String run(Agent agent, String input, String... command) throws Exception {
+        Shell.Outcome outcome = Shell.run(agent, input, command);
+        assertThat(outcome.exitCode()).as(outcome.errors()).isZero();
+        return outcome.output();
+    }
+
+    private static List<String> users(Agent agent) throws IOException {
+        return agent.rest().get("/users").findValuesAsText("name");
+    }
+
+    @Test
+    @Order(1)
+    void aUserOfTheGroupSignsInOnBothHostsUnderOneName() throws Exception {
+        run(alpha, FIRST, "user:add", "ann", "--role", "admin", "--group");
+        run(alpha, FIRST + "\n", "user:add", "bob", "--group");
+        Site.await("the users on beta", SOON, () -> users(beta).size() == 2);
+        assertThat(beta.rest().get("/setup").path("needed").asBoolean(true)).isFalse();
+
+        Visitor bob = new Visitor();
+        assertThat(bob.signIn(alpha, "bob", FIRST)).isEqualTo(200);
+        assertThat(bob.isSignedIn(beta)).isFalse();
+        assertThat(bob.signIn(beta, "bob", FIRST)).isEqualTo(200);
+        assertThat(bob.isSignedIn(alpha)).isTrue();
+
+        run(
+                alpha,
+                "",
+                "user:sign-out",
+                run(alpha, "", "user:sessions", "--no-format", "-c", "id").strip());
+        assertThat(bob.isSignedIn(alpha)).isFalse();
+        assertThat(bob.isSignedIn(beta)).isTrue();
+
+        run(alpha, "", "user:role", "bob", "operator");
+        Site.await("bob signed out on beta", SOON, () -> !bob.isSignedIn(beta));
+    }
+
+    @Test
+    @Order(2)
+    void rootResetsAPasswordOnTheLeader() throws Exception {
+        Shell.Outcome onFollower = Shell.run(beta, SECOND, "user:reset", "ann");
+        assertThat(onFollower.exitCode()).isEqualTo(5);
+        assertThat(onFollower.errors()).contains(alpha.url(), "user:add");
+        assertThat(Shell.run(alpha, "", "user:remove", "ann", "-y").errors()).contains("There would be no admin");
+        Visitor ann = new Visitor();
+        assertThat(ann.signIn(beta, "ann", FIRST)).isEqualTo(200);
+
+        run(alpha, SECOND, "user:reset");
+
+        Site.await("ann signed out on beta", SOON, () -> !ann.isSignedIn(beta));
+        assertThat(ann.signIn(beta, "ann", FIRST)).isEqualTo(401);
+        assertThat(ann.signIn(beta, "ann", SECOND)).isEqualTo(200);
+    }
+
+    @Test
+    @Order(3)
+    void ofTwoHundredSignInsAtOnceSomeGetInAndNoneHangs() throws Exception {
+        HttpClient client = new Visitor().client;
+        int before = alpha.rest().get("/sessions").path("items").size();
+        HttpRequest signIn = Visitor.signInRequest(alpha, "bob", FIRST);
+        Supplier<CompletableFuture<Integer>> attempt = () -> client.sendAsync(signIn, BodyHandlers.discarding())
+                .thenApply(HttpResponse::statusCode)
+                .exceptionally(UsersSlowIT::closed);
+
+        List<CompletableFuture<Integer>> sent =
+                Stream.generate(attempt).limit(200).toList();
+
+        List<Integer> answers = sent.stream().map(CompletableFuture::join).toList();
+        assertThat(answers).isSubsetOf(200, 429, 0).contains(200);
+        assertThat(alpha.rest().get("/sessions").path("items").size() - before)
+                .isGreaterThanOrEqualTo(Collections.frequency(answers, 200));
+        Site.await("a sign-in afterwards", SOON, () -> attempt.get().join() == 200);
+    }
+
+    /** One address may have 100 connections before it signs in, and more are closed. No request may hang. */
+    private static int closed(Throwable failure) {
+        assertThat(failure.getCause()).isInstanceOf(IOException.class).isNotInstanceOf(HttpTimeoutException.class);
+        return 0;
+    }
+
+    @Test
+    @Order(4)
+    void aTokenOfTheShellWorksUntilItIsRevoked() throws Exception {
+        Rest script = new Rest(
+                beta.url(),
+                run(beta, "", "user:token-add", "backup", "--days", "2").strip());
+        assertThat(script.get("/session").path("role").asText()).isEqualTo("viewer");
+
+        String[] rows = run(beta, "", "user:tokens", "--no-format", "-c", "id").split("\n");
+        run(beta, "", "user:token-revoke", rows[rows.length - 1]);
+
+        assertThat(script.send("GET", "/hosts", BodyPublishers.noBody()).status())
+                .isEqualTo(401);
+    }
+
+    @Test
+    @Order(5)
+    void theSitesCertificateIsInstalledAndRenewedWithoutARestart() throws Exception {
+        Visitor ann = new Visitor();
+        assertThat(ann.signIn(beta, "ann", SECOND)).isEqualTo(200);
+        assertThat(askAs("edge.site.test")).startsWith("HTTP/1.1 421");
+
+        run(beta, "", "site:certificate", PEM + "/edge.crt", PEM + "/ca.crt", PEM + "/edge.key");
+        assertThat(servedBy(beta)).isEqualTo("CN=edge");
+        assertThat(askAs("edge.site.test")).startsWith("HTTP/1.1 200");
+        assertThat(askAs("beta.hosts.site.test")).startsWith("HTTP/1.1 200");
+        assertThat(askAs("other.site.test")).startsWith("HTTP/1.1 421");
+
+        String wrong = Files.readString(PEM.resolve("renewed.crt")) + Files.readString(PEM.resolve("edge.key"));
+        Shell.Outcome refused = Shell.run(beta, wrong, "site:certificate", "--stdin");
+        assertThat(refused.exitCode()).isEqualTo(2);
+        assertThat(refused.errors()).contains("The key cannot be used");
+        assertThat(servedBy(beta)).isEqualTo("CN=edge");
+
+        Path tls = Files.createDirectory(beta.base().resolve("etc/tls"));
+        Files.copy(PEM.resolve("renewed.crt"), tls.resolve("cert.pem"));
+        Files.copy(PEM.resolve("renewed.key"), tls.resolve("key.pem"));
+        Site.await("the renewed certificate", SOON, () -> servedBy(beta).equals("CN=renewed"));
+        assertThat(ann.isSignedIn(beta)).isTrue();
+    }
+
+    private static SSLSocket connect(Agent agent) throws IOException {
+        return (SSLSocket) Rest.trusting()
+                .getSocketFactory()
+                .createSocket(agent.files().ip(), agent.files().ui());
+    }
+
+    private static String servedBy(Agent agent) throws IOException {
+        try (SSLSocket socket = connect(agent)) {
+            return socket.getSession().getPeerPrincipal().getName();
+        }
+    }
+
+    private static String askAs(String name) throws IOException {
+        try (SSLSocket socket = connect(beta)) {
+            String request = "GET /api/v1/setup HTTP/1.1\r\nHost: " + name + "\r\nConnection: close\r\n\r\n";
+            socket.getOutputStream().write(request.getBytes(StandardCharsets.US_ASCII));
+            return new String(socket.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        }
+    }
+
+    @Test
+    @Order(6)
+    void noPasswordAndNoHashIsShownOrLogged() throws Exception {
+        String audit = run(alpha, "", "diag:audit", "-o", "json");
+        assertThat(audit).contains("user.add", "user.reset", "user.role", "session.end");
+
+        for (String text : List.of(
+                audit,
+                run(alpha, "", "user:list", "-o", "json"),
+                run(alpha, "", "site:backup"),
+                Site.state(beta).toString(),
+                Files.readString(alpha.base().resolve("log/bowline.log")))) {
+            assertThat(text).doesNotContain(FIRST, SECOND, "argon2");
+        }
+    }
+
+    @Test
+    @Order(7)
+    void aHostLetsUsersInWithoutItsLeaderAndKeepsTheAdminWhenItIsUnlinked() throws Exception {
+        alpha.kill();
+        beta.kill();
+        beta.start().awaitReady();
+        assertThat(new Visitor().signIn(beta, "bob", FIRST)).isEqualTo(200);
+        assertThat(servedBy(beta)).isEqualTo("CN=renewed");
+
+        beta.rest().delete("/link");
+
+        Site.await("only the admin left", SOON, () -> users(beta).equals(List.of("ann")));
+        assertThat(beta.rest().get("/users").findValuesAsText("scope")).containsExactly("host");
+        assertThat(new Visitor().signIn(beta, "ann", SECOND)).isEqualTo(200);
+        assertThat(beta.base().resolve("data/ui/setup-code")).doesNotExist();
+    }
+}

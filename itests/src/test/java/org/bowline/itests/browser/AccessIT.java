@@ -1,0 +1,135 @@
+package org.bowline.itests.browser;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import org.bowline.itests.Agent;
+import org.bowline.itests.AgentFiles;
+import org.bowline.itests.Rest;
+import org.bowline.itests.Shell;
+import org.bowline.itests.Site;
+import org.bowline.itests.TestAgents;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
+
+/** An admin manages users, sessions, API tokens and the certificate on the page Access. */
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+class AccessIT {
+    private static final String PASSWORD = "correct horse battery";
+    private static final String OTHER = "another long password";
+    private static final Path PEM = Path.of("../bundles/bowline-rest/src/test/resources/certificates");
+
+    @AutoClose
+    private static Site site;
+
+    @AutoClose
+    private static Chromium chromium;
+
+    private static Agent alpha;
+    private static LocalUi ui;
+
+    @BeforeAll
+    static void start() throws Exception {
+        site = TestAgents.site("browser-access");
+        alpha = site.start(TestAgents.agent("alpha", AgentFiles.hash(PASSWORD)));
+        chromium = new Chromium();
+        ui = chromium.signedIn(alpha.awaitReady(), "/access", PASSWORD);
+    }
+
+    private static void typeTwice(String password) {
+        ui.type("New password", password);
+        ui.type("New password again", password);
+    }
+
+    private static Rest.Answer signIn(String name, String password) throws IOException {
+        return new Rest(alpha.url(), "")
+                .send("POST", "/session", Rest.json(Map.of("name", name, "password", password)));
+    }
+
+    @Test
+    @Order(1)
+    void aUserIsAddedChangedAndSignedOut() throws IOException {
+        ui.press("Add user");
+        ui.type("Name", "bob");
+        typeTwice("short");
+        ui.key("Enter");
+        ui.see("The password is too weak");
+        ui.lookStrictly("access-add-user");
+        typeTwice(PASSWORD);
+        ui.press("Add");
+        ui.seeRow("bob", "viewer", "This host");
+
+        ui.choose("bob", "Change role");
+        ui.pick("Role", "operator: also links hosts and uploads content");
+        ui.lookStrictly("access-role");
+        ui.press("Change");
+        ui.seeRow("bob", "operator");
+
+        ui.choose("bob", "Reset password");
+        typeTwice(OTHER);
+        ui.lookStrictly("access-reset");
+        ui.press("Reset");
+        ui.seeNo("Reset the password of bob");
+        assertThat(signIn("bob", OTHER).status()).isEqualTo(200);
+
+        ui.go("/access").press("End the session of bob");
+        ui.lookStrictly("access-end-session");
+        ui.press("Confirm");
+        ui.seeNo("End the session of bob?");
+        assertThat(alpha.rest().get("/sessions").findValuesAsText("user")).containsExactly("admin");
+    }
+
+    @Test
+    @Order(2)
+    void aTokenIsShownOnceAndACertificateIsInstalled() throws IOException {
+        ui.press("Make token");
+        ui.type("Name", "backup");
+        ui.lookStrictly("access-make-token");
+        ui.press("Make");
+        ui.see("It is not shown again", "bowline_");
+        ui.lookStrictly("access-token");
+        ui.press("Done");
+        ui.seeNo("bowline_");
+
+        ui.press("Install certificate");
+        ui.type("Certificate, then those that signed it", Files.readString(PEM.resolve("edge.crt")));
+        ui.type("Private key", Files.readString(PEM.resolve("edge.key")));
+        ui.lookStrictly("access-certificate");
+        ui.press("Install");
+        ui.see("*.hosts.site.test");
+        ui.seeNo("Install a certificate");
+        ui.lookStrictly("access");
+
+        ui.press("Revoke backup");
+        ui.press("Confirm");
+        ui.seeNoRow("backup");
+        ui.choose("bob", "Remove");
+        ui.press("Confirm");
+        ui.seeNoRow("bob");
+    }
+
+    @Test
+    @Order(3)
+    void whoChangesTheirPasswordStaysSignedInUntilItIsReset() throws Exception {
+        ui.press("User admin");
+        ui.entry("Change password").click();
+        ui.type("Old password", PASSWORD);
+        typeTwice(OTHER);
+        ui.lookStrictly("access-own-password");
+        ui.press("Change");
+        ui.seeNo("Change your password");
+        assertThat(signIn("admin", OTHER).status()).isEqualTo(200);
+        ui.go("/").see("Main Menu", "Standalone");
+
+        assertThat(Shell.run(alpha, PASSWORD, "user:reset").exitCode()).isZero();
+
+        ui.see("Key fingerprint");
+    }
+}
