@@ -1297,6 +1297,14 @@ paths:
           description: As it is.
           content: {application/json: {schema: {$ref: '#/components/schemas/Health'}}}
         default: {$ref: '#/components/responses/Problem'}
+  /metrics:
+    get:
+      summary: Metrics in Prometheus' text format; docs/monitoring.md lists them.
+      operationId: showMetrics
+      x-bowline-role: viewer
+      responses:
+        '200': {description: Those of a module that is away are left out., content: {text/plain: {}}}
+        default: {$ref: '#/components/responses/Problem'}
   /openapi.yaml:
     get:
       summary: This document.

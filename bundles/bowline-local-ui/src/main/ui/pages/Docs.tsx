@@ -14,6 +14,7 @@ export const DOCS: Record<string, string> = {
   containers: 'Containers',
   providers: 'Providers',
   updates: 'Updates',
+  monitoring: 'Monitoring',
   plugins: 'Plug-ins',
   architecture: 'Architecture',
   limits: 'Limits',

@@ -4,6 +4,8 @@ import java.util.function.Supplier;
 import org.bowline.api.StartupProblem;
 import org.bowline.api.cluster.Clusters;
 import org.bowline.api.content.Catalog;
+import org.bowline.api.content.ContentStore;
+import org.bowline.api.content.ContentTraffic;
 import org.bowline.api.group.Group;
 import org.bowline.api.pairing.Pairing;
 import org.bowline.api.settings.Settings;
@@ -32,6 +34,14 @@ public final class ModuleServices {
     @Reference(cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC)
     @Nullable
     volatile Catalog catalog;
+
+    @Reference(cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC)
+    @Nullable
+    volatile ContentStore store;
+
+    @Reference(cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC)
+    @Nullable
+    volatile ContentTraffic traffic;
 
     @Reference(cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC)
     @Nullable

@@ -17,6 +17,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import org.bowline.api.audit.Audit;
+import org.bowline.api.content.ContentTraffic;
 import org.bowline.api.group.Member;
 import org.bowline.api.identity.Endpoint;
 import org.bowline.api.identity.HostId;
@@ -92,6 +93,8 @@ public final class TestApi implements AutoCloseable {
         access = new TestAccess(host, identity, settings, audit);
         modules.pairing = pairing;
         modules.catalog = content;
+        modules.store = content;
+        modules.traffic = new FixedTraffic(700, 90);
         group = new SetAsideGroup(memory());
         modules.group = group.group;
         modules.updates = updates;
@@ -119,6 +122,8 @@ public final class TestApi implements AutoCloseable {
         new JettyTuning().createConnector(server).start();
     }
 
+    private record FixedTraffic(long received, long sent) implements ContentTraffic {}
+
     private MemoryGroup memory() {
         Member member = new Member(identity.id(), "key", host.facts(), 1);
         return new MemoryGroup(new MemoryGroup.World(), member);
@@ -136,6 +141,7 @@ public final class TestApi implements AutoCloseable {
         all.add(new DiagnosticsServlet(group.group));
         all.add(new EventsServlet(hub));
         all.add(new HealthServlet(modules));
+        all.add(new MetricsServlet(modules));
         all.add(hosts);
         all.add(new ImagesServlet(new FakeImages()));
         all.add(new RegistryServlet(new FakeImages()));

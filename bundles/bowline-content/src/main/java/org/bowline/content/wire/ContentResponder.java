@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.LongAdder;
 import org.bowline.api.content.Digest;
 import org.bowline.content.chunk.Chunk;
 import org.bowline.content.chunk.ChunkEncoding;
@@ -34,16 +35,19 @@ final class ContentResponder {
     private final Semaphore memory;
     private final Duration maxWait;
     private final OutputStream out;
+    private final LongAdder sentBytes;
     private final ChunkEncoder encoder;
     private final byte[] frame = new byte[ContentFrame.HEAD + PAYLOAD];
     private int id; // of the question that is being answered
 
     /** @param memory one permit for each chunk that an answer keeps in memory; without one it comes from the disk */
-    ContentResponder(DiskContentStore store, Semaphore memory, Duration maxWait, OutputStream out) {
+    ContentResponder(
+            DiskContentStore store, Semaphore memory, Duration maxWait, OutputStream out, LongAdder sentBytes) {
         this.maxWait = maxWait;
         this.store = store;
         this.memory = memory;
         this.out = out;
+        this.sentBytes = sentBytes;
         this.encoder = new ChunkEncoder(store);
     }
 
@@ -219,5 +223,6 @@ final class ContentResponder {
 
     private void write(int kind, int flags, int length) throws IOException {
         ContentFrame.write(out, frame, kind, flags, id, length);
+        sentBytes.add(length);
     }
 }

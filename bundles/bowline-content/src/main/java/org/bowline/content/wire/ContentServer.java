@@ -6,6 +6,7 @@ import java.io.EOFException;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.LongAdder;
 import org.bowline.api.peers.ProtocolHandler;
 import org.bowline.api.transport.Channel;
 import org.bowline.content.store.DiskContentStore;
@@ -20,7 +21,7 @@ import org.slf4j.LoggerFactory;
  * here. Holds one frame in memory per channel, and 20 chunks for all channels together. Serves at most 256 channels at
  * once, 24 of one host, and closes others: who asked goes to another host, or comes again.
  */
-@Component
+@Component(service = {ProtocolHandler.class, ContentServer.class})
 public final class ContentServer implements ProtocolHandler {
     /** The protocol's name. */
     public static final String PROTOCOL = "content/1";
@@ -35,6 +36,7 @@ public final class ContentServer implements ProtocolHandler {
     private final DiskContentStore store;
     private final Duration maxWait;
     private final Semaphore memory = new Semaphore(MAX_IN_MEMORY);
+    private final LongAdder sent = new LongAdder(); // bytes
     private final ServingSlots slots = new ServingSlots(MOST, MOST_PER_HOST, System::nanoTime);
 
     @Activate
@@ -65,9 +67,14 @@ public final class ContentServer implements ProtocolHandler {
         }
     }
 
+    /** Bytes of payload that were sent so far. */
+    long sent() {
+        return sent.sum();
+    }
+
     private void serve(Channel channel) throws IOException {
         DataInputStream in = new DataInputStream(new BufferedInputStream(channel.input(), QUESTIONS));
-        ContentResponder responder = new ContentResponder(store, memory, maxWait, channel.output());
+        ContentResponder responder = new ContentResponder(store, memory, maxWait, channel.output(), sent);
         try {
             while (true) {
                 responder.answer(ContentFrame.read(in), in);

@@ -3,6 +3,7 @@ package org.bowline.content.wire;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.LongAdder;
 import java.util.function.LongSupplier;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
@@ -23,6 +24,7 @@ public final class TransferRateLimit {
     }
 
     private final LongSupplier nanoTime;
+    private final LongAdder taken = new LongAdder(); // bytes
     private long bytesPerSecond; // 0: as fast as it goes; guarded by this
     private long free; // nano time from which on more may come; guarded by this
 
@@ -53,6 +55,7 @@ public final class TransferRateLimit {
 
     /** Waits as long as it takes until so many bytes fit into the rate. */
     void take(int bytes) throws IOException {
+        taken.add(bytes);
         long wait = reserve(bytes);
         if (wait > 0) {
             try {
@@ -62,6 +65,11 @@ public final class TransferRateLimit {
                 throw new InterruptedIOException("interrupted while content came too fast");
             }
         }
+    }
+
+    /** Bytes that were received so far. */
+    long taken() {
+        return taken.sum();
     }
 
     /** Nanoseconds to wait until that many bytes are within the limit. */

@@ -1,0 +1,59 @@
+# Example rules for Prometheus. They expect the job "bowline" of monitoring.md.
+groups:
+  - name: bowline
+    rules:
+      - alert: BowlineAgentDown
+        expr: up{job="bowline"} == 0
+        for: 2m
+        labels: {severity: critical}
+        annotations: {summary: "Prometheus cannot scrape {{ $labels.instance }}."}
+      - alert: BowlineModuleDown
+        expr: bowline_module_up == 0
+        for: 5m
+        labels: {severity: critical}
+        annotations: {summary: "The module {{ $labels.module }} does not run on {{ $labels.instance }}."}
+      - alert: BowlineHostUnreachable
+        expr: max by (host, id) (bowline_host_reachable) == 0
+        for: 2m
+        labels: {severity: critical}
+        annotations: {summary: "No leader hears {{ $labels.host }}."}
+      - alert: BowlineHostsUnhealthy
+        expr: bowline_hosts{state="unhealthy"} > 0 and on (instance) bowline_raft_is_leader == 1
+        for: 5m
+        labels: {severity: warning}
+        annotations: {summary: "{{ $value }} hosts in the group of {{ $labels.instance }} are unhealthy."}
+      - alert: BowlineLeaderLost
+        expr: bowline_raft_leader_lost_seconds > 60
+        for: 0m
+        labels: {severity: critical}
+        annotations: {summary: "{{ $labels.instance }} has no leader."}
+      - alert: BowlineVoterSilent
+        expr: bowline_raft_silent_voters > 0 and on (instance) bowline_raft_is_leader == 1
+        for: 5m
+        labels: {severity: warning}
+        annotations: {summary: "{{ $value }} voters do not answer {{ $labels.instance }}."}
+      - alert: BowlineSyncStalled
+        expr: bowline_content_held_bytes < bowline_content_wanted_bytes and rate(bowline_content_received_bytes_total[5m]) == 0
+        for: 10m
+        labels: {severity: warning}
+        annotations: {summary: "{{ $labels.instance }} misses content and receives none."}
+      - alert: BowlineStoreAlmostFull
+        expr: bowline_store_free_bytes < 0.1 * (bowline_store_free_bytes + bowline_store_used_bytes)
+        for: 15m
+        labels: {severity: warning}
+        annotations: {summary: "The store of {{ $labels.instance }} is more than 90 % full."}
+      - alert: BowlineRolloutFailed
+        expr: bowline_rollout_state{state=~"stopped|ended"} == 1 and on (instance) bowline_raft_is_leader == 1
+        for: 1m
+        labels: {severity: warning}
+        annotations: {summary: "The newest rollout of {{ $labels.instance }} has {{ $labels.state }}."}
+      - alert: BowlineClusterNodeFailed
+        expr: bowline_cluster_nodes{state="failed"} > 0 and on (instance) bowline_raft_is_leader == 1
+        for: 5m
+        labels: {severity: critical}
+        annotations: {summary: "{{ $value }} nodes in the cluster of {{ $labels.instance }} have failed."}
+      - alert: BowlineHeapAlmostFull
+        expr: min_over_time(jvm_memory_used_bytes{job="bowline", area="heap"}[10m]) > 0.9 * jvm_memory_max_bytes
+        for: 5m
+        labels: {severity: warning}
+        annotations: {summary: "The heap of {{ $labels.instance }} stays more than 90 % full."}
