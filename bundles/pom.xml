@@ -36,6 +36,7 @@
     <module>bowline-transport-tls</module>
     <module>bowline-installer</module>
     <module>bowline-settings</module>
+    <module>bowline-monitoring</module>
   </modules>
 
   <dependencies>

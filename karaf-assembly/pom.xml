@@ -75,6 +75,7 @@
             <feature>bowline-driver-process</feature>
             <feature>bowline-driver-container</feature>
             <feature>bowline-update</feature>
+            <feature>bowline-monitoring</feature>
             <feature>bowline-rest</feature>
             <feature>bowline-local-ui</feature>
             <feature>bowline-shell</feature>

@@ -114,6 +114,12 @@
     <bundle>mvn:org.bowline/bowline-update/${project.version}</bundle>
   </feature>
 
+  <feature name="bowline-monitoring" version="${project.version}" description="Logs of all hosts and the support bundle">
+    <feature version="${project.version}" dependency="true">bowline-api</feature>
+    <bundle dependency="true">mvn:org.yaml/snakeyaml/${version.snakeyaml}</bundle>
+    <bundle>mvn:org.bowline/bowline-monitoring/${project.version}</bundle>
+  </feature>
+
   <feature name="bowline-rest" version="${project.version}" description="REST, events, sign-in">
     <feature version="${project.version}" dependency="true">bowline-api</feature>
     <feature version="${version.felix.http.jetty12}" dependency="true">bowline-http</feature>

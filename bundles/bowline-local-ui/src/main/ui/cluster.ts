@@ -6,7 +6,6 @@ export type {
   ClusterNode,
   ClusterRunning as Cluster,
   ClusterView as Clusters,
-  LogPage,
 } from 'rest';
 
 export type NodeRole = ClusterNode['role'];

@@ -1313,6 +1313,43 @@ paths:
       security: []
       responses:
         '200': {description: It., content: {application/yaml: {}}}
+  /logs/{id}:
+    parameters:
+      - {name: id, in: path, required: true, description: 'The id of a host, or `self`.', schema: {type: string}}
+    get:
+      summary: |
+        The last lines of the log of an agent, with secrets hidden. To follow them, ask again with the cursor of the
+        answer. A leader answers for every host, a follower only for itself.
+      operationId: showLogs
+      x-bowline-role: operator
+      parameters:
+        - {name: lines, in: query, schema: {type: integer, minimum: 0, maximum: 1000, default: 100}}
+        - {name: after, in: query, description: The cursor of an earlier answer., schema: {type: string}}
+      responses:
+        '200':
+          description: The oldest line first.
+          content: {application/json: {schema: {$ref: '#/components/schemas/LogPage'}}}
+        default: {$ref: '#/components/responses/Problem'}
+  /support-bundle:
+    get:
+      summary: Logs and state of hosts, with secrets taken out. The audit notes who made it.
+      operationId: downloadSupportBundle
+      x-bowline-role: admin
+      parameters:
+        - {$ref: '#/components/parameters/supportHost'}
+      responses:
+        '200': {description: Its README.txt names the hosts that did not answer., content: {application/zip: {}}}
+        default: {$ref: '#/components/responses/Problem'}
+  /support-bundle/plan:
+    get:
+      summary: What a support bundle would contain.
+      operationId: planSupportBundle
+      x-bowline-role: admin
+      parameters:
+        - {$ref: '#/components/parameters/supportHost'}
+      responses:
+        '200': {description: The plan., content: {application/json: {schema: {$ref: '#/components/schemas/SupportPlan'}}}}
+        default: {$ref: '#/components/responses/Problem'}
   /diagnostics/state:
     get:
       summary: |
@@ -1340,6 +1377,11 @@ components:
       in: query
       description: Answers what would change and what stays, with the refusal if there is one.
       schema: {type: boolean}
+    supportHost:
+      name: host
+      in: query
+      description: The id of a host, `self` or `all`. A follower answers only for itself.
+      schema: {type: string, default: self}
     brief:
       name: brief
       in: query
@@ -2245,6 +2287,22 @@ components:
         outdated: {type: [string, 'null'], description: The version that it runs until its turn in an upgrade.}
         deciding: {type: boolean, description: Whether it takes part in decisions already.}
         cannotRemove: {$ref: '#/components/schemas/MaybeReason'}
+    SupportPlan:
+      type: object
+      required: [hosts, missing, parts, privacy]
+      properties:
+        hosts: {type: array, items: {type: string}, description: The names of the hosts that will be asked.}
+        missing: {type: array, items: {type: string}, description: 'The other hosts, each with the reason.'}
+        parts:
+          type: array
+          description: The files of each host.
+          items:
+            type: object
+            required: [file, content]
+            properties:
+              file: {type: string}
+              content: {type: string}
+        privacy: {type: string, description: 'What is taken out, and what stays.'}
     LogPage:
       type: object
       required: [lines, cursor]

@@ -101,9 +101,14 @@ const TOPICS: Record<string, Topic> = {
     },
   },
   '/diagnostics': {
-    doc: 'operating',
-    about: 'Shows whether the hosts reach each other, and over what.',
-    commands: { 'diag:ping HOST': 'tries each of its addresses', 'diag:bundles': 'what runs here' },
+    doc: 'monitoring',
+    about: 'Shows whether the hosts reach each other, and over what, and what they have logged.',
+    commands: {
+      'diag:ping HOST': 'tries each of its addresses',
+      'diag:logs HOST': 'the log of its agent',
+      'diag:support --all -o FILE': 'writes a support bundle',
+      'diag:bundles': 'the OSGi bundles that run here',
+    },
   },
 };
 

@@ -47,6 +47,7 @@ const TITLES: Record<string, string> = {
   'shell.close': 'Shell session ended',
   'shell.open': 'Shell session opened',
   'shell.run': 'Shell commands',
+  'support.bundle': 'Support bundle made',
   'token.make': 'API token made',
   'token.remove': 'API token revoked',
   'transport.prefer': 'Transport preferred',

@@ -4,6 +4,7 @@ import { Icon } from '../../parts/Icon';
 import { useStore } from '../../store';
 import { Bundles } from '../updates/Bundles';
 import { Reachability } from './Reachability';
+import { Support } from './Support';
 import { Transport } from './Transport';
 
 /** How the hosts are, what can be done about it, and what to hand to who helps. */
@@ -18,6 +19,7 @@ export function Diagnostics() {
         <StateDump />
       </div>
       <Reachability />
+      <Support />
       <Transport />
       <section class="card flush" aria-labelledby="bundles-title">
         <h2 id="bundles-title">Bundles and components</h2>

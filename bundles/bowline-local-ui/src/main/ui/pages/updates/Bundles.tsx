@@ -1,4 +1,4 @@
-import { useEffect, useId, useRef, useState } from 'preact/hooks';
+import { useEffect, useRef, useState } from 'preact/hooks';
 import type { Problem } from '../../api';
 import { many } from '../../format';
 import { get, problem } from '../../http';
@@ -6,6 +6,7 @@ import { Button } from '../../parts/Button';
 import { Field } from '../../parts/Field';
 import { Icon } from '../../parts/Icon';
 import { ProblemNotice } from '../../parts/Notice';
+import { Pick } from '../../parts/Pick';
 import { self, useStore } from '../../store';
 import type { BundleRow, Inventory } from '../../updates';
 import { BundleTable, ill } from './BundleTable';
@@ -108,28 +109,5 @@ function named(bundle: BundleRow, words: string): boolean {
   const wanted = words.trim().toLowerCase();
   return [bundle.symbolicName, ...bundle.components.map((component) => component.name)].some(
     (name) => name.toLowerCase().includes(wanted),
-  );
-}
-
-interface PickProps {
-  label: string;
-  value: string;
-  options: [string, string][];
-  onPick: (value: string) => void;
-}
-
-function Pick({ label, value, options, onPick }: PickProps) {
-  const id = useId();
-  return (
-    <span class="select">
-      <label for={id}>{label}</label>
-      <select id={id} value={value} onChange={(event) => onPick(event.currentTarget.value)}>
-        {options.map(([key, text]) => (
-          <option key={key} value={key}>
-            {text}
-          </option>
-        ))}
-      </select>
-    </span>
   );
 }

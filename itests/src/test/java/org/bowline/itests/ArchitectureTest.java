@@ -45,10 +45,11 @@ class ArchitectureTest {
             Map.entry("cluster", 6),
             Map.entry("update", 6),
             Map.entry("driver", 7),
-            Map.entry("rest", 7),
+            Map.entry("monitoring", 7),
+            Map.entry("rest", 8),
             Map.entry("registry", 7),
-            Map.entry("local-ui", 7),
-            Map.entry("shell", 7));
+            Map.entry("local-ui", 8),
+            Map.entry("shell", 8));
 
     /** Packages of the same or a higher layer that a module may still use, each with the reason. */
     private static final Map<String, String> ALLOWED = Map.of(

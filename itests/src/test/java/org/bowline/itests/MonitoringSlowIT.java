@@ -3,13 +3,21 @@ package org.bowline.itests;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
+import java.net.http.HttpRequest.BodyPublishers;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
+import java.util.TreeMap;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipFile;
+import org.bowline.base.hash.Sha256;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
@@ -31,13 +39,14 @@ class MonitoringSlowIT {
 
     private static Agent leader;
     private static Agent beta;
+    private static Agent gamma;
 
     @BeforeAll
     static void start() throws Exception {
         site = TestAgents.site("monitoring");
         leader = site.start(TestAgents.agent("alpha"));
         beta = site.start(TestAgents.agent("beta"));
-        site.start(TestAgents.agent("gamma"));
+        gamma = site.start(TestAgents.agent("gamma"));
         site.awaitReady();
         site.linkAll();
     }
@@ -85,5 +94,73 @@ class MonitoringSlowIT {
         promtool(Files.writeString(files.resolve("scrape"), scrape(leader)), "metrics");
         Path rules = DOCS.resolve("prometheus-alerts.yaml");
         promtool(rules, "rules", rules.toString());
+    }
+
+    private static String setupCode(Agent agent) throws IOException {
+        String code =
+                Files.readString(agent.base().resolve("data/ui/setup-code")).strip();
+        assertThat(agent.base().resolve("log/bowline.log")).content().contains(code);
+        return code;
+    }
+
+    @Test
+    @Order(2)
+    void theLeaderShowsTheLogOfAFollowerWithoutItsSetupCode() throws Exception {
+        String ofBeta = "/logs/" + Site.row(leader, "beta").path("id").asText() + "?lines=1000";
+
+        Shell.Outcome shown = Shell.run(leader, "", "diag:logs", "beta", "-n", "1000");
+
+        for (String log : List.of(shown.output(), leader.rest().get(ofBeta).toString())) {
+            assertThat(log).contains("setup code (hidden)").doesNotContain(setupCode(beta));
+        }
+        assertThat(gamma.rest().send("GET", ofBeta, BodyPublishers.noBody()).refusal())
+                .isEqualTo("use-the-leader");
+    }
+
+    /** The files of a support bundle, by their paths without the ids of the hosts. */
+    private static Map<String, String> unzip(Path archive) throws IOException {
+        Map<String, String> texts = new TreeMap<>();
+        try (ZipFile zip = new ZipFile(archive.toFile())) {
+            for (ZipEntry entry : Collections.list(zip.entries())) {
+                texts.put(
+                        entry.getName().replace("bowline-support/", "").replaceFirst("-\\w{26}/", "/"),
+                        new String(zip.getInputStream(entry).readAllBytes(), StandardCharsets.UTF_8));
+            }
+        }
+        return texts;
+    }
+
+    @Test
+    @Order(8)
+    void aSupportBundleHasNoSecretAndNamesTheHostThatIsOff() throws Exception {
+        Map<String, ?> proxy = Map.of("user", List.of("ann"), "password", List.of("hunter2-hunter2"));
+        assertThat(leader.rest()
+                        .change("/config/bowline.proxy", "*", Map.of("values", proxy))
+                        .status())
+                .isEqualTo(200);
+        gamma.kill();
+        Path archive = files.resolve("support.zip");
+
+        Shell.Outcome made = Shell.run(leader, "", "diag:support", "--all", "-y", "-o", archive.toString());
+
+        assertThat(made.exitCode()).as("%s", made).isEqualTo(9);
+        Map<String, String> texts = unzip(archive);
+        assertThat(texts.get("README.txt")).contains("  gamma ").doesNotContain("  alpha ", "  beta ");
+        for (String file : leader.rest().get("/support-bundle/plan").findValuesAsText("file")) {
+            for (String text : List.of(texts.get("alpha/" + file), texts.get("beta/" + file))) {
+                assertThat(
+                                file.endsWith(".json")
+                                        ? new ObjectMapper().readTree(text).toString()
+                                        : text)
+                        .isNotEmpty();
+            }
+        }
+        assertThat(String.join("\n", texts.values()))
+                .doesNotContain(
+                        setupCode(leader),
+                        setupCode(beta),
+                        "hunter2",
+                        beta.token(),
+                        Sha256.hex(beta.token().getBytes(StandardCharsets.UTF_8)));
     }
 }

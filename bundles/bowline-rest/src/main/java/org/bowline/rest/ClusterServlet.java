@@ -180,14 +180,9 @@ public final class ClusterServlet extends ApiServlet {
     }
 
     private void logs(Exchange exchange) throws IOException {
-        String lines = exchange.query("lines").orElse("100");
-        if (!lines.matches("[0-9]{1,4}") || Integer.parseInt(lines) > LogPage.MAX_LINES) {
-            throw Exchange.invalid("lines is " + lines + ", expected 0 to " + LogPage.MAX_LINES);
-        }
+        int lines = exchange.number("lines", 100, LogPage.MAX_LINES);
         exchange.answer(clusters.logs(
-                exchange.host("id"),
-                Integer.parseInt(lines),
-                exchange.query("after").orElse("")));
+                exchange.host("id"), lines, exchange.query("after").orElse("")));
     }
 
     private void credentials(Exchange exchange) throws IOException {

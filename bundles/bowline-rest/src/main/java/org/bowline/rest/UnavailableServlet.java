@@ -23,7 +23,7 @@ public final class UnavailableServlet extends ApiServlet {
     private static final Pattern KNOWN = Pattern.compile(
             "/(diagnostics/state|events|health|metrics|openapi\\.yaml|setup"
                     + "|certificate|session(/password)?|(sessions|users)(/.*)?"
-                    + "|(audit|cluster|config|content|group/aside|hosts|images|join-tokens|leader|link|operations|registry|sync|tokens|updates|uploads)(/.*)?)");
+                    + "|(audit|cluster|config|content|group/aside|hosts|images|join-tokens|leader|link|logs|operations|registry|support-bundle|sync|tokens|updates|uploads)(/.*)?)");
 
     @Override
     public List<Route> routes() {

@@ -71,6 +71,8 @@ class RoutesTest {
             Map<String, String> ids = Map.of(
                     "hosts",
                     FakePairing.SELF.value(),
+                    "logs",
+                    "self",
                     "cluster",
                     FakeClusters.ALPHA.value(),
                     "operations",

@@ -37,6 +37,7 @@ import org.bowline.rest.http.RestJson;
 import org.bowline.rest.http.RestServlet;
 import org.bowline.rest.http.RestSettings;
 import org.bowline.testkit.FakeClusters;
+import org.bowline.testkit.FakeDiagnostics;
 import org.bowline.testkit.FakeOperations;
 import org.bowline.testkit.FakeTransports;
 import org.bowline.testkit.MemoryAudit;
@@ -139,6 +140,7 @@ public final class TestApi implements AutoCloseable {
         all.add(new ConfigServlet(config));
         all.add(new ContentServlet(content, content));
         all.add(new DiagnosticsServlet(group.group));
+        all.add(new SupportServlet(new FakeDiagnostics(), identity));
         all.add(new EventsServlet(hub));
         all.add(new HealthServlet(modules));
         all.add(new MetricsServlet(modules));

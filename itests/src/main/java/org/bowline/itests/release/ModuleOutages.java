@@ -45,6 +45,7 @@ public final class ModuleOutages {
             Map.entry("bowline-registry", "/registry"),
             Map.entry("bowline-shell", "/hosts"),
             Map.entry("bowline-update", "/updates"),
+            Map.entry("bowline-monitoring", "/support-bundle/plan"),
             Map.entry("bowline-content", "/content"),
             Map.entry("bowline-pairing", "/hosts"),
             Map.entry("bowline-settings", "/config"),

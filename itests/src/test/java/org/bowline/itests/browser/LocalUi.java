@@ -197,6 +197,11 @@ final class LocalUi {
         page.locator("input[type=file]" + kind).setInputFiles(file);
     }
 
+    /** Follows a link to a file, and waits until the browser has all of it. */
+    Path download(String link) {
+        return page.waitForDownload(() -> named(AriaRole.LINK, link).click()).path();
+    }
+
     /** Opens the section whose summary has that text. */
     void unfold(String text) {
         page.locator("summary").getByText(text).click();

@@ -1,10 +1,13 @@
 package org.bowline.itests.browser;
 
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipFile;
 import org.assertj.core.api.Assertions;
 import org.bowline.itests.Agent;
 import org.bowline.itests.AgentFiles;
@@ -256,5 +259,27 @@ class UpdatesIT {
         a.pick("Show", "All bundles");
         a.seeRow("org.apache.karaf.features.core", "active");
         a.look("diagnostics-of-beta");
+    }
+
+    @Test
+    @Order(12)
+    void diagnosticsShowTheLogOfAFollowerAndMakeASupportBundle() throws Exception {
+        a.menu("Diagnostics");
+        a.pick("Read from", "beta");
+        a.press("Logs");
+        a.see("Logs of beta", "| INFO");
+        a.look("diagnostics-logs");
+        a.press("Close");
+
+        a.pick("Read from", "All hosts");
+        a.press("Support bundle");
+        a.see("alpha, beta", "threads.txt", "the setup code");
+        a.look("diagnostics-support");
+
+        try (ZipFile zip = new ZipFile(a.download("Download").toFile())) {
+            assertThat(zip.stream().map(ZipEntry::getName).filter(name -> name.endsWith("/bowline.log")))
+                    .hasSize(2);
+        }
+        a.press("Close");
     }
 }

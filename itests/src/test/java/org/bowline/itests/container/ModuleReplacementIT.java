@@ -55,6 +55,7 @@ public class ModuleReplacementIT {
             "bowline-driver-process",
             "bowline-driver-container",
             "bowline-update",
+            "bowline-monitoring",
             "bowline-rest",
             "bowline-local-ui",
             "bowline-registry",

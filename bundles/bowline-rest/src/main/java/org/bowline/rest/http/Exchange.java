@@ -89,6 +89,15 @@ public record Exchange(
         };
     }
 
+    /** A parameter of the query that is a number from 0 to {@code most}. */
+    public int number(String name, int usual, int most) throws RefusedException {
+        String asked = query(name).orElse(String.valueOf(usual));
+        if (!asked.matches("[0-9]{1,9}") || Integer.parseInt(asked) > most) {
+            throw invalid(name + " is " + asked + ", expected 0 to " + most);
+        }
+        return Integer.parseInt(asked);
+    }
+
     /** How long the query asks to wait, such as {@code ?wait=30s}: zero to a minute. */
     public Duration waiting() throws RefusedException {
         String asked = query("wait").orElse("0s");

@@ -1,7 +1,5 @@
 package org.bowline.shell.cluster;
 
-import java.io.IOException;
-import java.time.Duration;
 import java.util.List;
 import java.util.TreeMap;
 import org.apache.karaf.shell.api.action.Argument;
@@ -17,6 +15,7 @@ import org.bowline.api.pairing.HostRow;
 import org.bowline.shell.command.BowlineCommand;
 import org.bowline.shell.command.CommandOutput;
 import org.bowline.shell.command.Completers;
+import org.bowline.shell.command.LogPrinter;
 import org.bowline.shell.command.UsageException;
 
 /** The commands that look into one node of the cluster. */
@@ -44,9 +43,6 @@ public final class NodeCommands {
     @Service
     @Command(scope = "cluster", name = "logs", description = "Prints what the programs of a node have written.")
     public static final class LogsCommand extends NodeCommand {
-        /** A node answers at once and does not announce new lines, so following means asking again. */
-        private static final Duration POLL_PAUSE = Duration.ofMillis(500);
-
         @Option(name = "-n", aliases = "--lines", description = "How many of the last lines, up to 1000.")
         String lines = "100";
 
@@ -56,18 +52,10 @@ public final class NodeCommands {
         @Override
         protected int run(CommandOutput out) throws Exception {
             HostId node = node().id();
-            String cursor = print(out, node, number("--lines", lines, 0, LogPage.MAX_LINES), "");
-            while (follow) {
-                Thread.sleep(POLL_PAUSE.toMillis());
-                cursor = print(out, node, LogPage.MAX_LINES, cursor);
-            }
+            int last = number("--lines", lines, 0, LogPage.MAX_LINES);
+            LogPrinter.print(
+                    out, last, follow, (most, after) -> service(Clusters.class).logs(node, most, after));
             return OK;
-        }
-
-        private String print(CommandOutput out, HostId node, int most, String after) throws IOException {
-            LogPage page = service(Clusters.class).logs(node, most, after);
-            page.lines().forEach(line -> out.line("%s", line));
-            return page.cursor();
         }
     }
 

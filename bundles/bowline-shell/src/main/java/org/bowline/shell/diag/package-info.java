@@ -1,4 +1,4 @@
-/** The commands {@code diag:}: whether a host answers, what was done and refused, and its proof. */
+/** The commands {@code diag:}: whether a host answers, its logs, and what was done and refused. */
 @Header(name = "Karaf-Commands", value = "${@package}")
 @NullMarked
 package org.bowline.shell.diag;

@@ -1,0 +1,74 @@
+import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks';
+import type { LogPage } from 'rest';
+import { askAgain } from '../again';
+import type { Problem } from '../api';
+import { call } from '../http';
+import { Button } from './Button';
+import { Copy } from './Copy';
+import { Dialog } from './Dialog';
+import { ProblemNotice } from './Notice';
+
+interface Props {
+  /** Whose log it is. */
+  name: string;
+  /** The route that answers its pages. */
+  path: string;
+  onClose: () => void;
+}
+
+const KEPT = 1000; // lines
+const PAUSE_MS = 1000;
+
+/** The last lines of a log and, once a second, the new ones. */
+function useLog(path: string): [string[] | null, Problem | null] {
+  const [lines, setLines] = useState<string[] | null>(null);
+  const [failed, setFailed] = useState<Problem | null>(null);
+  useEffect(() => {
+    let cursor = '';
+    const next = () => `${path}?lines=${KEPT}&after=${encodeURIComponent(cursor)}`;
+    const take = (page: LogPage | { failed: Problem }) => {
+      setFailed('failed' in page ? page.failed : null);
+      if ('lines' in page) {
+        cursor = page.cursor;
+        setLines((before) => (before ?? []).concat(page.lines).slice(-KEPT));
+      }
+      return true;
+    };
+    return askAgain((more) => call<LogPage>('GET', next(), undefined, more), take, PAUSE_MS);
+  }, [path]);
+  return [lines, failed];
+}
+
+/** A log that grows; it stays at the end unless the reader has scrolled up. */
+export function LogDialog({ name, path, onClose }: Props) {
+  const [lines, failed] = useLog(path);
+  const box = useRef<HTMLPreElement>(null);
+  const atEnd = useRef(true);
+  const text = lines?.join('\n') ?? '';
+  useLayoutEffect(() => {
+    if (box.current && atEnd.current) box.current.scrollTop = box.current.scrollHeight;
+  }, [text]);
+  const scrolled = () => {
+    const log = box.current;
+    if (log) atEnd.current = log.scrollHeight - log.scrollTop - log.clientHeight < 24;
+  };
+  return (
+    <Dialog
+      wide
+      title={`Logs of ${name}`}
+      onClose={onClose}
+      actions={
+        <>
+          <Copy text={text} label="Copy the logs" />
+          <Button onClick={onClose}>Close</Button>
+        </>
+      }
+    >
+      <ProblemNotice problem={failed} />
+      <pre class="output log" ref={box} tabIndex={0} role="log" aria-label="Logs" onScroll={scrolled}>
+        {lines?.length === 0 ? 'Nothing was written yet.' : text}
+      </pre>
+      <p class="hint">The last {KEPT} lines. New ones appear by themselves.</p>
+    </Dialog>
+  );
+}

@@ -1,0 +1,77 @@
+package org.bowline.monitoring.support;
+
+import java.io.IOException;
+import java.nio.channels.Channels;
+import java.nio.channels.SeekableByteChannel;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.BasicFileAttributes;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.bowline.api.cluster.LogPage;
+
+/**
+ * Reads the log of this agent, with secrets hidden. It returns only whole lines, whatever cursor it is given: half a
+ * secret would match no pattern. Safe for use by any thread; calls wait for the disk.
+ *
+ * @param file {@code log/bowline.log}; older ones have a number behind that name
+ */
+record AgentLog(Path file) {
+    private static final int PAGE = 512 << 10; // bytes that are read for one page
+
+    /** Whole lines, and the offset behind the last of them. */
+    private record Lines(String text, long end) {}
+
+    /** A cursor is a hash of the file's identity, and an offset. One of another file counts as none. */
+    LogPage page(int most, String after) throws IOException {
+        if (!Files.exists(file)) {
+            return LogPage.EMPTY;
+        }
+        Object identity = Files.readAttributes(file, BasicFileAttributes.class).fileKey();
+        String prefix = Integer.toHexString(Objects.hashCode(identity)) + "-";
+        long from = after.matches(prefix + "[0-9]{1,18}") ? Long.parseLong(after.substring(prefix.length())) : 0;
+        Lines read = read(file, from, PAGE);
+        List<String> lines = read.text().lines().toList();
+        List<String> last = lines.subList(lines.size() - Math.min(Math.max(0, most), lines.size()), lines.size());
+        return new LogPage(last.stream().map(Redaction::apply).toList(), prefix + read.end());
+    }
+
+    /** The last lines, at most so many bytes of them; a log that was just begun is continued in the one before. */
+    String tail(int bytes) throws IOException {
+        if (!Files.exists(file)) {
+            return "";
+        }
+        long left = bytes - Files.size(file);
+        Optional<Path> previous = left > 0 ? previous() : Optional.empty();
+        String before =
+                previous.isPresent() ? read(previous.get(), 0, (int) left).text() : "";
+        return Redaction.apply(before + read(file, 0, bytes).text());
+    }
+
+    private Optional<Path> previous() throws IOException {
+        String numbered = Pattern.quote(file.getFileName().toString()) + "\\.[0-9]+";
+        try (Stream<Path> all = Files.list(file.getParent())) {
+            return all.filter(path -> path.getFileName().toString().matches(numbered))
+                    .max(Comparator.naturalOrder()); // Log4j gives the newest the highest number, 7 at most
+        }
+    }
+
+    private static Lines read(Path path, long from, int most) throws IOException {
+        try (SeekableByteChannel channel = Files.newByteChannel(path)) {
+            long size = channel.size();
+            long wanted = Math.max(from > size ? 0 : from, Math.max(0, size - most));
+            long start = Math.max(0, wanted - 1); // the byte before tells whether a line begins there
+            byte[] bytes = Channels.newInputStream(channel.position(start)).readNBytes((int) (size - start));
+            String raw = new String(bytes, StandardCharsets.ISO_8859_1); // one character for each byte
+            int begin = wanted == 0 ? 0 : raw.indexOf('\n') + 1;
+            int end = raw.lastIndexOf('\n') + 1;
+            return new Lines(
+                    new String(bytes, begin, end - begin, StandardCharsets.UTF_8), end == 0 ? wanted : start + end);
+        }
+    }
+}

@@ -1,0 +1,79 @@
+package org.bowline.monitoring.support;
+
+import java.io.EOFException;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import org.bowline.api.UntrustedText;
+import org.bowline.api.cluster.LogPage;
+import org.bowline.api.transport.Channel;
+import org.bowline.api.transport.DeadlineInput;
+import org.bowline.api.transport.Frames;
+import org.bowline.base.json.Json;
+
+/** The protocol {@code diag/1}: questions and answers in turn, each a frame of JSON. No question changes anything. */
+final class DiagProtocol {
+    static final String NAME = "diag/1";
+    static final Duration TIMEOUT = Duration.ofSeconds(10); // for an answer
+    static final int MAX_QUESTION = 1 << 10; // bytes
+    static final int MAX_ANSWER = 2 << 20; // bytes
+
+    private static final int MAX_PROBLEM = 300; // characters
+    private static final Pattern CONTROLS = Pattern.compile("[\\p{Cc}&&[^\\t\\n]]");
+
+    private DiagProtocol() {}
+
+    /** @param file the name of a {@link SupportFile}; empty for a page of the log */
+    record Question(String file, int lines, String after) {
+        Question {
+            file = UntrustedText.wellFormed(file);
+            after = UntrustedText.wellFormed(after);
+        }
+    }
+
+    /**
+     * People read it in terminals, so it has no control characters.
+     *
+     * @param problem why there is no answer, in one line; empty if there is one
+     */
+    record Answer(LogPage log, String text, String problem) {
+        Answer {
+            Objects.requireNonNull(log);
+            text = plain(text);
+            problem = plain(problem).replace('\n', ' ');
+            problem = UntrustedText.wellFormed(problem.substring(0, Math.min(problem.length(), MAX_PROBLEM)));
+        }
+
+        private static String plain(String text) {
+            return CONTROLS.matcher(UntrustedText.wellFormed(text)).replaceAll("");
+        }
+    }
+
+    static void send(Channel channel, Object message) throws IOException {
+        byte[] json = Json.bytes(message);
+        channel.output()
+                .write(ByteBuffer.allocate(Integer.BYTES).putInt(json.length).array());
+        channel.output().write(json);
+        channel.output().flush();
+    }
+
+    /** Waits for the next message; empty if the peer has closed the channel. */
+    static <T> Optional<T> receive(Channel channel, Class<T> type, int most, Duration limit) throws IOException {
+        Optional<byte[]> json = Frames.read(channel, new DeadlineInput(channel, limit), most);
+        if (json.isEmpty()) {
+            return Optional.empty();
+        }
+        return Optional.of(Json.parse(new String(json.get(), StandardCharsets.UTF_8), type)
+                .orElseThrow(() -> new IOException("its message cannot be read")));
+    }
+
+    static Answer ask(Channel channel, Question question) throws IOException {
+        send(channel, question);
+        return receive(channel, Answer.class, MAX_ANSWER, TIMEOUT)
+                .orElseThrow(() -> new EOFException("it closed the connection"));
+    }
+}

@@ -1,0 +1,208 @@
+package org.bowline.monitoring.support;
+
+import java.io.IOException;
+import java.io.InterruptedIOException;
+import java.io.OutputStream;
+import java.io.UncheckedIOException;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Future;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.bowline.api.Actor;
+import org.bowline.api.Refusal;
+import org.bowline.api.RefusedException;
+import org.bowline.api.audit.Audit;
+import org.bowline.api.cluster.LogPage;
+import org.bowline.api.group.Group;
+import org.bowline.api.group.GroupView;
+import org.bowline.api.group.Member;
+import org.bowline.api.identity.HostId;
+import org.bowline.api.monitoring.Diagnostics;
+import org.bowline.api.monitoring.SupportPlan;
+import org.bowline.api.peers.Peers;
+import org.bowline.api.peers.Presence;
+import org.bowline.api.peers.PresenceReport;
+import org.bowline.api.transport.Channel;
+import org.bowline.base.thread.ThreadPools;
+import org.osgi.service.component.annotations.Activate;
+import org.osgi.service.component.annotations.Component;
+import org.osgi.service.component.annotations.Reference;
+
+/** Asks hosts for their logs and state. While it writes a support bundle it has the threads {@code bowline-support}. */
+@Component
+public final class GroupDiagnostics implements Diagnostics {
+    private static final int AT_ONCE = 4; // hosts, each with one file in memory
+    private static final int MAX_CURSOR = 64; // characters
+    private static final String PRIVACY =
+            "Private keys, passwords and their hashes, tokens, the setup code and the secrets of"
+                    + " settings are taken out, and no content is included. Names of hosts, users and content, and IP addresses"
+                    + " stay in.";
+
+    private final Group group;
+    private final Peers peers;
+    private final Presence presence;
+    private final Audit audit;
+    private final LocalDiagnostics local;
+
+    private interface Source {
+        DiagProtocol.Answer ask(DiagProtocol.Question question) throws IOException;
+    }
+
+    @Activate
+    public GroupDiagnostics(
+            @Reference Group group,
+            @Reference Peers peers,
+            @Reference Presence presence,
+            @Reference Audit audit,
+            @Reference LocalDiagnostics local) {
+        this.group = group;
+        this.peers = peers;
+        this.presence = presence;
+        this.audit = audit;
+        this.local = local;
+    }
+
+    @Override
+    public LogPage logs(HostId host, int lines, String after) throws IOException {
+        GroupView view = group.view();
+        requireReadable(view, host);
+        DiagProtocol.Question question = new DiagProtocol.Question("", lines, after.length() > MAX_CURSOR ? "" : after);
+        DiagProtocol.Answer answer = host.equals(view.self()) ? local.answer(question) : ask(view, host, question);
+        if (!answer.problem().isEmpty()) {
+            throw new RefusedException(
+                    Refusal.INTERNAL, "The log of " + view.name(host) + " cannot be read: " + answer.problem());
+        }
+        return answer.log();
+    }
+
+    private DiagProtocol.Answer ask(GroupView view, HostId host, DiagProtocol.Question question)
+            throws RefusedException {
+        try (Channel channel = peers.open(host, DiagProtocol.NAME)) {
+            return DiagProtocol.ask(channel, question);
+        } catch (IOException e) {
+            throw new RefusedException(Refusal.PEER_UNREACHABLE, noAnswer(view, host, e), e);
+        }
+    }
+
+    private static String noAnswer(GroupView view, HostId host, IOException cause) {
+        return view.name(host) + " does not answer: " + cause.getMessage();
+    }
+
+    private static void requireReadable(GroupView view, HostId host) throws RefusedException {
+        if (host.equals(view.self())) {
+            return;
+        }
+        if (view.member(host).isEmpty()) {
+            throw new RefusedException(Refusal.HOST_UNKNOWN, "No linked host has the id " + host);
+        }
+        if (!view.voter()) {
+            throw new RefusedException(
+                    Refusal.USE_THE_LEADER,
+                    "A follower may read only itself. Use the leader "
+                            + view.leaderAddress().orElse("of the group"));
+        }
+    }
+
+    /** The hosts of a bundle, by name, and by whether they can be reached. */
+    private Map<Boolean, List<HostId>> hosts(GroupView view, Optional<HostId> host) throws RefusedException {
+        List<HostId> wanted = host.map(List::of)
+                .orElseGet(() -> view.members().stream()
+                        .map(Member::id)
+                        .sorted(Comparator.comparing(view::name))
+                        .toList());
+        for (HostId one : wanted) {
+            requireReadable(view, one);
+        }
+        Map<HostId, PresenceReport> heard = presence.heard();
+        return wanted.stream()
+                .collect(Collectors.partitioningBy(one -> one.equals(view.self())
+                        || heard.containsKey(one) && heard.get(one).reachable()));
+    }
+
+    @Override
+    public SupportPlan plan(Optional<HostId> host) throws RefusedException {
+        GroupView view = group.view();
+        return plan(view, hosts(view, host));
+    }
+
+    private static SupportPlan plan(GroupView view, Map<Boolean, List<HostId>> hosts) {
+        return new SupportPlan(
+                hosts.get(true).stream().map(view::name).toList(),
+                hosts.get(false).stream()
+                        .map(away -> view.name(away) + " is unreachable")
+                        .toList(),
+                Stream.of(SupportFile.values())
+                        .map(file -> new SupportPlan.Part(file.file, file.content))
+                        .toList(),
+                PRIVACY);
+    }
+
+    @Override
+    public List<String> write(Optional<HostId> host, OutputStream zip, Actor actor) throws IOException {
+        return audit.during(
+                actor,
+                "support.bundle",
+                host.map(HostId::value).orElse(""),
+                () -> write(host, zip),
+                missing -> (host.isEmpty() ? "Of all hosts" : "Of one host")
+                        + (missing.isEmpty() ? "" : "; " + String.join("; ", missing)));
+    }
+
+    private List<String> write(Optional<HostId> host, OutputStream zip) throws IOException {
+        GroupView view = group.view();
+        Map<Boolean, List<HostId>> hosts = hosts(view, host);
+        ExecutorService threads = ThreadPools.queued("bowline-support", AT_ONCE);
+        try (SupportArchive archive = new SupportArchive(zip)) {
+            List<Future<?>> asked = new ArrayList<>();
+            hosts.get(true).forEach(one -> asked.add(threads.submit(() -> collect(view, one, archive))));
+            for (Future<?> one : asked) {
+                one.get();
+            }
+            return archive.finish(plan(view, hosts), view.name(view.self()));
+        } catch (ExecutionException e) {
+            throw new IOException(
+                    "the support bundle cannot be written: " + e.getCause().getMessage(), e.getCause());
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new InterruptedIOException("interrupted while the hosts were asked");
+        } finally {
+            threads.shutdownNow();
+        }
+    }
+
+    /** @throws UncheckedIOException if the archive fails; a host that fails is named in it */
+    private void collect(GroupView view, HostId host, SupportArchive archive) {
+        try {
+            if (host.equals(view.self())) {
+                copy(local::answer, view.name(host), host, archive);
+                return;
+            }
+            try (Channel channel = peers.open(host, DiagProtocol.NAME)) {
+                copy(question -> DiagProtocol.ask(channel, question), view.name(host), host, archive);
+            }
+        } catch (IOException e) {
+            archive.miss(noAnswer(view, host, e));
+        }
+    }
+
+    private static void copy(Source source, String name, HostId host, SupportArchive archive) throws IOException {
+        for (SupportFile file : SupportFile.values()) {
+            DiagProtocol.Answer answer = source.ask(new DiagProtocol.Question(file.name(), 0, ""));
+            if (!answer.problem().isEmpty()) {
+                archive.miss(name + " has no " + file.file + ": " + answer.problem());
+                continue;
+            }
+            try {
+                archive.add(name, host, file, answer.text());
+            } catch (IOException e) {
+                throw new UncheckedIOException(e.getMessage(), e);
+            }
+        }
+    }
+}

@@ -1,0 +1,170 @@
+package org.bowline.monitoring.support;
+
+import com.fasterxml.jackson.databind.ObjectWriter;
+import com.fasterxml.jackson.datatype.jdk8.Jdk8Module;
+import java.io.IOException;
+import java.lang.management.ManagementFactory;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.bowline.api.audit.Audit;
+import org.bowline.api.cluster.Clusters;
+import org.bowline.api.cluster.LogPage;
+import org.bowline.api.group.Group;
+import org.bowline.api.identity.Host;
+import org.bowline.api.pairing.Pairing;
+import org.bowline.api.settings.Setting;
+import org.bowline.api.settings.Settings;
+import org.bowline.api.update.Updates;
+import org.bowline.base.json.Json;
+import org.jspecify.annotations.Nullable;
+import org.osgi.framework.BundleContext;
+import org.osgi.service.component.annotations.Activate;
+import org.osgi.service.component.annotations.Component;
+import org.osgi.service.component.annotations.Reference;
+import org.osgi.service.component.annotations.ReferenceCardinality;
+import org.osgi.service.component.annotations.ReferencePolicy;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Answers questions for this host's log and state, with secrets hidden. It outlives the modules that it reads. */
+@Component(service = LocalDiagnostics.class)
+public final class LocalDiagnostics {
+    private static final Logger LOG = LoggerFactory.getLogger(LocalDiagnostics.class);
+    private static final int LONGEST = 1 << 20; // characters of a file; as JSON, it has to fit into an answer
+    private static final int AUDIT_LINES = 500;
+
+    @Reference(cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC)
+    @Nullable
+    volatile Pairing pairing;
+
+    @Reference(cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC)
+    @Nullable
+    volatile Settings settings;
+
+    @Reference(cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC)
+    @Nullable
+    volatile Clusters clusters;
+
+    @Reference(cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC)
+    @Nullable
+    volatile Updates updates;
+
+    private final AgentLog log;
+    private final Path hostFile;
+    private final Host host;
+    private final Group group;
+    private final Audit audit;
+
+    /** Made at the first support bundle, not at the start of the agent. */
+    private static final class PrettyJson {
+        static final ObjectWriter WRITER =
+                Json.MAPPER.copy().registerModule(new Jdk8Module()).writerWithDefaultPrettyPrinter();
+    }
+
+    private record SettingState(String pid, Map<String, List<String>> values, List<Setting.OnHost> notApplied) {
+        static SettingState of(Setting setting) {
+            return new SettingState(
+                    setting.pid(),
+                    setting.values(),
+                    setting.hosts().stream()
+                            .filter(host -> host.state() != Setting.State.APPLIED)
+                            .toList());
+        }
+    }
+
+    @Activate
+    public LocalDiagnostics(
+            BundleContext context, @Reference Host host, @Reference Group group, @Reference Audit audit) {
+        this(folder(context, "karaf.log", host), folder(context, "bowline.etc", host), host, group, audit);
+    }
+
+    LocalDiagnostics(Path logs, Path etc, Host host, Group group, Audit audit) {
+        this.log = new AgentLog(logs.resolve("bowline.log"));
+        this.hostFile = etc.resolve("bowline.yaml");
+        this.host = host;
+        this.group = group;
+        this.audit = audit;
+    }
+
+    /** Without the launcher, which sets these properties, the files are looked for in the data directory. */
+    private static Path folder(BundleContext context, String property, Host host) {
+        String set = context.getProperty(property);
+        return set == null ? host.data() : Path.of(set);
+    }
+
+    DiagProtocol.Answer answer(DiagProtocol.Question question) {
+        try {
+            if (question.file().isEmpty()) {
+                return new DiagProtocol.Answer(log.page(question.lines(), question.after()), "", "");
+            }
+            String text = Redaction.apply(text(SupportFile.valueOf(question.file())));
+            String cut = text.length() > LONGEST ? text.substring(0, LONGEST) + "\n(cut)\n" : text;
+            return new DiagProtocol.Answer(LogPage.EMPTY, cut, "");
+        } catch (IOException | RuntimeException e) {
+            LOG.debug("{} has no answer; who asked is told why", question, e);
+            String why = e.getClass() == IOException.class ? String.valueOf(e.getMessage()) : e.toString();
+            return new DiagProtocol.Answer(LogPage.EMPTY, "", Redaction.apply(why));
+        }
+    }
+
+    private String text(SupportFile file) throws IOException {
+        return switch (file) {
+            case LOG -> log.tail(1_000_000);
+            case HOST -> json(machine());
+            case CONFIGURATION -> HostFileExcerpt.read(hostFile);
+            case GROUP -> json(group.view());
+            case HOSTS -> json(running(pairing).hosts());
+            case SETTINGS ->
+                json(running(settings).all().stream().map(SettingState::of).toList());
+            case CLUSTER -> json(running(clusters).view());
+            case UPDATES -> json(running(updates).view());
+            case BUNDLES -> json(running(updates).inventory(group.view().self()));
+            case AUDIT -> json(audit.own(AUDIT_LINES, Optional.empty()).lines());
+            case THREADS -> threads();
+        };
+    }
+
+    private static <T> T running(@Nullable T service) throws IOException {
+        if (service == null) {
+            throw new IOException("its module does not run");
+        }
+        return service;
+    }
+
+    private static String json(Object value) throws IOException {
+        return PrettyJson.WRITER.writeValueAsString(value) + "\n";
+    }
+
+    private Map<String, Object> machine() {
+        Map<String, Object> all = new LinkedHashMap<>();
+        all.put("id", group.view().self());
+        all.put("facts", host.facts());
+        all.put("time", Instant.now());
+        all.put("uptime", Duration.ofMillis(ManagementFactory.getRuntimeMXBean().getUptime()));
+        for (String property : List.of("java.vendor", "java.runtime.version", "os.version", "os.arch", "user.name")) {
+            all.put(property, System.getProperty(property));
+        }
+        Runtime runtime = Runtime.getRuntime();
+        all.put("processors", runtime.availableProcessors());
+        all.put("heapUsedBytes", runtime.totalMemory() - runtime.freeMemory());
+        all.put("heapMaxBytes", runtime.maxMemory());
+        all.put("diskFreeBytes", host.data().toFile().getUsableSpace());
+        return all;
+    }
+
+    private static String threads() {
+        StringBuilder text = new StringBuilder();
+        Thread.getAllStackTraces().forEach((thread, frames) -> {
+            text.append('"').append(thread.getName()).append("\" ").append(thread.getState());
+            Stream.of(frames).forEach(frame -> text.append("\n\tat ").append(frame));
+            text.append("\n\n");
+        });
+        return text.toString();
+    }
+}

@@ -1,0 +1,41 @@
+package org.bowline.monitoring.support;
+
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * Hides what looks like a secret in a text. The setup code is written to the log on purpose; the other patterns guard
+ * against mistakes and plug-ins. No pattern takes a quote, so JSON stays JSON.
+ */
+final class Redaction {
+    static final String HIDDEN = "(hidden)";
+
+    private static final String VALUE = "[^\\s\"\\\\]+";
+    private static final String KEY = "(?i:password|passphrase|secret|token|otp)[A-Za-z]{0,20}";
+
+    /** The first group of each stays. */
+    private static final List<Pattern> SECRETS = Stream.of(
+                    "(setup code )[a-z0-9]{4}(?:-[a-z0-9]{4}){3}",
+                    "()\\bbowline_[\\w-]{43}", // an API token
+                    "()\\beyJ[\\w+/=.-]{20,}", // JSON in base64, as in a pairing token
+                    "()\\$argon2" + VALUE,
+                    "(-----BEGIN [A-Z ]{0,20}PRIVATE KEY-----)[^\"\\n]*[^\"\\n\\\\]",
+                    "(\\bBearer )" + VALUE,
+                    "(://)[^\\s\"/@]{1,300}(?=@)",
+                    "(https?://[^\\s\"/]{1,300}/)" + VALUE, // the path of a webhook often is its key
+                    "(" + KEY + "=)" + VALUE,
+                    "(" + KEY + "\" ?: ?\")[^\"\\\\]+")
+            .map(Pattern::compile)
+            .toList();
+
+    private Redaction() {}
+
+    static String apply(String text) {
+        String hidden = text;
+        for (Pattern secret : SECRETS) {
+            hidden = secret.matcher(hidden).replaceAll("$1" + HIDDEN);
+        }
+        return hidden;
+    }
+}

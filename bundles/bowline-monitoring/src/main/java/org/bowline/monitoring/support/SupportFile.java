@@ -1,0 +1,24 @@
+package org.bowline.monitoring.support;
+
+/** The files that each host gives to a support bundle. */
+enum SupportFile {
+    LOG("bowline.log", "The last megabyte of the log of the agent"),
+    HOST("host.json", "Name, addresses, versions of the agent, Java and the system; memory"),
+    CONFIGURATION("bowline.yaml", "The keys of etc/bowline.yaml, with the values that are no secrets"),
+    GROUP("group.json", "Members, voters and revision of the group, as this host knows them"),
+    HOSTS("hosts.json", "The table of linked hosts, with their health and content"),
+    SETTINGS("settings.json", "The values of all settings, and where they are not applied"),
+    CLUSTER("cluster.json", "The cluster and its nodes"),
+    UPDATES("updates.json", "Releases and rollouts"),
+    BUNDLES("bundles.json", "OSGi bundles and their components"),
+    AUDIT("audit.json", "The last 500 lines of the audit log"),
+    THREADS("threads.txt", "What each thread of the agent is doing");
+
+    final String file;
+    final String content;
+
+    SupportFile(String file, String content) {
+        this.file = file;
+        this.content = content;
+    }
+}

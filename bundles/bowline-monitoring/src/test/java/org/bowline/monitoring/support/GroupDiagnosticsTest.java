@@ -1,0 +1,198 @@
+package org.bowline.monitoring.support;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipInputStream;
+import org.bowline.api.Actor;
+import org.bowline.api.audit.AuditEvent;
+import org.bowline.api.group.Change;
+import org.bowline.api.group.Commit;
+import org.bowline.api.group.Member;
+import org.bowline.api.identity.Endpoint;
+import org.bowline.api.identity.HostId;
+import org.bowline.api.peers.ProtocolHandler;
+import org.bowline.api.transport.Channel;
+import org.bowline.api.transport.Frames;
+import org.bowline.testkit.Fuzz;
+import org.bowline.testkit.LoopbackNetwork;
+import org.bowline.testkit.LoopbackPeers;
+import org.bowline.testkit.MemoryAudit;
+import org.bowline.testkit.MemoryGroup;
+import org.bowline.testkit.MemoryPresence;
+import org.bowline.testkit.MemoryTrust;
+import org.bowline.testkit.TestHost;
+import org.bowline.testkit.TestIdentity;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class GroupDiagnosticsTest {
+    private static final Actor ANN = new Actor("ann", "rest");
+
+    private final LoopbackNetwork network = new LoopbackNetwork();
+    private final MemoryGroup.World world = new MemoryGroup.World();
+    private final MemoryPresence.Board board = new MemoryPresence.Board();
+    private final List<Machine> machines = new ArrayList<>();
+
+    @TempDir
+    private Path folder;
+
+    private Machine leader;
+    private Machine beta;
+
+    private final class Machine {
+        final TestIdentity identity = new TestIdentity();
+        final HostId id = identity.id();
+        final MemoryAudit audit = new MemoryAudit(id);
+        final LoopbackPeers peers;
+        final MemoryGroup group;
+        final GroupDiagnostics diagnostics;
+
+        Machine(String name) throws IOException {
+            Path base = Files.createDirectory(folder.resolve(id.value()));
+            Files.writeString(base.resolve("bowline.log"), "hello from " + name + "\n");
+            Files.writeString(base.resolve("bowline.yaml"), """
+                    ports: {ui: 5180} # hunter2
+                    later:
+                      key: >
+                        hunter2
+                    apiTokens: [{name: ci, sha256: hunter2}]
+                    """);
+            Endpoint endpoint = network.reserve();
+            MemoryTrust trust = new MemoryTrust();
+            TestHost host = TestHost.linkable(name, base, endpoint);
+            Member member = new Member(id, identity.key(), host.facts(), 0);
+            peers = new LoopbackPeers(network.join(endpoint, identity, trust), trust);
+            group = new MemoryGroup(world, member, trust);
+            LocalDiagnostics local = new LocalDiagnostics(base, base, host, group, audit);
+            peers.host(new DiagHandler(group, local));
+            diagnostics = new GroupDiagnostics(group, peers, new MemoryPresence(board, id, "boot"), audit, local);
+            if (!machines.isEmpty()) {
+                leader.group.commit(Commit.of(ANN, new Change.Admit(member)));
+                group.follow(leader.group.invitation(id));
+            }
+            machines.add(this);
+        }
+    }
+
+    @BeforeEach
+    void link() throws IOException {
+        leader = new Machine("alpha");
+        beta = new Machine("beta");
+    }
+
+    @AfterEach
+    void close() throws IOException {
+        for (Machine machine : machines) {
+            machine.peers.close();
+        }
+    }
+
+    private Map<String, String> bundleOfAll() throws IOException {
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        leader.diagnostics.write(Optional.empty(), bytes, ANN);
+        Map<String, String> files = new TreeMap<>();
+        try (ZipInputStream zip = new ZipInputStream(new ByteArrayInputStream(bytes.toByteArray()))) {
+            for (ZipEntry entry = zip.getNextEntry(); entry != null; entry = zip.getNextEntry()) {
+                String path =
+                        entry.getName().replaceFirst("bowline-support/", "").replaceFirst("-\\w{26}/", "/");
+                files.put(path, new String(zip.readAllBytes(), StandardCharsets.UTF_8));
+            }
+        }
+        return files;
+    }
+
+    private static ProtocolHandler answering(String json) {
+        return new ProtocolHandler() {
+            @Override
+            public String protocol() {
+                return DiagProtocol.NAME;
+            }
+
+            @Override
+            public void handle(Channel channel) throws IOException {
+                while (Frames.read(channel, channel.input(), DiagProtocol.MAX_QUESTION)
+                        .isPresent()) {
+                    channel.output().write(Fuzz.framed(json.getBytes(StandardCharsets.UTF_8)));
+                    channel.output().flush();
+                }
+            }
+        };
+    }
+
+    @Test
+    void aLeaderReadsEveryLogAndAFollowerOnlyItsOwn() throws IOException {
+        assertThat(leader.diagnostics.logs(beta.id, 9, "").lines()).containsExactly("hello from beta");
+        assertThat(beta.diagnostics.logs(beta.id, 9, "").lines()).containsExactly("hello from beta");
+        assertThatThrownBy(() -> beta.diagnostics.logs(leader.id, 9, "")).hasMessageContaining("Use the leader");
+        assertThatThrownBy(() -> beta.diagnostics.plan(Optional.empty())).hasMessageContaining("Use the leader");
+    }
+
+    @Test
+    void aStolenFollowerThatAsksAllTheSameGetsNothing() throws IOException {
+        Machine gamma = new Machine("gamma");
+
+        for (Machine asked : List.of(leader, gamma)) {
+            try (Channel channel = beta.peers.open(asked.id, DiagProtocol.NAME)) {
+                assertThatThrownBy(() -> DiagProtocol.ask(channel, new DiagProtocol.Question("", 9, "")))
+                        .isInstanceOf(IOException.class);
+            }
+        }
+    }
+
+    @Test
+    void aBundleHasWhatEachHostCanGiveAndNamesTheRest() throws IOException {
+        board.reachable(new Machine("away").id, false);
+        new Machine("dead").peers.close();
+
+        Map<String, String> files = bundleOfAll();
+
+        assertThat(files.get("beta/bowline.log")).isEqualTo("hello from beta\n");
+        assertThat(files.get("alpha/group.json")).contains(beta.id.value());
+        assertThat(files.get("beta/bowline.yaml"))
+                .isEqualTo("ports.ui: 5180\nlater.key: (hidden)\napiTokens: (hidden)\n");
+        assertThat(files.get("README.txt"))
+                .contains(
+                        "away is unreachable",
+                        "dead does not answer",
+                        "beta has no cluster.json: its module does not run");
+        assertThat(leader.audit.acts()).extracting(AuditEvent::action).containsExactly("support.bundle");
+    }
+
+    @Test
+    void aStolenFollowerChoosesNoPathAndWritesNoControlCharacter() throws IOException {
+        new Machine("../../etc")
+                .peers.host(answering("{\"log\":{\"lines\":[],\"cursor\":\"\"},\"text\":\"a\\u001b[2Jb\"}"));
+        beta.peers.host(answering("{\"text\":\"no log\"}"));
+
+        Map<String, String> files = bundleOfAll();
+
+        assertThat(files.get("______etc/bowline.log")).isEqualTo("a[2Jb");
+        assertThat(files.get("README.txt")).contains("beta does not answer: its message cannot be read");
+    }
+
+    @Test
+    void anArchiveThatCannotBeWrittenFails() throws IOException {
+        OutputStream closed = OutputStream.nullOutputStream();
+        closed.close();
+
+        assertThatThrownBy(() -> leader.diagnostics.write(Optional.empty(), closed, ANN))
+                .isInstanceOf(IOException.class);
+        assertThat(leader.audit.acts()).extracting(AuditEvent::outcome).containsExactly(AuditEvent.Outcome.FAILED);
+    }
+}

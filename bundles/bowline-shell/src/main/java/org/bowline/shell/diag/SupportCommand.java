@@ -1,0 +1,134 @@
+package org.bowline.shell.diag;
+
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.FileSystemException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import org.apache.karaf.shell.api.action.Argument;
+import org.apache.karaf.shell.api.action.Command;
+import org.apache.karaf.shell.api.action.Completion;
+import org.apache.karaf.shell.api.action.Option;
+import org.apache.karaf.shell.api.action.lifecycle.Service;
+import org.apache.karaf.shell.support.completers.FileCompleter;
+import org.bowline.api.RefusedException;
+import org.bowline.api.identity.HostId;
+import org.bowline.api.identity.Identity;
+import org.bowline.api.monitoring.Diagnostics;
+import org.bowline.api.monitoring.SupportPlan;
+import org.bowline.shell.command.BowlineCommand;
+import org.bowline.shell.command.ByteSizeText;
+import org.bowline.shell.command.CommandOutput;
+import org.bowline.shell.command.Completers;
+import org.bowline.shell.command.UsageException;
+import org.jspecify.annotations.Nullable;
+
+/** {@code diag:support}: says what a support bundle contains, and writes it. */
+@Service
+@Command(
+        scope = "diag",
+        name = "support",
+        description = "Writes a support bundle: logs and state of one host or all, without secrets, as a zip archive.")
+public final class SupportCommand extends BowlineCommand {
+    @Argument(
+            name = "host",
+            description = "Its name, address or id; without it, this host.",
+            multiValued = true,
+            valueToShowInHelp = "")
+    @Completion(Completers.HostName.class)
+    List<String> words = List.of();
+
+    @Option(name = "--all", description = "Of all linked hosts.")
+    boolean all;
+
+    @Option(
+            name = "-o",
+            aliases = "--output",
+            description = "A new file on the agent's machine; without it, standard output.")
+    @Completion(FileCompleter.class)
+    @Nullable
+    String output;
+
+    @Option(name = "--dry-run", description = "Only says what it would contain.")
+    boolean dry;
+
+    @Option(name = "-y", aliases = "--yes", description = "Does not ask.")
+    boolean yes;
+
+    @Override
+    protected int run(CommandOutput out) throws Exception {
+        Optional<HostId> host = host();
+        Diagnostics diagnostics = service(Diagnostics.class);
+        SupportPlan plan = diagnostics.plan(host);
+        if (!dry && output == null && out.binary().isEmpty()) {
+            throw new UsageException("Name a file with -o, or redirect the output of bin/bowline diag:support.");
+        }
+        show(plan, dry ? out::line : out::warn); // standard output may be the archive
+        if (dry) {
+            return OK;
+        }
+        if (!out.confirm(yes, "Write it?")) {
+            out.warn("Nothing was written.");
+            return CANCELLED;
+        }
+        List<String> missing = output == null
+                ? diagnostics.write(host, out.binary().orElseThrow(), out.actor())
+                : save(
+                        out,
+                        diagnostics,
+                        host,
+                        session().currentDir().resolve(output).normalize());
+        missing.forEach(line -> out.warn("It is not complete: " + line));
+        return missing.isEmpty() ? OK : PARTLY;
+    }
+
+    private Optional<HostId> host() throws RefusedException, UsageException {
+        String named = argument(words, "host");
+        if (all && named != null) {
+            throw new UsageException("Name a host or say --all, not both.");
+        }
+        if (all) {
+            return Optional.empty();
+        }
+        return Optional.of(
+                named == null
+                        ? service(Identity.class).id()
+                        : hosts().named(named).id());
+    }
+
+    private static void show(SupportPlan plan, Consumer<String> line) {
+        line.accept("Hosts: " + String.join(", ", plan.hosts()));
+        plan.missing().forEach(missing -> line.accept("Left out: " + missing));
+        plan.parts().forEach(part -> line.accept("  %-15s %s".formatted(part.file(), part.content())));
+        line.accept(plan.privacy());
+    }
+
+    private static List<String> save(CommandOutput out, Diagnostics diagnostics, Optional<HostId> host, Path file)
+            throws IOException, UsageException {
+        OutputStream zip = create(file);
+        List<String> missing;
+        try (zip) {
+            missing = diagnostics.write(host, zip, out.actor());
+        } catch (IOException e) {
+            Files.delete(file);
+            throw e;
+        }
+        out.line("Wrote %s, %s.", file, ByteSizeText.text(Files.size(file)));
+        return missing;
+    }
+
+    private static OutputStream create(Path file) throws IOException, UsageException {
+        try {
+            return Files.newOutputStream(file, StandardOpenOption.CREATE_NEW);
+        } catch (FileAlreadyExistsException e) {
+            throw new UsageException(file + " exists. Name a new file.");
+        } catch (FileSystemException e) {
+            throw new UsageException("The agent cannot write " + file + ". Leave out -o, and redirect the output.");
+        }
+    }
+}
