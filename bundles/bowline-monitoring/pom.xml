@@ -10,7 +10,7 @@
   </parent>
   <artifactId>bowline-monitoring</artifactId>
   <name>Bowline :: monitoring</name>
-  <description>Logs of all hosts and the support bundle.</description>
+  <description>Alerts, logs of all hosts and the support bundle.</description>
 
   <dependencies>
     <dependency>

@@ -1313,6 +1313,30 @@ paths:
       security: []
       responses:
         '200': {description: It., content: {application/yaml: {}}}
+  /alerts/test:
+    post:
+      summary: Sends a test from this host to the webhook and the command of the setting `bowline.alerts`, and waits for them.
+      operationId: testAlerts
+      x-bowline-role: admin
+      responses:
+        '200':
+          description: One item for each receiver.
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [items]
+                properties:
+                  items:
+                    type: array
+                    items:
+                      type: object
+                      required: [receiver, delivered, problem]
+                      properties:
+                        receiver: {type: string, enum: [webhook, command]}
+                        delivered: {type: boolean}
+                        problem: {type: string, description: Why it was not delivered; empty if it was.}
+        default: {$ref: '#/components/responses/Problem'}
   /logs/{id}:
     parameters:
       - {name: id, in: path, required: true, description: 'The id of a host, or `self`.', schema: {type: string}}

@@ -1,5 +1,7 @@
 /** Titles of audited actions; one that is not here is shown by its code. */
 const TITLES: Record<string, string> = {
+  'alert.send': 'Alert sent',
+  'alert.test': 'Test of alerts',
   'audit.dropped': 'Audit lines dropped',
   'audit.gap': 'Gap in the audit log',
   'audit.mended': 'Audit log mended',

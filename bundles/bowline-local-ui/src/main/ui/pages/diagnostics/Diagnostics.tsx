@@ -3,6 +3,7 @@ import { Button } from '../../parts/Button';
 import { Icon } from '../../parts/Icon';
 import { useStore } from '../../store';
 import { Bundles } from '../updates/Bundles';
+import { Alerts } from './Alerts';
 import { Reachability } from './Reachability';
 import { Support } from './Support';
 import { Transport } from './Transport';
@@ -20,6 +21,7 @@ export function Diagnostics() {
       </div>
       <Reachability />
       <Support />
+      <Alerts />
       <Transport />
       <section class="card flush" aria-labelledby="bundles-title">
         <h2 id="bundles-title">Bundles and components</h2>

@@ -3,21 +3,28 @@ package org.bowline.itests;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;
+import java.net.InetSocketAddress;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 import org.bowline.base.hash.Sha256;
+import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
@@ -31,24 +38,51 @@ import org.junit.jupiter.api.io.TempDir;
 class MonitoringSlowIT {
     private static final Path DOCS = Path.of("../docs");
 
+    /** What the webhook got: authorization, sender, kind and status of each alert. */
+    private static final List<String> ALERTS = new CopyOnWriteArrayList<>();
+
     @TempDir
     private static Path files;
 
     @AutoClose
     private static Site site;
 
+    private static HttpServer webhook;
     private static Agent leader;
     private static Agent beta;
     private static Agent gamma;
 
     @BeforeAll
     static void start() throws Exception {
+        webhook = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
+        webhook.createContext("/hook", MonitoringSlowIT::receive);
+        webhook.start();
+        Path root = Files.createDirectory(files.resolve("root"));
         site = TestAgents.site("monitoring");
         leader = site.start(TestAgents.agent("alpha"));
-        beta = site.start(TestAgents.agent("beta"));
+        beta = site.start(TestAgents.agent("beta").with("system: {apply: true, root: " + root + "}"));
         gamma = site.start(TestAgents.agent("gamma"));
         site.awaitReady();
         site.linkAll();
+    }
+
+    @AfterAll
+    static void stop() {
+        webhook.stop(0);
+    }
+
+    private static void receive(HttpExchange exchange) throws IOException {
+        JsonNode message = new ObjectMapper().readTree(exchange.getRequestBody());
+        for (JsonNode alert : message.path("alerts")) {
+            ALERTS.add(String.join(
+                    " ",
+                    exchange.getRequestHeaders().getFirst("Authorization"),
+                    message.path("host").asText(),
+                    alert.path("kind").asText(),
+                    alert.path("status").asText()));
+        }
+        exchange.sendResponseHeaders(204, -1);
+        exchange.close();
     }
 
     private static String scrape(Agent agent) throws IOException {
@@ -117,6 +151,60 @@ class MonitoringSlowIT {
                 .isEqualTo("use-the-leader");
     }
 
+    @Test
+    @Order(3)
+    void aTestReachesTheWebhookAndRunsTheCommandOnlyUnderSystemApply() throws Exception {
+        assertThat(Shell.run(leader, "", "diag:test-alert").errors()).contains("Alerts have no receiver");
+        Path program = Files.writeString(files.resolve("page"), "#!/bin/sh\ncat >" + files.resolve("paged"));
+        Files.setPosixFilePermissions(program, PosixFilePermissions.fromString("rwx------"));
+        setAlerts(Map.of(
+                "webhook", List.of("http://127.0.0.1:" + webhook.getAddress().getPort() + "/hook"),
+                "token", List.of("hunter2-hook"),
+                "command", List.of(program.toString())));
+
+        Shell.Outcome test = Shell.run(leader, "", "diag:test-alert", "--no-format");
+
+        assertThat(test.exitCode()).isEqualTo(9);
+        assertThat(test.output()).contains("webhook\tyes", "command\tno\tsystem.apply is off");
+        assertThat(ALERTS).containsExactly("Bearer hunter2-hook alpha test firing");
+        assertThat(files.resolve("paged")).doesNotExist();
+        await().atMost(Site.SOON)
+                .until(() ->
+                        beta.rest().get("/config/bowline.alerts").toString().contains("/hook"));
+        assertThat(beta.rest().post("/alerts/test", Map.of()).findValuesAsText("delivered"))
+                .containsExactly("true", "true");
+        assertThat(files.resolve("paged")).content().contains("\"kind\":\"test\"");
+    }
+
+    private static void setAlerts(Map<String, List<String>> values) throws IOException {
+        Rest.Answer answer = leader.rest().change("/config/bowline.alerts", "*", Map.of("values", values));
+        assertThat(answer.status()).as("%s", answer.body()).isEqualTo(200);
+    }
+
+    private static void awaitAlert(String end) {
+        await().atMost(Site.SOON).untilAsserted(() -> assertThat(ALERTS).anyMatch(alert -> alert.endsWith(end)));
+    }
+
+    @Test
+    @Order(4)
+    void aFollowerTellsOfALostLeaderAndOfItsReturn() throws Exception {
+        setAlerts(Map.of("command", List.of(), "delaySeconds", List.of("1")));
+        for (Agent follower : List.of(beta, gamma)) {
+            await().atMost(Site.SOON)
+                    .until(() -> follower.rest()
+                                    .get("/config/bowline.alerts")
+                                    .at("/values/delaySeconds/0")
+                                    .asInt()
+                            == 1);
+        }
+
+        leader.kill();
+
+        awaitAlert("leader-lost firing");
+        leader.start().awaitReady();
+        awaitAlert("leader-lost resolved");
+    }
+
     /** The files of a support bundle, by their paths without the ids of the hosts. */
     private static Map<String, String> unzip(Path archive) throws IOException {
         Map<String, String> texts = new TreeMap<>();
@@ -138,6 +226,8 @@ class MonitoringSlowIT {
                         .change("/config/bowline.proxy", "*", Map.of("values", proxy))
                         .status())
                 .isEqualTo(200);
+        site.awaitSynced();
+        await().atMost(Site.SOON).until(() -> metric(leader, "bowline_hosts{state=\"healthy\"}") == 3);
         gamma.kill();
         Path archive = files.resolve("support.zip");
 
@@ -162,5 +252,17 @@ class MonitoringSlowIT {
                         "hunter2",
                         beta.token(),
                         Sha256.hex(beta.token().getBytes(StandardCharsets.UTF_8)));
+    }
+
+    @Test
+    @Order(9)
+    void theLeaderTellsOfTheHostThatIsOff() throws Exception {
+        await().atMost(Site.SOON)
+                .untilAsserted(() -> assertThat(
+                                leader.rest().get("/audit?action=alert.send").toString())
+                        .contains("gamma is unreachable"));
+
+        awaitAlert("alpha host-unreachable firing");
+        assertThat(ALERTS).noneMatch(alert -> alert.contains("beta host-") || alert.contains("gamma host-"));
     }
 }

@@ -57,6 +57,11 @@ public final class MemorySettings implements Settings {
         return values.keySet().stream().map(this::setting).toList();
     }
 
+    @Override
+    public synchronized Map<String, List<String>> effective(String pid) {
+        return values.getOrDefault(pid, Map.of());
+    }
+
     private Setting setting(String pid) {
         boolean host = pid.equals(HOST);
         return new Setting(

@@ -33,6 +33,9 @@ import org.slf4j.LoggerFactory;
  */
 final class SetAsideStorage {
     private static final Logger LOG = LoggerFactory.getLogger(SetAsideStorage.class);
+    /** Slices that nobody has ordered and nobody will miss: who votes, and which alerts were sent. */
+    private static final Set<String> BOOKKEEPING = Set.of(VoterSlice.SLICE, "alerts");
+
     private static final String SUFFIX = ".json";
 
     private final Path directory;
@@ -72,7 +75,7 @@ final class SetAsideStorage {
         }
         state.removed().forEach((id, since) -> items.add(host(What.EXPELLED, id, null, since)));
         state.slices().forEach((slice, values) -> values.forEach((key, stored) -> items.add(item(slice, key, stored))));
-        items.removeIf(item -> item.revision() <= kept || item.slice().equals(VoterSlice.SLICE));
+        items.removeIf(item -> item.revision() <= kept || BOOKKEEPING.contains(item.slice()));
         items.sort(Comparator.comparingLong(Item::revision));
         return items;
     }

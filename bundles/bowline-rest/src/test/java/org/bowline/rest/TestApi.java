@@ -21,6 +21,7 @@ import org.bowline.api.content.ContentTraffic;
 import org.bowline.api.group.Member;
 import org.bowline.api.identity.Endpoint;
 import org.bowline.api.identity.HostId;
+import org.bowline.api.monitoring.Alerts;
 import org.bowline.rest.auth.AuthenticationFilter;
 import org.bowline.rest.auth.CertificateServlet;
 import org.bowline.rest.auth.SessionServlet;
@@ -135,6 +136,7 @@ public final class TestApi implements AutoCloseable {
         List<ApiServlet> all = new ArrayList<>();
         all.add(new SetAsideServlet(group.group, access.records));
         all.add(new AuditServlet(asked(), identity));
+        all.add(new AlertsServlet(actor -> List.of(new Alerts.Delivery("webhook", true, ""))));
         all.add(new UnavailableServlet());
         all.add(new ClusterServlet(clusters));
         all.add(new ConfigServlet(config));

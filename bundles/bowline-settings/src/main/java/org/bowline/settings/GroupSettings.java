@@ -80,6 +80,7 @@ public final class GroupSettings implements Settings, HealthCheck {
     private final Presence presence;
     private final Audit audit;
     private final Forms forms = new Forms();
+    private final GroupSettingStore shared;
     private final SettingViews views;
     private final ChangeListeners listeners = new ChangeListeners();
     private final ReconcileLoop loop;
@@ -99,7 +100,7 @@ public final class GroupSettings implements Settings, HealthCheck {
         this.presence = presence;
         this.audit = audit;
         Path folder = host.data().resolve("settings");
-        GroupSettingStore shared = new GroupSettingStore(group);
+        shared = new GroupSettingStore(group);
         HostSettingStore own = new HostSettingStore(folder, group.view().self());
         views = new SettingViews(group, presence, host, forms, Map.of(Scope.GROUP, shared, Scope.HOST, own));
         SystemDrivers system = SystemDrivers.of(
@@ -153,6 +154,12 @@ public final class GroupSettings implements Settings, HealthCheck {
     @Override
     public List<Setting> all() {
         return views.all();
+    }
+
+    @Override
+    public Map<String, List<String>> effective(String pid) throws RefusedException {
+        Form form = forms.get(pid);
+        return form.effective(shared.opened(form, shared.get(pid).values())).byField();
     }
 
     @Override

@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
+import java.util.Map;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 import org.assertj.core.api.Assertions;
@@ -281,5 +283,18 @@ class UpdatesIT {
                     .hasSize(2);
         }
         a.press("Close");
+    }
+
+    @Test
+    @Order(13)
+    void aTestOfAlertsSaysWhyItDidNotArrive() throws Exception {
+        a.press("Send a test");
+        a.see("Alerts have no receiver");
+        alpha.rest().change("/config/bowline.alerts", "*", Map.of("values", Map.of("command", List.of("/bin/true"))));
+
+        a.press("Send a test");
+
+        a.see("The command did not take the test", "system.apply is off");
+        a.look("diagnostics-alerts");
     }
 }

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import org.bowline.api.Actor;
+import org.bowline.api.RefusedException;
 import org.bowline.api.Subscription;
 import org.osgi.annotation.versioning.ProviderType;
 
@@ -11,7 +12,7 @@ import org.osgi.annotation.versioning.ProviderType;
  * What can be set on this site. A setting is wholly the group's or wholly this host's: the group's are changed on a
  * leader and reach every host, this host's are changed here and stay here.
  *
- * <p>Values are lists of texts by field: a field that does not take several has one or none. Secrets are never told: a
+ * <p>Values are lists of texts by field: a field that does not take several has one or none. Secrets are never shown: a
  * field that holds one has the value {@link #MASK}, and whoever sends that back leaves the secret as it is.
  *
  * <p>Safe for use by any thread. What reads does not wait; what changes waits for the disk, and for the group's commit
@@ -33,6 +34,15 @@ public interface Settings {
 
     /** All settings: the group's first, then this host's. */
     List<Setting> all();
+
+    /**
+     * The values of one of the group's settings, with defaults and with the texts of its secrets. It is for the module
+     * that applies the setting, which must not show or log them.
+     *
+     * @throws RefusedException {@code SETTING_UNKNOWN}
+     * @since 1.1
+     */
+    Map<String, List<String>> effective(String pid) throws RefusedException;
 
     /**
      * What a change would do.

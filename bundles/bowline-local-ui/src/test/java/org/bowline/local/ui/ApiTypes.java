@@ -29,6 +29,7 @@ final class ApiTypes {
             "org.bowline.api.content.HostContentStatus",
             "org.bowline.api.content.ImageRegistry$View",
             "org.bowline.api.content.Images$ImageSharing",
+            "org.bowline.api.monitoring.Alerts$Delivery",
             "org.bowline.api.monitoring.SupportPlan",
             "org.bowline.api.operation.Operation",
             "org.bowline.api.pairing.ActionPlan",

@@ -85,6 +85,19 @@ public final class FieldValidators {
         }
     }
 
+    /** A URL without a password; its path and its query may contain <code>{token}</code>. */
+    static boolean isWebhook(String text) {
+        try {
+            URI uri = new URI(text.replace("{token}", "%20")); // no host name has that
+            return List.of("http", "https").contains(String.valueOf(uri.getScheme()))
+                    && uri.getHost() != null
+                    && uri.getUserInfo() == null
+                    && uri.getPort() <= 65535;
+        } catch (URISyntaxException e) {
+            return false;
+        }
+    }
+
     /** A public key as {@code authorized_keys} has it, without options before it. */
     static boolean isSshKey(String text) {
         Matcher key = SSH_KEY.matcher(text);

@@ -37,6 +37,7 @@ public final class Forms {
             shared(Tags.PID, FormCheck.each("tags", tag -> tag.matches("\\S+"), "a single word")),
             shared(Transfer.PID, values -> Optional.empty()),
             shared(TrustedPublishers.PID, FormCheck.each("keys", FieldValidators::isKeyId, "the id of a key, in hex")),
+            shared(Alerting.PID, alerting()),
             shared(Banner.PID, values -> Optional.empty()),
             shared(Log.PID, values -> Optional.empty()),
             new Form(
@@ -76,6 +77,11 @@ public final class Forms {
                 .and(FormCheck.each("owner", FieldValidators::isOwner, "a user, or user:group"))
                 .and(FormCheck.each(
                         "mode", mode -> mode.matches("0?[4-7][0-7]{2}"), "an octal mode that lets the owner read"));
+    }
+
+    private static FormCheck alerting() {
+        return FormCheck.each("webhook", FieldValidators::isWebhook, "an http or https URL without a user")
+                .and(FormCheck.each("command", FieldValidators::isAbsolutePath, "the absolute path of a program"));
     }
 
     private static boolean isHostName(String name) {
@@ -276,6 +282,43 @@ public final class Forms {
                 description = "Ids of the keys that still count, or their first 12 digits, as the page Updates"
                         + " shows them. None: all that are installed.")
         String[] keys() default {};
+    }
+
+    /** Who is told about events that need a person. */
+    @ObjectClassDefinition(
+            id = Alerting.PID,
+            name = "Alerts",
+            description =
+                    "Who is told when a host is unreachable or unhealthy, content or a rollout fails, or the leader"
+                            + " is lost. Send a test on the page Diagnostics.")
+    public @interface Alerting {
+        String PID = "bowline.alerts";
+
+        @AttributeDefinition(
+                name = "Webhook",
+                description = "A URL to which JSON is posted. Every user sees it, so write {token} for a secret part.",
+                max = "200")
+        String webhook() default "";
+
+        @AttributeDefinition(
+                name = "Token",
+                description = "Replaces {token} in the URL; otherwise it is sent as a bearer token.",
+                type = AttributeType.PASSWORD,
+                max = "200")
+        String token() default "";
+
+        @AttributeDefinition(
+                name = "Command",
+                description = "The path of a program that reads the JSON. It runs only on hosts with system.apply.",
+                max = "200")
+        String command() default "";
+
+        @AttributeDefinition(
+                name = "Delay in seconds",
+                description = "For how long a problem must last before it is sent, and be over before the all-clear.",
+                min = "1",
+                max = "3600")
+        int delaySeconds() default 60;
     }
 
     /** What everybody reads who signs in to Bowline. */

@@ -48,6 +48,8 @@ class FormsTest {
                 "bowline.files | names | maps/**.png",
                 "bowline.files | folder | /srv/.site/",
                 "bowline.files | owner | 1000:www-data",
+                "bowline.alerts | webhook | https://chat.example/hooks/{token}",
+                "bowline.alerts | command | /usr/local/bin/page",
                 "bowline.tags | tags | line=4",
                 "bowline.host | name | Tor Süd"
             })
@@ -76,6 +78,10 @@ class FormsTest {
                 "bowline.files | folder | srv",
                 "bowline.files | folder | /srv/..",
                 "bowline.files | mode | 4755",
+                "bowline.alerts | webhook | file:///etc/passwd",
+                "bowline.alerts | webhook | https://ann:pw@chat.example",
+                "bowline.alerts | webhook | https://{token}.example",
+                "bowline.alerts | command | mail root",
                 "bowline.tags | tags | two words"
             })
     void refusesWhatCouldMeanSomethingElseInAFileOfTheSystem(String pid, String field, String value) {

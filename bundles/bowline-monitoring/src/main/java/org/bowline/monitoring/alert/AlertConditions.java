@@ -1,0 +1,84 @@
+package org.bowline.monitoring.alert;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import org.bowline.api.group.GroupView;
+import org.bowline.api.pairing.HostRow;
+import org.bowline.api.update.RolloutView;
+import org.bowline.api.update.UpdatesView;
+
+/**
+ * What needs a person now.
+ *
+ * @param unknown alerts of which nobody can say now whether they are over
+ */
+record AlertConditions(List<Alert> firing, Predicate<Alert> unknown) {
+    static final AlertConditions NONE = new AlertConditions(List.of(), alert -> false);
+
+    private static final String UNREACHABLE = "host-unreachable";
+    private static final String ROLLOUT = "rollout-failed";
+
+    /** What a leader sees. Each argument is empty while its module is away. */
+    static AlertConditions ofLeader(Optional<List<HostRow>> hosts, Optional<UpdatesView> updates) {
+        List<Alert> firing = new ArrayList<>();
+        hosts.orElse(List.of()).forEach(row -> firing.addAll(ofHost(row)));
+        updates.flatMap(UpdatesView::rollout)
+                .flatMap(AlertConditions::ofRollout)
+                .ifPresent(firing::add);
+        Set<String> silent = firing.stream()
+                .filter(alert -> alert.kind().equals(UNREACHABLE))
+                .map(Alert::subject)
+                .collect(Collectors.toSet());
+        return new AlertConditions(
+                firing,
+                alert -> alert.kind().equals(ROLLOUT)
+                        ? updates.isEmpty()
+                        : hosts.isEmpty() || silent.contains(alert.subject()));
+    }
+
+    private static List<Alert> ofHost(HostRow row) {
+        if (row.health().state().equals("unreachable")) {
+            return List.of(ofCell(UNREACHABLE, row, " is unreachable", row.health()));
+        }
+        List<Alert> alerts = new ArrayList<>();
+        if (row.health().state().equals("unhealthy")) {
+            alerts.add(ofCell("host-unhealthy", row, " is unhealthy", row.health()));
+        }
+        if (row.content().state().equals("not-synced")) {
+            alerts.add(ofCell("content-failed", row, " cannot get its content", row.content()));
+        }
+        return alerts;
+    }
+
+    private static Alert ofCell(String kind, HostRow row, String what, HostRow.Cell cell) {
+        return Alert.firing(kind, row.id().value(), row.name() + what, cell.reason(), cell.fix());
+    }
+
+    private static Optional<Alert> ofRollout(RolloutView rollout) {
+        boolean failed = rollout.state() == RolloutView.State.STOPPED || rollout.state() == RolloutView.State.ENDED;
+        return rollout.reason()
+                .filter(reason -> failed)
+                .map(reason -> Alert.firing(
+                        ROLLOUT,
+                        rollout.id(),
+                        "The rollout of " + rollout.title() + " has failed",
+                        reason,
+                        "Look at the page Updates."));
+    }
+
+    /** What a host sees that has lost its leader, or a voter that has lost the majority. */
+    static AlertConditions leaderLost(GroupView view) {
+        String self = view.name(view.self());
+        Alert lost = Alert.firing(
+                "leader-lost",
+                view.id(),
+                "The group has no leader",
+                view.voter() ? self + " reaches no majority of the control-plane nodes" : self + " reaches no leader",
+                "Bring the missing hosts back, or use Take over on the page Linked Edge Hosts.");
+        return new AlertConditions(List.of(lost), alert -> false);
+    }
+}

@@ -1,0 +1,141 @@
+package org.bowline.monitoring.alert;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+import org.bowline.api.Actor;
+import org.bowline.api.audit.Audit;
+import org.bowline.api.audit.AuditEvent;
+import org.bowline.api.group.Group;
+import org.bowline.api.group.GroupView;
+import org.bowline.api.identity.HostId;
+import org.bowline.api.peers.Presence;
+import org.bowline.api.peers.PresenceReport;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Decides which alerts this host sends for its group. Raft's leader sends all of them but one. That the leader is lost
+ * is sent by the other hosts, one after the other, until one of them says in presence that it does so. For one thread.
+ */
+final class AlertSender {
+    /** The key in presence for the names of the receivers that this host tells, or has told, of a lost leader. */
+    private static final String CLAIMS = "alerts";
+
+    /** How much longer each host waits than the one before it. */
+    static final Duration TURN = Duration.ofSeconds(5);
+
+    private static final Logger LOG = LoggerFactory.getLogger(AlertSender.class);
+
+    private final Group group;
+    private final Presence presence;
+    private final Audit audit;
+    private final Path folder;
+    private final LongSupplier nanos;
+    private final Map<String, AlertTracker> asLeader = new HashMap<>(); // by receiver
+    private final Map<String, AlertTracker> ofLostLeader = new HashMap<>(); // by receiver
+    private final Set<String> claimed = new TreeSet<>();
+
+    AlertSender(Group group, Presence presence, Audit audit, Path folder, LongSupplier nanos) {
+        this.group = group;
+        this.presence = presence;
+        this.audit = audit;
+        this.folder = folder;
+        this.nanos = nanos;
+    }
+
+    /**
+     * Sends what is due, and waits for the receivers.
+     *
+     * @param conditions asked only on the leader
+     */
+    void round(List<AlertReceiver> receivers, Duration delay, Supplier<AlertConditions> conditions) {
+        GroupView view = group.view();
+        boolean leads = view.leads() && view.leaderLost().isEmpty();
+        List<String> names = receivers.stream().map(AlertReceiver::name).toList();
+        asLeader.keySet().retainAll(leads ? names : List.of());
+        ofLostLeader.keySet().retainAll(names);
+        List.copyOf(claimed).stream().filter(name -> !names.contains(name)).forEach(name -> claim(name, false));
+        for (AlertReceiver receiver : receivers) {
+            tellOfLostLeader(receiver, view, delay);
+            if (leads) {
+                AlertTracker tracker = asLeader.computeIfAbsent(
+                        receiver.name(), name -> new AlertTracker(new SentAlerts.InGroup(group, name), nanos));
+                send(receiver, tracker, tracker.due(conditions.get(), delay));
+            }
+        }
+    }
+
+    private void tellOfLostLeader(AlertReceiver receiver, GroupView view, Duration delay) {
+        AlertTracker tracker = ofLostLeader.computeIfAbsent(
+                receiver.name(),
+                name -> new AlertTracker(new SentAlerts.InFile(folder.resolve(name + ".json")), nanos));
+        boolean told = !tracker.owed().isEmpty();
+        boolean fires = view.leaderLost().isPresent() && (told || !isClaimedByAnother(view, receiver.name()));
+        List<Alert> due = fires
+                ? tracker.due(AlertConditions.leaderLost(view), delay.plus(TURN.multipliedBy(rank(view))))
+                : tracker.due(AlertConditions.NONE, delay);
+        claim(receiver.name(), told || !due.isEmpty());
+        send(receiver, tracker, due);
+        claim(receiver.name(), !tracker.owed().isEmpty());
+    }
+
+    /** The other members that this host hears. */
+    private Map<HostId, PresenceReport> others(GroupView view) {
+        Map<HostId, PresenceReport> others = new HashMap<>(presence.heard());
+        others.remove(view.self());
+        others.entrySet()
+                .removeIf(one ->
+                        !one.getValue().reachable() || view.member(one.getKey()).isEmpty());
+        return others;
+    }
+
+    private boolean isClaimedByAnother(GroupView view, String receiver) {
+        return others(view).values().stream()
+                .flatMap(said -> said.text(CLAIMS).stream())
+                .anyMatch(claims -> List.of(claims.split(" ")).contains(receiver));
+    }
+
+    /** How many hosts have their turn before this one. Voters come first: only they notice a lost majority. */
+    private long rank(GroupView view) {
+        Comparator<HostId> order = Comparator.comparing(
+                        (HostId host) -> !view.voters().contains(host))
+                .thenComparing(Comparator.naturalOrder());
+        return others(view).keySet().stream()
+                .filter(other -> order.compare(other, view.self()) < 0)
+                .count();
+    }
+
+    private void claim(String receiver, boolean mine) {
+        if (mine ? claimed.add(receiver) : claimed.remove(receiver)) {
+            presence.say(CLAIMS, String.join(" ", claimed).getBytes(StandardCharsets.UTF_8));
+        }
+    }
+
+    private void send(AlertReceiver receiver, AlertTracker tracker, List<Alert> due) {
+        if (due.isEmpty()) {
+            return;
+        }
+        AlertMessage message = AlertMessage.of(group.view(), due);
+        try {
+            receiver.deliver(message);
+            tracker.delivered(due);
+            audit.record(AuditEvent.done(
+                    Actor.SYSTEM, "alert.send", receiver.name(), message.text().replace("\n", "; ")));
+        } catch (IOException e) {
+            if (tracker.failed()) {
+                LOG.warn("The {} did not take an alert, which is sent again: {}", receiver.name(), e.getMessage());
+                audit.record(AuditEvent.failed(Actor.SYSTEM, "alert.send", receiver.name(), e));
+            }
+        }
+    }
+}

@@ -1,0 +1,70 @@
+package org.bowline.monitoring.alert;
+
+import java.io.IOException;
+import java.io.InterruptedIOException;
+import java.io.OutputStream;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import org.bowline.base.connection.ConnectionDeadlines;
+import org.bowline.base.json.Json;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Runs a program for each message, without a shell and without arguments.
+ *
+ * @param allowed whether this host's own file lets the group's settings run programs here
+ */
+record CommandReceiver(String program, boolean allowed, Duration limit, ConnectionDeadlines deadlines)
+        implements AlertReceiver {
+    private static final Logger LOG = LoggerFactory.getLogger(CommandReceiver.class);
+    private static final int MAX_TEXT = 20_000; // characters; a variable may have 128 KiB
+
+    @Override
+    public String name() {
+        return "command";
+    }
+
+    @Override
+    public void deliver(AlertMessage message) throws IOException {
+        if (!allowed) {
+            throw new IOException("system.apply is off in etc/bowline.yaml of " + message.host());
+        }
+        ProcessBuilder builder =
+                new ProcessBuilder(program).redirectErrorStream(true).redirectOutput(ProcessBuilder.Redirect.DISCARD);
+        String text = message.text();
+        builder.environment().put("BOWLINE_ALERT_TEXT", text.substring(0, Math.min(text.length(), MAX_TEXT)));
+        Process process = builder.start();
+        try (ConnectionDeadlines.Deadline deadline = deadlines.closeAfter(limit, () -> kill(process))) {
+            feed(process, Json.bytes(message));
+            if (!process.waitFor(limit.toMillis(), TimeUnit.MILLISECONDS) || deadline.expired()) {
+                throw new IOException(program + " did not end in " + limit.toSeconds() + " s");
+            }
+            if (process.exitValue() != 0) {
+                throw new IOException(program + " ended with the exit code " + process.exitValue());
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new InterruptedIOException(program + " was interrupted");
+        } finally {
+            kill(process);
+        }
+    }
+
+    private void feed(Process process, byte[] json) {
+        try (OutputStream in = process.getOutputStream()) {
+            in.write(json);
+        } catch (IOException e) {
+            LOG.debug("{} does not read its input; its exit code decides", program, e);
+        }
+    }
+
+    private static void kill(Process process) {
+        if (process.isAlive()) {
+            List<ProcessHandle> children = process.descendants().toList();
+            process.toHandle().destroyForcibly();
+            children.forEach(ProcessHandle::destroyForcibly);
+        }
+    }
+}

@@ -1,0 +1,163 @@
+package org.bowline.monitoring.alert;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.bowline.api.Actor;
+import org.bowline.api.Refusal;
+import org.bowline.api.RefusedException;
+import org.bowline.api.Subscription;
+import org.bowline.api.audit.Audit;
+import org.bowline.api.audit.AuditEvent;
+import org.bowline.api.group.Group;
+import org.bowline.api.group.GroupView;
+import org.bowline.api.identity.Host;
+import org.bowline.api.monitoring.Alerts;
+import org.bowline.api.pairing.Pairing;
+import org.bowline.api.peers.Presence;
+import org.bowline.api.settings.Settings;
+import org.bowline.api.update.Updates;
+import org.bowline.base.connection.ConnectionDeadlines;
+import org.bowline.base.thread.ReconcileLoop;
+import org.jspecify.annotations.Nullable;
+import org.osgi.service.component.annotations.Activate;
+import org.osgi.service.component.annotations.Component;
+import org.osgi.service.component.annotations.ConfigurationPolicy;
+import org.osgi.service.component.annotations.Deactivate;
+import org.osgi.service.component.annotations.Reference;
+import org.osgi.service.component.annotations.ReferenceCardinality;
+import org.osgi.service.component.annotations.ReferencePolicy;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Applies the setting {@code bowline.alerts}. Owns the thread {@code bowline-alerts}, which looks once a second while
+ * there is a receiver, and otherwise only when the group has changed.
+ */
+@Component(immediate = true, configurationPid = "bowline.settings", configurationPolicy = ConfigurationPolicy.REQUIRE)
+public final class GroupAlerts implements Alerts {
+    /** What the operator's file says. */
+    public @interface Config {
+        /** {@code system.apply}. */
+        boolean apply() default false;
+    }
+
+    private static final Logger LOG = LoggerFactory.getLogger(GroupAlerts.class);
+    private static final String PID = "bowline.alerts";
+    private static final Duration PAUSE = Duration.ofSeconds(1);
+    private static final Duration WEBHOOK_LIMIT = Duration.ofSeconds(10);
+    private static final Duration COMMAND_LIMIT = Duration.ofSeconds(30);
+
+    @Reference(cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC)
+    @Nullable
+    volatile Pairing pairing;
+
+    @Reference(cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC)
+    @Nullable
+    volatile Updates updates;
+
+    private final boolean runsCommands;
+    private final Group group;
+    private final Settings settings;
+    private final Audit audit;
+    private final AlertSender sender;
+    private final ConnectionDeadlines deadlines = new ConnectionDeadlines("bowline-alerts-deadline");
+    private final ReconcileLoop loop = new ReconcileLoop("bowline-alerts", this::round);
+    private @Nullable Subscription watch;
+
+    @Activate // wiring only
+    public GroupAlerts(
+            Config config,
+            @Reference Host host,
+            @Reference Group group,
+            @Reference Presence presence,
+            @Reference Settings settings,
+            @Reference Audit audit) {
+        this.runsCommands = config.apply();
+        this.group = group;
+        this.settings = settings;
+        this.audit = audit;
+        sender = new AlertSender(group, presence, audit, host.data().resolve("monitoring"), System::nanoTime);
+    }
+
+    @Activate
+    void start() {
+        watch = group.watch(loop::wake);
+        loop.start();
+    }
+
+    @Deactivate
+    void stop() {
+        if (watch != null) {
+            watch.close();
+        }
+        loop.close();
+        deadlines.close();
+    }
+
+    private Duration round() {
+        List<AlertReceiver> receivers = receivers();
+        String seconds = value(PID, "delaySeconds");
+        Duration delay = Duration.ofSeconds(seconds.matches("[0-9]{1,4}") ? Integer.parseInt(seconds) : 60);
+        sender.round(receivers, delay, this::conditions);
+        return receivers.isEmpty() ? ReconcileLoop.IDLE : PAUSE;
+    }
+
+    private AlertConditions conditions() {
+        return AlertConditions.ofLeader(
+                Optional.ofNullable(pairing).map(Pairing::hosts),
+                Optional.ofNullable(updates).map(Updates::view));
+    }
+
+    private List<AlertReceiver> receivers() {
+        List<AlertReceiver> receivers = new ArrayList<>();
+        String url = value(PID, "webhook");
+        if (!url.isEmpty()) {
+            String authorities = value("bowline.certificates", "pem");
+            receivers.add(new WebhookReceiver(url, value(PID, "token"), authorities, WEBHOOK_LIMIT, deadlines));
+        }
+        String program = value(PID, "command");
+        if (!program.isEmpty()) {
+            receivers.add(new CommandReceiver(program, runsCommands, COMMAND_LIMIT, deadlines));
+        }
+        return receivers;
+    }
+
+    private String value(String pid, String field) {
+        try {
+            return settings.effective(pid).getOrDefault(field, List.of()).stream()
+                    .findFirst()
+                    .orElse("");
+        } catch (RefusedException e) {
+            LOG.debug("The module of settings does not know {}, so nothing is set", pid, e);
+            return "";
+        }
+    }
+
+    @Override
+    public List<Delivery> test(Actor actor) throws RefusedException {
+        GroupView view = group.view();
+        List<AlertReceiver> receivers = receivers();
+        if (receivers.isEmpty()) {
+            throw new RefusedException(Refusal.NO_ALERT_RECEIVER, "The setting " + PID + " names none");
+        }
+        Alert test = Alert.firing("test", view.self().value(), "A test by " + actor.name(), "", "Nothing is wrong.");
+        AlertMessage message = AlertMessage.of(view, List.of(test));
+        return receivers.stream()
+                .map(receiver -> test(receiver, message, actor))
+                .toList();
+    }
+
+    private Delivery test(AlertReceiver receiver, AlertMessage message, Actor actor) {
+        try {
+            receiver.deliver(message);
+            audit.record(AuditEvent.done(actor, "alert.test", receiver.name(), "It has taken the test"));
+            return new Delivery(receiver.name(), true, "");
+        } catch (IOException e) {
+            audit.record(AuditEvent.failed(actor, "alert.test", receiver.name(), e));
+            return new Delivery(receiver.name(), false, String.valueOf(e.getMessage()));
+        }
+    }
+}

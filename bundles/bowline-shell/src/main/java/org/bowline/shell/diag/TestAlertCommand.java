@@ -1,0 +1,28 @@
+package org.bowline.shell.diag;
+
+import java.util.List;
+import org.apache.karaf.shell.api.action.Command;
+import org.apache.karaf.shell.api.action.lifecycle.Service;
+import org.bowline.api.monitoring.Alerts;
+import org.bowline.shell.command.ColouredText;
+import org.bowline.shell.command.CommandOutput;
+import org.bowline.shell.command.ListingCommand;
+import org.bowline.shell.command.Table;
+
+/** {@code diag:test-alert}: shows whether alerts of this host would arrive. */
+@Service
+@Command(scope = "diag", name = "test-alert", description = "Sends a test from this host to the receivers of alerts.")
+public final class TestAlertCommand extends ListingCommand {
+    private static final Table<Alerts.Delivery> DELIVERIES = new Table<Alerts.Delivery>()
+            .column("receiver", Alerts.Delivery::receiver)
+            .column("delivered", delivery -> ColouredText.state(delivery.delivered(), delivery.delivered(), false))
+            .column("problem", Alerts.Delivery::problem);
+
+    @Override
+    protected int run(CommandOutput out) throws Exception {
+        requireFormat();
+        List<Alerts.Delivery> deliveries = service(Alerts.class).test(out.actor());
+        print(out, DELIVERIES, deliveries, "There is no receiver.");
+        return deliveries.stream().allMatch(Alerts.Delivery::delivered) ? OK : PARTLY;
+    }
+}
