@@ -44,6 +44,7 @@
     <version.ratis>3.3.0</version.ratis>
     <version.ratis.thirdparty>1.1.0</version.ratis.thirdparty>
     <version.jetty>12.0.40</version.jetty>
+    <version.felix.healthcheck>2.0.4</version.felix.healthcheck>
     <version.felix.http.jetty12>1.1.8</version.felix.http.jetty12>
     <version.felix.http.servlet>3.0.0</version.felix.http.servlet>
     <version.commons.fileupload>1.6.0</version.commons.fileupload>
@@ -282,6 +283,11 @@
         <groupId>com.deque.html.axe-core</groupId>
         <artifactId>playwright</artifactId>
         <version>${version.axe}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.apache.felix</groupId>
+        <artifactId>org.apache.felix.healthcheck.api</artifactId>
+        <version>${version.felix.healthcheck}</version>
       </dependency>
       <dependency>
         <groupId>com.google.zxing</groupId>

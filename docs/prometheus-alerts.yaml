@@ -17,11 +17,11 @@ groups:
         for: 2m
         labels: {severity: critical}
         annotations: {summary: "No leader hears {{ $labels.host }}."}
-      - alert: BowlineHostsUnhealthy
-        expr: bowline_hosts{state="unhealthy"} > 0 and on (instance) bowline_raft_is_leader == 1
+      - alert: BowlineHostUnhealthy
+        expr: bowline_health_check_ok == 0
         for: 5m
         labels: {severity: warning}
-        annotations: {summary: "{{ $value }} hosts in the group of {{ $labels.instance }} are unhealthy."}
+        annotations: {summary: "The check {{ $labels.check }} fails on {{ $labels.instance }}."}
       - alert: BowlineLeaderLost
         expr: bowline_raft_leader_lost_seconds > 60
         for: 0m

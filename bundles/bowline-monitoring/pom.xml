@@ -10,7 +10,7 @@
   </parent>
   <artifactId>bowline-monitoring</artifactId>
   <name>Bowline :: monitoring</name>
-  <description>Alerts, logs of all hosts and the support bundle.</description>
+  <description>Health checks, alerts, logs of all hosts and the support bundle.</description>
 
   <dependencies>
     <dependency>
@@ -24,6 +24,10 @@
     <dependency>
       <groupId>com.fasterxml.jackson.datatype</groupId>
       <artifactId>jackson-datatype-jdk8</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.apache.felix</groupId>
+      <artifactId>org.apache.felix.healthcheck.api</artifactId>
     </dependency>
     <dependency>
       <groupId>org.yaml</groupId>

@@ -114,9 +114,10 @@
     <bundle>mvn:org.bowline/bowline-update/${project.version}</bundle>
   </feature>
 
-  <feature name="bowline-monitoring" version="${project.version}" description="Alerts, logs of all hosts and the support bundle">
+  <feature name="bowline-monitoring" version="${project.version}" description="Health checks, alerts, logs of all hosts and the support bundle">
     <feature version="${project.version}" dependency="true">bowline-api</feature>
     <bundle dependency="true">mvn:org.yaml/snakeyaml/${version.snakeyaml}</bundle>
+    <bundle dependency="true">mvn:org.apache.felix/org.apache.felix.healthcheck.api/${version.felix.healthcheck}</bundle>
     <bundle>mvn:org.bowline/bowline-monitoring/${project.version}</bundle>
   </feature>
 

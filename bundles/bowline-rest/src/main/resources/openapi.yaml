@@ -1288,14 +1288,26 @@ paths:
         default: {$ref: '#/components/responses/Problem'}
   /health:
     get:
-      summary: Whether this agent can link and hold content now.
+      summary: Whether this agent can link and hold content now; with `tags` also what its health checks find.
       operationId: showHealth
       x-bowline-role: anyone
-      security: []
+      security: [{}, {token: []}, {session: []}]
+      parameters:
+        - name: tags
+          in: query
+          description: >-
+            Names or tags of the checks to run, separated by commas; `*` for all, and a minus before those to leave out.
+            It needs the role viewer.
+          schema: {type: string}
       responses:
         '200':
           description: As it is.
           content: {application/json: {schema: {$ref: '#/components/schemas/Health'}}}
+        '503':
+          description: 'With `tags`: a check fails, the agent is not ready, or the checks cannot be run now.'
+          content:
+            application/json: {schema: {$ref: '#/components/schemas/Health'}}
+            application/problem+json: {schema: {$ref: '#/components/schemas/Problem'}}
         default: {$ref: '#/components/responses/Problem'}
   /metrics:
     get:
@@ -1563,6 +1575,18 @@ components:
       properties:
         ready: {type: boolean}
         reason: {type: string, description: 'Why the agent is not whole, with the fix; empty if it is.'}
+        healthy: {type: boolean, description: 'With `tags`: whether the agent is ready and these checks pass.'}
+        checks:
+          type: array
+          items:
+            type: object
+            required: [name, tags, healthy, reason, fix]
+            properties:
+              name: {type: string}
+              tags: {type: array, items: {type: string}}
+              healthy: {type: boolean}
+              reason: {type: string}
+              fix: {type: string}
     Hosts:
       type: object
       required: [items, ready]

@@ -64,6 +64,7 @@ class ArchitectureTest {
             "org.bouncycastle", "identity",
             "org.apache.sshd", "transport-ssh",
             "org.apache.ratis", "group",
+            "org.apache.felix.hc", "monitoring",
             "com.github.luben.zstd", "content");
 
     /** Pictures that were names in early code, and the terms to use instead. */

@@ -6,7 +6,8 @@ import static org.awaitility.Awaitility.await;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.sun.net.httpserver.HttpExchange;
-import com.sun.net.httpserver.HttpServer;
+import com.sun.net.httpserver.HttpsConfigurator;
+import com.sun.net.httpserver.HttpsServer;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.http.HttpRequest.BodyPublishers;
@@ -14,15 +15,19 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
-import java.util.ArrayList;
+import java.security.KeyStore;
+import java.util.Base64;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
+import javax.net.ssl.KeyManagerFactory;
+import javax.net.ssl.SSLContext;
 import org.bowline.base.hash.Sha256;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AutoClose;
@@ -47,14 +52,16 @@ class MonitoringSlowIT {
     @AutoClose
     private static Site site;
 
-    private static HttpServer webhook;
+    private static HttpsServer webhook;
+    private static String certificate; // of the webhook, as PEM
     private static Agent leader;
     private static Agent beta;
     private static Agent gamma;
 
     @BeforeAll
     static void start() throws Exception {
-        webhook = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
+        webhook = HttpsServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
+        webhook.setHttpsConfigurator(new HttpsConfigurator(selfSigned()));
         webhook.createContext("/hook", MonitoringSlowIT::receive);
         webhook.start();
         Path root = Files.createDirectory(files.resolve("root"));
@@ -69,6 +76,22 @@ class MonitoringSlowIT {
     @AfterAll
     static void stop() {
         webhook.stop(0);
+    }
+
+    private static SSLContext selfSigned() throws Exception {
+        Path file = files.resolve("webhook.p12");
+        String keytool = System.getProperty("java.home") + "/bin/keytool";
+        String options = "-genkeypair -keyalg EC -alias hook -dname CN=hook -ext san=ip:127.0.0.1 -storepass secret";
+        run(new ProcessBuilder(), List.of(keytool, "-keystore", file.toString()), options.split(" "));
+        KeyStore keys = KeyStore.getInstance(file.toFile(), "secret".toCharArray());
+        certificate = "-----BEGIN CERTIFICATE-----\n%s\n-----END CERTIFICATE-----"
+                .formatted(Base64.getEncoder()
+                        .encodeToString(keys.getCertificate("hook").getEncoded()));
+        KeyManagerFactory managers = KeyManagerFactory.getInstance("PKIX");
+        managers.init(keys, "secret".toCharArray());
+        SSLContext context = SSLContext.getInstance("TLS");
+        context.init(managers.getKeyManagers(), null, null);
+        return context;
     }
 
     private static void receive(HttpExchange exchange) throws IOException {
@@ -99,10 +122,12 @@ class MonitoringSlowIT {
     }
 
     private static void promtool(Path input, String... arguments) throws Exception {
-        List<String> command = new ArrayList<>(List.of("promtool", "check"));
-        command.addAll(List.of(arguments));
-        Process process = new ProcessBuilder(command)
-                .redirectInput(input.toFile())
+        run(new ProcessBuilder().redirectInput(input.toFile()), List.of("promtool", "check"), arguments);
+    }
+
+    private static void run(ProcessBuilder builder, List<String> command, String... more) throws Exception {
+        Process process = builder.command(
+                        Stream.concat(command.stream(), Stream.of(more)).toList())
                 .redirectErrorStream(true)
                 .start();
         String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
@@ -130,6 +155,28 @@ class MonitoringSlowIT {
         promtool(rules, "rules", rules.toString());
     }
 
+    @Test
+    @Order(2)
+    void aDamagedFileFailsTheChecksOfItsTagAlone() throws Exception {
+        Path damaged = Files.writeString(beta.base().resolve("data/identity/name.damaged"), "");
+
+        Rest.Answer storage = beta.rest().send("GET", "/health?tags=storage", BodyPublishers.noBody());
+        Shell.Outcome shown = Shell.run(beta, "", "diag:health", "--tags", "storage");
+
+        assertThat(storage.status()).isEqualTo(503);
+        assertThat(storage.body().findValuesAsText("name"))
+                .containsExactly("audit-log", "damaged-files", "store-space");
+        assertThat(shown.exitCode()).isEqualTo(9);
+        assertThat(shown.output()).contains("name.damaged");
+        assertThat(metric(beta, "bowline_health_check_ok{check=\"damaged-files\"}"))
+                .isZero();
+        assertThat(Files.readString(DOCS.resolve("monitoring.md")))
+                .contains(beta.rest().get("/health?tags=-storage").findValuesAsText("name").stream()
+                        .map(name -> "| `" + name + "` |")
+                        .toList());
+        Files.delete(damaged);
+    }
+
     private static String setupCode(Agent agent) throws IOException {
         String code =
                 Files.readString(agent.base().resolve("data/ui/setup-code")).strip();
@@ -138,7 +185,7 @@ class MonitoringSlowIT {
     }
 
     @Test
-    @Order(2)
+    @Order(3)
     void theLeaderShowsTheLogOfAFollowerWithoutItsSetupCode() throws Exception {
         String ofBeta = "/logs/" + Site.row(leader, "beta").path("id").asText() + "?lines=1000";
 
@@ -152,15 +199,32 @@ class MonitoringSlowIT {
     }
 
     @Test
-    @Order(3)
+    @Order(4)
     void aTestReachesTheWebhookAndRunsTheCommandOnlyUnderSystemApply() throws Exception {
         assertThat(Shell.run(leader, "", "diag:test-alert").errors()).contains("Alerts have no receiver");
         Path program = Files.writeString(files.resolve("page"), "#!/bin/sh\ncat >" + files.resolve("paged"));
         Files.setPosixFilePermissions(program, PosixFilePermissions.fromString("rwx------"));
+        String url = "https://127.0.0.1:" + webhook.getAddress().getPort() + "/hook";
         setAlerts(Map.of(
-                "webhook", List.of("http://127.0.0.1:" + webhook.getAddress().getPort() + "/hook"),
+                "webhook", List.of(url),
                 "token", List.of("hunter2-hook"),
                 "command", List.of(program.toString())));
+
+        assertThat(leader.rest()
+                        .post("/alerts/test", Map.of())
+                        .at("/items/0/problem")
+                        .asText())
+                .contains("SSLHandshakeException");
+        leader.rest()
+                .change("/config/bowline.certificates", "*", Map.of("values", Map.of("pem", List.of(certificate))));
+
+        setAlerts(Map.of("webhook", List.of(url.replace("127.0.0.1", "localhost"))));
+        assertThat(leader.rest()
+                        .post("/alerts/test", Map.of())
+                        .at("/items/0/problem")
+                        .asText())
+                .contains("matching localhost");
+        setAlerts(Map.of("webhook", List.of(url)));
 
         Shell.Outcome test = Shell.run(leader, "", "diag:test-alert", "--no-format");
 
@@ -169,8 +233,10 @@ class MonitoringSlowIT {
         assertThat(ALERTS).containsExactly("Bearer hunter2-hook alpha test firing");
         assertThat(files.resolve("paged")).doesNotExist();
         await().atMost(Site.SOON)
-                .until(() ->
-                        beta.rest().get("/config/bowline.alerts").toString().contains("/hook"));
+                .until(() -> beta.rest()
+                        .get("/config/bowline.alerts")
+                        .path("revision")
+                        .equals(leader.rest().get("/config/bowline.alerts").path("revision")));
         assertThat(beta.rest().post("/alerts/test", Map.of()).findValuesAsText("delivered"))
                 .containsExactly("true", "true");
         assertThat(files.resolve("paged")).content().contains("\"kind\":\"test\"");
@@ -186,7 +252,7 @@ class MonitoringSlowIT {
     }
 
     @Test
-    @Order(4)
+    @Order(5)
     void aFollowerTellsOfALostLeaderAndOfItsReturn() throws Exception {
         setAlerts(Map.of("command", List.of(), "delaySeconds", List.of("1")));
         for (Agent follower : List.of(beta, gamma)) {
@@ -219,7 +285,7 @@ class MonitoringSlowIT {
     }
 
     @Test
-    @Order(8)
+    @Order(6)
     void aSupportBundleHasNoSecretAndNamesTheHostThatIsOff() throws Exception {
         Map<String, ?> proxy = Map.of("user", List.of("ann"), "password", List.of("hunter2-hunter2"));
         assertThat(leader.rest()
@@ -255,12 +321,14 @@ class MonitoringSlowIT {
     }
 
     @Test
-    @Order(9)
+    @Order(7)
     void theLeaderTellsOfTheHostThatIsOff() throws Exception {
         await().atMost(Site.SOON)
-                .untilAsserted(() -> assertThat(
-                                leader.rest().get("/audit?action=alert.send").toString())
-                        .contains("gamma is unreachable"));
+                .until(() -> leader.rest().get("/audit?action=alert.send").findValuesAsText("detail").stream()
+                        .filter(sent -> sent.contains("gamma is unreachable"))
+                        .findFirst() // the newest
+                        .filter(sent -> !sent.contains("Resolved: gamma is unreachable"))
+                        .isPresent());
 
         awaitAlert("alpha host-unreachable firing");
         assertThat(ALERTS).noneMatch(alert -> alert.contains("beta host-") || alert.contains("gamma host-"));

@@ -32,8 +32,13 @@ class PluginSlowIT {
     private static final String REPLACED = "org.bowline.transport.tls";
     private static final String PATH = "/plugins/hello";
     private static final Duration ROLLOUT = Duration.ofMinutes(5);
-    private static final List<String> MAY_SEE =
-            List.of("java.", "javax.net.ssl", "jakarta.servlet", "org.bowline.api.", "org.jspecify.");
+    private static final List<String> MAY_SEE = List.of(
+            "java.",
+            "javax.net.ssl",
+            "jakarta.servlet",
+            "org.bowline.api.",
+            "org.apache.felix.hc.api",
+            "org.jspecify.");
 
     @TempDir
     private static Path files;
@@ -82,6 +87,23 @@ class PluginSlowIT {
         assertThat(Rollouts.versions(b, NAME)).containsExactly("1.0.0");
         awaitHello(a, "hello from beta");
         awaitHello(b, "hello from alpha");
+        assertItsHealthCheckCounts();
+    }
+
+    /** It is a Felix health check, which asks one of Bowline's. */
+    private static void assertItsHealthCheckCounts() throws Exception {
+        assertThat(b.rest().get("/health?tags=example").findValuesAsText("name"))
+                .containsExactly("hello");
+
+        Path damaged = Files.writeString(b.base().resolve("data/identity/name.damaged"), "");
+
+        await().atMost(Site.SOON)
+                .untilAsserted(() -> assertThat(
+                                Site.row(a, "beta").at("/health/reason").asText())
+                        .contains("hello: The greeting may be damaged"));
+        Files.delete(damaged);
+        await().atMost(Site.SOON)
+                .until(() -> Site.row(a, "beta").at("/health/state").asText().equals("healthy"));
     }
 
     @Test
@@ -117,6 +139,7 @@ class PluginSlowIT {
         assertThat(Rollouts.versions(a, NAME)).isEmpty();
         assertThat(Rollouts.versions(b, NAME)).isEmpty();
         assertThat(hello(a).refusal()).isEqualTo("not-found");
+        assertThat(a.rest().get("/health?tags=*").findValuesAsText("name")).doesNotContain("hello");
     }
 
     @Test

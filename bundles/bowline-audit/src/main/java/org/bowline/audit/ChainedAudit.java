@@ -24,6 +24,7 @@ import org.bowline.api.identity.Identity;
 import org.bowline.api.identity.Trust;
 import org.bowline.api.identity.TrustedHost;
 import org.bowline.api.peers.HealthCheck;
+import org.bowline.api.peers.HealthCheck.Complaint;
 import org.bowline.api.peers.Peers;
 import org.bowline.api.peers.Presence;
 import org.bowline.api.peers.PresenceReport;
@@ -171,6 +172,11 @@ public final class ChainedAudit implements Audit, HealthCheck, ProtocolHandler {
     @Override
     public String name() {
         return "audit-log";
+    }
+
+    @Override
+    public List<String> tags() {
+        return List.of("storage");
     }
 
     @Override

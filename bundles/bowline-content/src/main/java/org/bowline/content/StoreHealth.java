@@ -1,10 +1,12 @@
 package org.bowline.content;
 
 import java.io.UncheckedIOException;
+import java.util.List;
 import java.util.Optional;
 import org.bowline.api.Refusal;
 import org.bowline.api.content.ContentStore.Space;
 import org.bowline.api.peers.HealthCheck;
+import org.bowline.api.peers.HealthCheck.Complaint;
 import org.bowline.content.store.ByteSizes;
 import org.bowline.content.store.DiskContentStore;
 import org.osgi.service.component.annotations.Activate;
@@ -24,6 +26,11 @@ public final class StoreHealth implements HealthCheck {
     @Override
     public String name() {
         return "store-space";
+    }
+
+    @Override
+    public List<String> tags() {
+        return List.of("storage");
     }
 
     @Override

@@ -5,7 +5,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.BiConsumer;
+import org.bowline.api.RefusedException;
 import org.bowline.api.cluster.ClusterView;
 import org.bowline.api.cluster.Clusters;
 import org.bowline.api.content.Catalog;
@@ -15,6 +15,7 @@ import org.bowline.api.content.ContentTraffic;
 import org.bowline.api.content.Digest;
 import org.bowline.api.group.Group;
 import org.bowline.api.group.GroupView;
+import org.bowline.api.monitoring.HealthChecks;
 import org.bowline.api.pairing.HostRow;
 import org.bowline.api.pairing.Pairing;
 import org.bowline.api.update.HostRollout;
@@ -32,6 +33,10 @@ final class ModuleMetrics {
     private final MetricsText all;
     private final Map<String, Integer> up = new HashMap<>();
 
+    private interface Reader<T> {
+        void write(MetricsText out, T service) throws RefusedException;
+    }
+
     private ModuleMetrics(MetricsText all) {
         this.all = all;
     }
@@ -48,19 +53,20 @@ final class ModuleMetrics {
         scrape.read("content", services.traffic, ModuleMetrics::traffic);
         scrape.read("update", services.updates, ModuleMetrics::updates);
         scrape.read("cluster", services.clusters, ModuleMetrics::cluster);
+        scrape.read("monitoring", services.health, ModuleMetrics::health);
         out.gauges("bowline_module_up", "Whether the module answered this scrape.", "module", scrape.up);
     }
 
     /** A service that is away or fails has no metrics in this scrape; the others have theirs. */
-    private <T> void read(String module, @Nullable T service, BiConsumer<MetricsText, T> metrics) {
+    private <T> void read(String module, @Nullable T service, Reader<T> metrics) {
         boolean answered = false;
         if (service != null) {
             try {
                 MetricsText part = new MetricsText();
-                metrics.accept(part, service);
+                metrics.write(part, service);
                 all.add(part);
                 answered = true;
-            } catch (RuntimeException e) {
+            } catch (RefusedException | RuntimeException e) {
                 LOG.debug("The module {} has no metrics now; bowline_module_up says so", module, e);
             }
         }
@@ -120,6 +126,12 @@ final class ModuleMetrics {
                 out.sample(name, reachable, "host", row.name(), "id", row.id().value());
             }
         }
+    }
+
+    private static void health(MetricsText out, HealthChecks checks) throws RefusedException {
+        Map<String, Integer> passed = new HashMap<>();
+        checks.run("*").forEach(result -> passed.merge(result.name(), result.healthy() ? 1 : 0, Math::min));
+        out.gauges("bowline_health_check_ok", "Whether this health check of this host passes.", "check", passed);
     }
 
     private static void store(MetricsText out, ContentStore store) {

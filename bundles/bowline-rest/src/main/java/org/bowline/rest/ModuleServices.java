@@ -7,6 +7,7 @@ import org.bowline.api.content.Catalog;
 import org.bowline.api.content.ContentStore;
 import org.bowline.api.content.ContentTraffic;
 import org.bowline.api.group.Group;
+import org.bowline.api.monitoring.HealthChecks;
 import org.bowline.api.pairing.Pairing;
 import org.bowline.api.settings.Settings;
 import org.bowline.api.update.Updates;
@@ -54,6 +55,10 @@ public final class ModuleServices {
     @Reference(cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC)
     @Nullable
     volatile Settings settings;
+
+    @Reference(cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC)
+    @Nullable
+    volatile HealthChecks health;
 
     @Reference(
             target = StartupProblem.INSTALLER,

@@ -22,6 +22,7 @@ import org.bowline.api.group.Member;
 import org.bowline.api.identity.Endpoint;
 import org.bowline.api.identity.HostId;
 import org.bowline.api.monitoring.Alerts;
+import org.bowline.api.monitoring.HealthChecks;
 import org.bowline.rest.auth.AuthenticationFilter;
 import org.bowline.rest.auth.CertificateServlet;
 import org.bowline.rest.auth.SessionServlet;
@@ -102,6 +103,7 @@ public final class TestApi implements AutoCloseable {
         modules.updates = updates;
         modules.clusters = clusters;
         modules.settings = config;
+        modules.health = tags -> List.of(new HealthChecks.CheckResult("clock", List.of("system"), true, "", ""));
         work.providers = List.of(new FakeOperations(), operations, new FakeOperations());
         connector.setHost("127.0.0.1");
         connector.setAcceptedSendBufferSize(64 << 10); // else it hides who is slow to read

@@ -278,6 +278,11 @@ public final class GroupSettings implements Settings, HealthCheck {
         return "settings";
     }
 
+    @Override
+    public List<String> tags() {
+        return List.of("system");
+    }
+
     /** Reports a setting that this host could not apply. */
     @Override
     public Optional<Complaint> complaint() {

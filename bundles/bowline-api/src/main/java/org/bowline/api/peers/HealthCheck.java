@@ -1,5 +1,6 @@
 package org.bowline.api.peers;
 
+import java.util.List;
 import java.util.Optional;
 import org.osgi.annotation.versioning.ConsumerType;
 
@@ -12,7 +13,16 @@ public interface HealthCheck {
     /** Short and stable, such as {@code store-space}. */
     String name();
 
-    /** What is wrong now, with its fix; empty if all is well. Must not wait for another host. */
+    /**
+     * Further words by which operators select it, such as {@code storage}; its name selects it too.
+     *
+     * @since 1.4
+     */
+    default List<String> tags() {
+        return List.of();
+    }
+
+    /** What is wrong now, with its fix; empty if all is well. Any thread may ask. Must not wait for another host. */
     Optional<Complaint> complaint();
 
     /**

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import org.bowline.api.identity.Host;
 import org.bowline.api.peers.HealthCheck;
+import org.bowline.api.peers.HealthCheck.Complaint;
 import org.bowline.base.file.StateFile;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
@@ -30,6 +31,11 @@ public final class DamagedFilesHealth implements HealthCheck {
     @Override
     public String name() {
         return "damaged-files";
+    }
+
+    @Override
+    public List<String> tags() {
+        return List.of("storage");
     }
 
     @Override

@@ -1,9 +1,11 @@
 package org.bowline.peers.presence;
 
+import java.util.List;
 import java.util.Optional;
 import org.bowline.api.identity.Identity;
 import org.bowline.api.peers.ClockDifference;
 import org.bowline.api.peers.HealthCheck;
+import org.bowline.api.peers.HealthCheck.Complaint;
 import org.bowline.api.peers.Presence;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
@@ -30,6 +32,11 @@ public final class ClockHealth implements HealthCheck {
     @Override
     public String name() {
         return "clock";
+    }
+
+    @Override
+    public List<String> tags() {
+        return List.of("system");
     }
 
     @Override

@@ -21,7 +21,7 @@ final class ImpactRules {
             List.of("org.apache.", "org.ops4j.", "org.osgi.", "org.eclipse.", "com.fasterxml.");
 
     /** What is named like the platform, and is the library of one module alone. */
-    private static final List<String> OF_ONE_MODULE = List.of("org.apache.sshd.");
+    private static final List<String> OF_ONE_MODULE = List.of("org.apache.sshd.", "org.apache.felix.healthcheck.");
 
     private ImpactRules() {}
 

@@ -1,0 +1,52 @@
+package org.bowline.monitoring.health;
+
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutorService;
+import org.bowline.api.peers.HealthCheck;
+import org.bowline.base.thread.ThreadPools;
+import org.osgi.framework.BundleContext;
+import org.osgi.framework.ServiceReference;
+import org.osgi.framework.ServiceRegistration;
+import org.osgi.service.component.annotations.Activate;
+import org.osgi.service.component.annotations.Component;
+import org.osgi.service.component.annotations.Deactivate;
+import org.osgi.service.component.annotations.Reference;
+import org.osgi.service.component.annotations.ReferenceCardinality;
+import org.osgi.service.component.annotations.ReferencePolicy;
+
+/**
+ * Registers each Felix health check of a plug-in as one of Bowline's, so that it counts wherever those do. Owns the
+ * threads {@code bowline-health-check} while such checks run.
+ */
+@Component(service = {})
+public final class FelixCheckImporter {
+    private final BundleContext context;
+    private final ExecutorService threads = ThreadPools.queued("bowline-health-check", 4);
+    private final Map<ServiceReference<?>, ServiceRegistration<?>> imported = new ConcurrentHashMap<>();
+
+    @Activate
+    public FelixCheckImporter(BundleContext context) {
+        this.context = context;
+    }
+
+    @Reference(
+            target = "(!(" + FelixCheckExporter.MARK + "=*))",
+            cardinality = ReferenceCardinality.MULTIPLE,
+            policy = ReferencePolicy.DYNAMIC)
+    void addCheck(
+            org.apache.felix.hc.api.HealthCheck check, ServiceReference<?> service, Map<String, Object> properties) {
+        FelixCheck adapted = new FelixCheck(check::execute, properties, threads, System::nanoTime);
+        imported.put(service, context.registerService(HealthCheck.class, adapted, null));
+    }
+
+    void removeCheck(ServiceReference<?> service) {
+        Optional.ofNullable(imported.remove(service)).ifPresent(ServiceRegistration::unregister);
+    }
+
+    @Deactivate
+    void stop() {
+        threads.shutdownNow();
+    }
+}

@@ -1,0 +1,73 @@
+package org.bowline.monitoring.health;
+
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.bowline.api.Refusal;
+import org.bowline.api.RefusedException;
+import org.bowline.api.monitoring.HealthChecks;
+import org.bowline.api.monitoring.HealthChecks.CheckResult;
+import org.bowline.api.peers.HealthCheck;
+import org.osgi.service.component.annotations.Component;
+import org.osgi.service.component.annotations.Reference;
+import org.osgi.service.component.annotations.ReferenceCardinality;
+import org.osgi.service.component.annotations.ReferencePolicy;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Runs the same checks that decide whether this host is Healthy in the table of hosts. */
+@Component
+public final class TaggedHealthChecks implements HealthChecks {
+    private static final Logger LOG = LoggerFactory.getLogger(TaggedHealthChecks.class);
+
+    @Reference(cardinality = ReferenceCardinality.MULTIPLE, policy = ReferencePolicy.DYNAMIC)
+    volatile List<HealthCheck> checks = List.of();
+
+    @Override
+    public List<CheckResult> run(String tags) throws RefusedException {
+        List<HealthCheck> all = checks;
+        List<String> asked = Stream.of(tags.split(",")).map(String::strip).toList();
+        List<String> wanted = asked.stream()
+                .filter(tag -> !tag.isEmpty() && !tag.startsWith("-"))
+                .toList();
+        Set<String> known =
+                all.stream().flatMap(TaggedHealthChecks::words).collect(Collectors.toCollection(TreeSet::new));
+        for (String tag : wanted) {
+            if (!tag.equals("*") && !known.contains(tag)) {
+                throw new RefusedException(Refusal.HEALTH_TAG_UNKNOWN, tag + " is none of " + String.join(", ", known));
+            }
+        }
+        return all.stream()
+                .filter(check ->
+                        wanted.isEmpty() || wanted.contains("*") || words(check).anyMatch(wanted::contains))
+                .filter(check -> words(check).noneMatch(word -> asked.contains("-" + word)))
+                .map(TaggedHealthChecks::result)
+                .sorted(Comparator.comparing(CheckResult::name))
+                .toList();
+    }
+
+    private static Stream<String> words(HealthCheck check) {
+        return Stream.concat(Stream.of(check.name()), check.tags().stream());
+    }
+
+    static CheckResult result(HealthCheck check) {
+        Optional<HealthCheck.Complaint> complaint;
+        try {
+            complaint = check.complaint();
+        } catch (RuntimeException e) {
+            LOG.debug("The check {} failed; the next round of checks warns of it", check.name(), e);
+            complaint = Optional.of(new HealthCheck.Complaint(
+                    "The check " + check.name() + " does not work", "Look for it in the log of this host"));
+        }
+        return new CheckResult(
+                check.name(),
+                check.tags(),
+                complaint.isEmpty(),
+                complaint.map(HealthCheck.Complaint::reason).orElse(""),
+                complaint.map(HealthCheck.Complaint::fix).orElse(""));
+    }
+}

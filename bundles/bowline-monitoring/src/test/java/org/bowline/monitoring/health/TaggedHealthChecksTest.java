@@ -1,0 +1,101 @@
+package org.bowline.monitoring.health;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Supplier;
+import org.apache.felix.hc.api.Result;
+import org.bowline.api.monitoring.HealthChecks;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class TaggedHealthChecksTest {
+    private final TaggedHealthChecks health = new TaggedHealthChecks();
+    private final AtomicLong nanos = new AtomicLong();
+
+    private FelixCheck felix(Supplier<Result> check, Map<String, ?> properties) {
+        return new FelixCheck(check, properties, Runnable::run, nanos::get);
+    }
+
+    private FelixCheck passing(String name, Object tags) {
+        return felix(() -> new Result(Result.Status.OK, "fine"), Map.of("hc.name", name, "hc.tags", tags));
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "* | clock disk log",
+                "'' | clock disk log",
+                "storage | disk log",
+                "storage, clock | clock disk log",
+                "-storage | clock",
+                "storage,-log,-gone | disk"
+            })
+    void namesAndTagsSelectChecks(String tags, String names) throws Exception {
+        health.checks = List.of(
+                passing("log", List.of("storage")),
+                passing("disk", new String[] {"storage"}),
+                passing("clock", "system"));
+
+        assertThat(health.run(tags)).extracting(HealthChecks.CheckResult::name).containsExactly(names.split(" "));
+    }
+
+    @Test
+    void aTagThatNoCheckHasIsRefused() {
+        health.checks = List.of(passing("clock", "system"));
+
+        assertThatThrownBy(() -> health.run("clock,storge")).hasMessage("storge is none of clock, system");
+    }
+
+    @Test
+    void aFelixCheckThatWarnsOrThrowsComplains() throws Exception {
+        health.checks = List.of(
+                felix(() -> new Result(Result.Status.WARN, "Low battery"), Map.of("hc.name", "ups")),
+                felix(
+                        () -> {
+                            throw new NoClassDefFoundError("gone");
+                        },
+                        Map.of("component.name", "broken")));
+
+        assertThat(health.run("*"))
+                .noneMatch(HealthChecks.CheckResult::healthy)
+                .extracting(HealthChecks.CheckResult::reason)
+                .containsExactly("broken: java.lang.NoClassDefFoundError: gone", "ups: Low battery");
+        assertThat(FelixCheckExporter.execute(health.checks.get(0)).getStatus()).isEqualTo(Result.Status.CRITICAL);
+    }
+
+    @Test
+    void aFelixCheckRunsNoMoreOftenThanItAsks() {
+        AtomicInteger runs = new AtomicInteger();
+        FelixCheck check = felix(
+                () -> new Result(Result.Status.OK, "run " + runs.incrementAndGet()),
+                Map.of("hc.async.intervalInSec", 60L));
+
+        for (int second = 0; second < 100; second += 5) {
+            nanos.set(TimeUnit.SECONDS.toNanos(second));
+            check.complaint();
+        }
+
+        assertThat(runs).hasValue(2);
+    }
+
+    @Test
+    void aFelixCheckThatHangsHoldsNobodyAndComplainsInTheEnd() {
+        List<Runnable> begun = new ArrayList<>();
+        FelixCheck check = new FelixCheck(() -> new Result(Result.Status.OK, ""), Map.of(), begun::add, nanos::get);
+
+        assertThat(check.complaint()).isEmpty();
+        nanos.set(TimeUnit.SECONDS.toNanos(30));
+
+        assertThat(check.complaint()).get().asString().contains("has not ended in 30 s");
+        assertThat(begun).hasSize(1);
+    }
+}

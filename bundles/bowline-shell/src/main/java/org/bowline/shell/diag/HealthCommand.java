@@ -1,0 +1,36 @@
+package org.bowline.shell.diag;
+
+import java.util.List;
+import org.apache.karaf.shell.api.action.Command;
+import org.apache.karaf.shell.api.action.Option;
+import org.apache.karaf.shell.api.action.lifecycle.Service;
+import org.bowline.api.monitoring.HealthChecks;
+import org.bowline.api.monitoring.HealthChecks.CheckResult;
+import org.bowline.shell.command.ColouredText;
+import org.bowline.shell.command.CommandOutput;
+import org.bowline.shell.command.ListingCommand;
+import org.bowline.shell.command.Table;
+
+/** {@code diag:health}: the health checks of this host, one by one. */
+@Service
+@Command(
+        scope = "diag",
+        name = "health",
+        description = "Runs the health checks of this host; exits with 9 if one fails.")
+public final class HealthCommand extends ListingCommand {
+    private static final Table<CheckResult> RESULTS = new Table<CheckResult>()
+            .column("check", CheckResult::name)
+            .column("tags", CheckResult::tags)
+            .column("healthy", result -> ColouredText.state(result.healthy(), result.healthy(), false))
+            .column("problem", result -> result.healthy() ? "" : CommandOutput.sentence(result.reason(), result.fix()));
+
+    @Option(name = "--tags", description = "Names or tags of checks, comma-separated; *,-clock leaves one out.")
+    String tags = "*";
+
+    @Override
+    protected int run(CommandOutput out) throws Exception {
+        List<CheckResult> results = service(HealthChecks.class).run(tags);
+        print(out, RESULTS, results, "There is no check.");
+        return results.stream().allMatch(CheckResult::healthy) ? OK : PARTLY;
+    }
+}
