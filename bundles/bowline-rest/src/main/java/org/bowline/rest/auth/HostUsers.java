@@ -1,5 +1,6 @@
 package org.bowline.rest.auth;
 
+import java.util.stream.Stream;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -17,6 +18,7 @@ final class HostUsers {
 
     private final StateFile file;
     private final StateFile passwordFile;
+    private final StateFile keptFile;
     private final Optional<User> inConfiguration;
     private volatile Optional<User> provisioned;
     private volatile List<User> stored;
@@ -24,6 +26,7 @@ final class HostUsers {
     HostUsers(Path directory, Optional<User> inConfiguration) throws IOException {
         this.file = new StateFile(directory.resolve("users.json"));
         this.passwordFile = new StateFile(directory.resolve("admin-password.json"));
+        this.keptFile = new StateFile(directory.resolve("kept-admins.json"));
         this.inConfiguration = inConfiguration;
         this.stored = file.readOrSetAside(bytes -> List.of(RestJson.mapper().readValue(bytes, User[].class)))
                 .orElse(List.of());
@@ -52,5 +55,18 @@ final class HostUsers {
         User admin = inConfiguration.orElseThrow();
         passwordFile.write(RestJson.bytes(new NewPassword(admin, hash)));
         provisioned = Optional.of(admin.withHash(hash));
+    }
+
+    /** Stores the admins of a former group among this host's users, and remembers that they came from there. */
+    void keep(List<User> admins) throws IOException {
+        keptFile.write(RestJson.bytes(admins));
+        store(Stream.concat(stored.stream(), admins.stream()).toList());
+    }
+
+    /** The stored users without those who were {@link #keep kept} and have not been changed here since. */
+    List<User> withoutKept() throws IOException {
+        List<User> kept = keptFile.readOrSetAside(bytes -> List.of(RestJson.mapper().readValue(bytes, User[].class)))
+                .orElse(List.of());
+        return stored.stream().filter(user -> !kept.contains(user)).toList();
     }
 }

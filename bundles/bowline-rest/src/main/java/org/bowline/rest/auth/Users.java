@@ -149,7 +149,7 @@ final class Users {
 
     /**
      * Takes over the users that the group has now. If this host has changed its group and would have no admin left, the
-     * admins of the former group become its own users.
+     * admins of the former group become its own users, until it joins a group that has admins.
      *
      * @return the names of these admins
      */
@@ -161,11 +161,22 @@ final class Users {
             kept = all().values().stream().filter(User::isAdmin).toList();
         }
         if (!kept.isEmpty()) {
-            own.store(Stream.concat(own.stored().stream(), kept.stream()).toList());
+            own.keep(kept);
         }
         shared.keep(next);
+        if (next.users().stream().anyMatch(User::isAdmin) && !next.group().equals(before.group())) {
+            dropKept(next.users());
+        }
         setup.needed(!any());
         return kept.stream().map(User::name).toList();
+    }
+
+    /** Else they would hide the group's users of their names, and outlive their removal from the group. */
+    private void dropKept(List<User> ofGroup) throws IOException {
+        List<User> rest = own.withoutKept();
+        if (!rest.equals(own.stored()) && hasAdmin(rest, ofGroup)) {
+            own.store(rest);
+        }
     }
 
     private void replace(String name, Actor actor, Function<User, Stream<User>> change) throws IOException {

@@ -152,6 +152,22 @@ class GroupUsersTest {
     }
 
     @Test
+    void anAdminWhoWasKeptDoesNotOutliveTheNextLink() throws IOException {
+        follower.link();
+        follower.follow();
+        follower.group.leave();
+        follower.follow();
+        leader.accounts.addUser("eve", "admin", true, PASSWORD, ROOT);
+        leader.accounts.removeUser("ann", ROOT);
+
+        follower.link();
+        follower.follow();
+
+        assertThat(follower.letsIn("ann")).isFalse();
+        assertThat(follower.letsIn("eve")).isTrue();
+    }
+
+    @Test
     void anUnlinkedHostWithAnAdminKeepsNobodyOfTheGroup() throws IOException {
         follower.accounts.addUser("eve", "admin", false, PASSWORD, ROOT);
         follower.link();
