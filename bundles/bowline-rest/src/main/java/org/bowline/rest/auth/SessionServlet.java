@@ -134,7 +134,7 @@ public final class SessionServlet extends ApiServlet {
             records.refusedAnonymous("session.refused", access.users.told(user), refused, source);
             throw refused;
         }
-        access.bySource.succeeded(source);
+        // The failures of the address stay: a viewer could else clear them between guesses at the admin's password.
         access.byUser.succeeded(user);
         access.addresses.add(user, source);
         return found.get();

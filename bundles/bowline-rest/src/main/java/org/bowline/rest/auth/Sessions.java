@@ -19,7 +19,7 @@ import org.bowline.api.rest.Accounts.SessionRow;
 final class Sessions {
     static final Duration IDLE = Duration.ofMinutes(15);
     static final Duration ABSOLUTE = Duration.ofHours(8);
-    private static final int MAX = 1000; // the oldest gives way
+    private static final int MAX = 50; // of one user, whose oldest gives way
     private static final int ID_LENGTH = 12;
 
     /** One browser that is signed in; {@code csrf} proves that a request comes from its page. */
@@ -63,9 +63,9 @@ final class Sessions {
      * @param source the IP address of the browser
      */
     synchronized Session begin(String secret, User user, String source) {
-        List<Session> open = open();
-        if (open.size() >= MAX) {
-            byHash.remove(open.get(0).key);
+        List<Session> own = open().stream().filter(session -> session.user.name().equals(user.name())).toList();
+        if (own.size() >= MAX) {
+            byHash.remove(own.get(0).key);
         }
         Session session = new Session(RandomSecrets.sha256(secret), user, source, nanos.getAsLong());
         byHash.put(session.key, session);
