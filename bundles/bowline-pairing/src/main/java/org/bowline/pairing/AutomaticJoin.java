@@ -1,5 +1,6 @@
 package org.bowline.pairing;
 
+import org.bowline.api.pairing.LinkParticipant;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -29,6 +30,9 @@ public final class AutomaticJoin {
     private static final Logger LOG = LoggerFactory.getLogger(AutomaticJoin.class);
     private static final Duration FIRST_PAUSE = Duration.ofSeconds(2);
     private static final Duration LONGEST_PAUSE = Duration.ofMinutes(2);
+    private static final Duration FOR_MODULES = Duration.ofMinutes(2);
+    private static final Duration WHILE_STARTING = Duration.ofMillis(500);
+    private static final List<String> BRINGING = List.of("content", "settings");
 
     private final TokenPairing pairing;
     private final PairingServices services;
@@ -37,6 +41,7 @@ public final class AutomaticJoin {
     private volatile List<Subscription> watches = List.of();
 
     // Used by the rounds alone.
+    private final long began;
     private final Backoff backoff;
     private int next; // index of the leader
 
@@ -45,6 +50,7 @@ public final class AutomaticJoin {
         this.pairing = pairing;
         this.services = pairing.services();
         this.facts = services.group().slice(PairingSliceValue.SLICE, PairingSliceValue.class);
+        this.began = services.nanos().getAsLong();
         this.backoff = new Backoff(services.nanos(), FIRST_PAUSE, LONGEST_PAUSE);
     }
 
@@ -79,10 +85,19 @@ public final class AutomaticJoin {
                     && facts.get(PairingSliceValue.joining(view.self())).isEmpty();
             return confirmed ? finish() : ReconcileLoop.IDLE;
         }
+        if (!mayBegin()) {
+            return WHILE_STARTING;
+        }
         if (backoff.isDue()) {
             tryNext(join.get());
         }
         return backoff.left();
+    }
+
+    /** A link brings this host's content and settings only if their modules run. One may be missing for good. */
+    private boolean mayBegin() {
+        List<String> running = pairing.participants.stream().map(LinkParticipant::module).toList();
+        return running.containsAll(BRINGING) || services.nanos().getAsLong() - began > FOR_MODULES.toNanos();
     }
 
     /** Also where a person was faster, and has linked this host or made it a leader. */

@@ -126,11 +126,17 @@ final class MemberAdmission {
             return false;
         }
         List<Change> changes = new ArrayList<>(List.of(facts.remove(joining)));
-        facts.all().keySet().stream()
-                .filter(key -> key.startsWith(PairingSliceValue.USE) && key.endsWith("/" + host))
-                .forEach(key -> changes.add(facts.remove(key)));
+        changes.addAll(endRetries(host));
         group.commit(new Commit(changes, List.of(linked(host, link)), Actor.SYSTEM));
         return true;
+    }
+
+    /** That host's next link by a join token costs a use again. */
+    private List<Change> endRetries(HostId host) {
+        return facts.all().keySet().stream()
+                .filter(key -> key.startsWith(PairingSliceValue.USE) && key.endsWith("/" + host))
+                .map(facts::remove)
+                .toList();
     }
 
     /** Whether it is a member by that link number, and not by a later link. */
@@ -167,10 +173,13 @@ final class MemberAdmission {
         if (link > 0 && !isLinked(host, link)) {
             return 0;
         }
-        List<Change> changes = List.of(
+        List<Change> changes = new ArrayList<>(List.of(
                 new Change.Expel(host, link),
                 facts.remove(PairingSliceValue.joining(host)),
-                facts.remove(MovedHost.moved(host)));
+                facts.remove(MovedHost.moved(host))));
+        if (!actor.via().equals(Actor.SYSTEM.via())) { // a person wants it out
+            changes.addAll(endRetries(host));
+        }
         return group.commit(new Commit(changes, List.of(linked(host, link), free), actor));
     }
 }

@@ -64,6 +64,19 @@ class JoinTokenTest extends TwoHosts {
     }
 
     @Test
+    void aHostThatNeverConfirmsStaysOutOnceItIsUnlinked() throws IOException {
+        JoinConfig join = create("rack", 1);
+        try (LinkClientChannel exchange = LinkClientChannel.dial(b.services(), token(join))) {
+            exchange.hello(false);
+            exchange.prove(Map.of());
+        }
+
+        a.pairing().unlink(b.id(), TestAgent.OPERATOR);
+
+        assertThat(why(link(b, join))).isEqualTo("It has no uses left");
+    }
+
+    @Test
     void aTokenOutlivesItsLeadersRestartButNotItsEnd() throws IOException {
         JoinConfig join = create("rack", 2);
         a.restart();
@@ -133,6 +146,9 @@ class JoinTokenTest extends TwoHosts {
                 "rack", join.secret(), List.of(off, join.leaders().get(0))));
         a.pairing().stopLeading(TestAgent.OPERATOR);
         AutomaticJoin automatic = new AutomaticJoin(b.pairing());
+        automatic.round();
+        assertThat(b.dialled).as("it waits for its content module").hasValue(0);
+        b.time.pass(121);
 
         assertThat(automatic.round()).isZero();
         assertThat(b.ended().reason()).map(Reason::refusal).contains(Refusal.LEADER_UNREACHABLE);
