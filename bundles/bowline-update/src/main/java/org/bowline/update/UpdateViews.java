@@ -228,7 +228,8 @@ final class UpdateViews {
                 FeatureSets.greatest(parts),
                 steps(now, Optional.of(release), first),
                 stays(manifest.wayBack()),
-                RolloutChecks.reason(() -> checks.requireOrder(now, release)));
+                RolloutChecks.reason(() -> checks.requireOrder(now, release))
+ .or(() -> RolloutChecks.reason(() -> checks.requireReachable(now, first))));
     }
 
     /** What removing a plug-in would do. */

@@ -70,6 +70,17 @@ class PluginRemovalTest {
     }
 
     @Test
+    void aRemovalThatFailsOnTheFirstHostEndsLikeAnyOtherRollout() throws Exception {
+        roll(new ReleaseBuilder("1.0.0", 1).module("acme-plugin", "1.0.0"));
+        follower.installer.gate(order -> "another plug-in needs it");
+
+        leader.updates().remove("acme-plugin", ADMIN);
+
+        soon(() -> assertThat(leader.rollout().state()).isEqualTo(RolloutView.State.ENDED));
+        assertThat(leader.installer.features()).contains("acme-plugin/1.0.0");
+    }
+
+    @Test
     void whatCannotBeTakenBackIsNotRemoved() throws Exception {
         roll(new ReleaseBuilder("1.0.0", 1).module("acme-plugin", "1.0.0").noWayBack());
 

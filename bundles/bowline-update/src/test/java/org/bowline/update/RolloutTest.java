@@ -74,6 +74,9 @@ class RolloutTest {
         leader.installer.sleep(true);
         Set<HostId> stranger = Set.of(new HostId("a".repeat(26)));
         Fleet.refused(Refusal.HOST_UNKNOWN, () -> leader.updates().start(release, 0, stranger, ADMIN));
+        fleet.board.reachable(all.get(2).identity.id(), false);
+        Fleet.refused(Refusal.PEER_UNREACHABLE, () -> leader.updates().start(release, 0, first, ADMIN));
+        fleet.board.reachable(all.get(2).identity.id(), true);
 
         assertThat(leader.updates().plan(release, first).steps())
                 .extracting(step -> step.name() + " " + step.wave())

@@ -66,8 +66,8 @@ public interface Updates {
     /**
      * The same with chosen hosts first.
      *
-     * @param first no other host begins before these are done; empty: Bowline chooses one
-     * @throws org.bowline.api.RefusedException also {@code HOST_UNKNOWN}
+     * @param first these go before all others; empty: Bowline chooses one
+     * @throws org.bowline.api.RefusedException also {@code HOST_UNKNOWN}, {@code PEER_UNREACHABLE}
      * @since 1.1
      */
     String start(Digest release, int maxFailures, Set<HostId> first, Actor actor) throws IOException;

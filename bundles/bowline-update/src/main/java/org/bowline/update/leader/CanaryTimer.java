@@ -25,7 +25,7 @@ final class CanaryTimer {
 
     /** Whether it was over when that rollout was looked at last; it stays over. */
     boolean over(Rollout run) {
-        return run.release() == null || over && name(run).equals(of);
+        return run.leadsBack() || over && name(run).equals(of);
     }
 
     /**

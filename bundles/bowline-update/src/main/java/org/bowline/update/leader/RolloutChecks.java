@@ -116,6 +116,14 @@ public final class RolloutChecks {
                 .map(lacking -> new Reason(Refusal.STORE_FULL, lacking)));
     }
 
+    /** That those hosts can go first: a rollout does not wait for a host that is away. */
+    public void requireReachable(ReleaseSlice.Snapshot now, Set<HostId> first) throws RefusedException {
+        RefusedException.throwIf(first.stream()
+                .filter(host -> !hosts.reachable(host))
+                .findFirst()
+                .map(host -> new Reason(Refusal.PEER_UNREACHABLE, now.view().name(host) + " cannot go first while it is away")));
+    }
+
     /** That each of those hosts is a member. */
     public static void requireMembers(ReleaseSlice.Snapshot now, Set<HostId> hosts) throws RefusedException {
         RefusedException.throwIf(hosts.stream()
@@ -198,7 +206,7 @@ public final class RolloutChecks {
     private static Optional<String> agentUnderWay(ReleaseSlice.Snapshot now) {
         return now.run()
                 .filter(run -> !run.over())
-                .map(run -> run.release() == null ? run.before() : run.set())
+                .map(run -> run.leadsBack() ? run.before() : run.set())
                 .flatMap(WantedReleases::agent);
     }
 
@@ -257,7 +265,7 @@ public final class RolloutChecks {
         if (!run.canGoBack()) {
             throw new RefusedException(
                     Refusal.NO_WAY_BACK,
-                    run.undoes() > 0
+                    run.leadsBack()
                             ? "What it led back from was never kept on all hosts: order that again"
                             : run.title() + " says that it cannot be taken back");
         }
@@ -274,7 +282,7 @@ public final class RolloutChecks {
      * have to go on first. After one that was paused, only what replaces it may.
      */
     boolean stuck(Rollout run) {
-        boolean paused = run.state() == State.PAUSED && run.release() != null;
+        boolean paused = run.state() == State.PAUSED && !run.leadsBack();
         return (run.state() == State.STOPPED || paused)
                 && !(run.canGoBack() && lacking(run.before()).equals(WantedReleases.NOTHING));
     }

@@ -77,6 +77,7 @@ public final class RolloutControl {
         ReleaseSlice.Snapshot now = slice.snapshot();
         checks.requireOrder(now, release);
         RolloutChecks.requireMembers(now, first);
+        checks.requireReachable(now, first);
         ReleaseManifest manifest = release.required();
         Optional<Entry<LastOrderedRelease>> line = slice.line(manifest.name());
         List<ExtraFeature> parts = FeatureSets.with(now.want().parts(), manifest, release.digest());
@@ -124,7 +125,7 @@ public final class RolloutControl {
 
     /** Whether a rollback no longer undoes it. */
     private static boolean isGone(Rollout run) {
-        return run.state() == State.ENDED || run.over() && run.undoes() > 0;
+        return run.state() == State.ENDED || run.over() && run.leadsBack();
     }
 
     /** Orders the way back from that rollout alone, and only while it goes on. */

@@ -94,8 +94,7 @@ final class RolloutTransitions {
         String why = failed.get(0).failure();
         boolean onlyTried =
                 run.lanes().stream().filter(HostRolloutValue::released).allMatch(HostRolloutValue::failed);
-        boolean leadsBack = run.release() == null;
-        return run.to(onlyTried && !leadsBack ? State.ENDED : State.STOPPED, why);
+        return run.to(onlyTried && !run.leadsBack() ? State.ENDED : State.STOPPED, why);
     }
 
     /** The first host, if it began and nobody has heard of it for long. */
@@ -112,7 +111,7 @@ final class RolloutTransitions {
 
     /** Whether it works on some host; what leads back worked before. */
     private static boolean proven(Rollout run) {
-        return run.release() == null || somewhereDone(run.lanes());
+        return run.leadsBack() || somewhereDone(run.lanes());
     }
 
     private static boolean somewhereDone(List<HostRolloutValue> lanes) {

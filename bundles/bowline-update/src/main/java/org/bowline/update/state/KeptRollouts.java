@@ -26,7 +26,7 @@ public record KeptRollouts(List<Rollout> rollouts) {
         if (run.state() != RolloutView.State.DONE) {
             return this;
         }
-        Stream<Rollout> next = run.undoes() == 0
+        Stream<Rollout> next = !run.leadsBack()
                 ? Stream.concat(Stream.of(run.with(List.of())), rollouts.stream())
                 : rollouts.stream().filter(older -> older.number() < run.undoes());
         return new KeptRollouts(next.limit(MOST).toList());

@@ -52,6 +52,11 @@ public record Rollout(
         return "removal of " + name;
     }
 
+    /** Whether it is a rollback: what it installs has worked before. */
+    public boolean leadsBack() {
+        return undoes > 0;
+    }
+
     /** Whether another one may begin. */
     public boolean over() {
         return state == State.DONE || state == State.ENDED;
@@ -66,7 +71,7 @@ public record Rollout(
      * Whether it is a way back that a host with that set need not take part in, since it never had what is taken back.
      */
     public boolean spares(WantedReleases has) {
-        return !over() && release == null && !before.equals(has);
+        return !over() && leadsBack() && !before.equals(has);
     }
 
     public Optional<HostRolloutValue> lane(HostId host) {
