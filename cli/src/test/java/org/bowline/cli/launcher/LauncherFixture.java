@@ -43,7 +43,7 @@ abstract class LauncherFixture {
             case "$*" in
             *-XshowSettings*) printf ' java.%s.version = 17\\n' vm specification >&2; exit 0 ;;
             esac
-            trap 'echo TERM >>"$FAKE/signals"; exit 143' TERM
+            trap 'echo TERM $(ls "$FAKE/base/data/releases" | grep -x restart) >>"$FAKE/signals"; exit 143' TERM
             until [ "$(cat "$FAKE/base/run/agent.pid" 2>/dev/null)" = $$ ]; do sleep 0.05 9>&-; done
             state=$(echo "$*" | sed 's/.*-Dkaraf.data=\\([^ ]*\\).*/\\1/')/cache/bundle19/data
             mkdir -p "$state" && echo '{}' >"$state/state.json" && echo '{}' >"$state/digraph.json"

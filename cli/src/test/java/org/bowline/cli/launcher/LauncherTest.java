@@ -33,6 +33,18 @@ class LauncherTest extends LauncherFixture {
     }
 
     @Test
+    void sigusr1RestartsTheAgentAndTellsItSo() throws Exception {
+        Process launcher = launch();
+        awaitStarts(1);
+
+        assertThat(exitCode(start(new ProcessBuilder("sh", "-c", "kill -USR1 " + launcher.pid())))).isZero();
+        awaitStarts(2);
+        end(launcher);
+
+        assertThat(lines("signals")).containsExactly("TERM restart", "TERM");
+    }
+
+    @Test
     void theCacheIsDeletedOnlyOnRequest() throws Exception {
         Path data = folder.resolve("base/data");
         runOnce();

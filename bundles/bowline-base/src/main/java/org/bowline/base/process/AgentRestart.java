@@ -4,16 +4,16 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Stream;
 
-/** Tells an agent that is being stopped from one that restarts as another release: only the first ends its programs. */
+/** Tells an agent that is being stopped from one that restarts: only the first ends its programs. */
 public final class AgentRestart {
     private AgentRestart() {}
 
     /**
-     * Whether the launcher starts another home as soon as the agent has ended, on trial or back from one.
+     * Whether the launcher starts the agent again as soon as it has ended: on trial, back from one, or on request.
      *
      * @param data the agent's folder
      */
     public static boolean isPending(Path data) {
-        return Stream.of("next", "unwell").anyMatch(file -> Files.exists(data.resolve("releases/" + file)));
+        return Stream.of("next", "unwell", "restart").anyMatch(file -> Files.exists(data.resolve("releases/" + file)));
     }
 }
