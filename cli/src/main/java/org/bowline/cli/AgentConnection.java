@@ -17,6 +17,7 @@ final class AgentConnection {
     static final char OUT = 'O';
     static final char ERROR = 'E';
     static final char READ = 'R';
+    static final char FILE = 'F';
     static final char EXIT = 'X';
 
     private final SocketChannel channel;

@@ -5,6 +5,7 @@ import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
@@ -57,6 +58,8 @@ final class AgentOutput {
                 error.write(bytes);
             } else if (type == AgentConnection.READ && input != null) {
                 input.ask();
+            } else if (type == AgentConnection.FILE && input != null) {
+                return input.replaceBy(new String(bytes, StandardCharsets.UTF_8));
             }
             return true;
         } catch (IOException e) {

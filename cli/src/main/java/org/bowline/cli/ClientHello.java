@@ -2,6 +2,7 @@ package org.bowline.cli;
 
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** What is said first to the agent, as JSON. */
@@ -27,6 +28,13 @@ final class ClientHello {
                 text(json.append(':'), value);
                 comma = ",";
             }
+        }
+        json.append("},\"files\":{");
+        comma = "";
+        for (Map.Entry<String, Long> file : NamedFiles.of(command).entrySet()) {
+            text(json.append(comma), file.getKey());
+            json.append(':').append(file.getValue());
+            comma = ",";
         }
         json.append("},\"command\":[");
         comma = "";

@@ -18,7 +18,7 @@ final class SingleCommand {
     /** Runs it; returns its exit code. */
     int run() throws IOException {
         wire.hello(ClientHello.of(terminal, columns(), 0, command));
-        StandardInput input = new StandardInput(wire);
+        StandardInput input = new StandardInput(wire, NamedFiles.of(command).keySet());
         Thread reader = new Thread(input, "bowline-input");
         reader.setDaemon(true);
         reader.start();

@@ -2,15 +2,36 @@ package org.bowline.cli;
 
 import java.io.FileDescriptor;
 import java.io.FileInputStream;
+import java.io.FileNotFoundException;
 import java.io.IOException;
+import java.util.Set;
 
 /** Sends standard input, a part each time the agent asks. */
 final class StandardInput implements Runnable {
     private final AgentConnection wire;
+    private final Set<String> files;
+    private volatile FileInputStream in = new FileInputStream(FileDescriptor.in);
     private int asked; // guarded by this
 
-    StandardInput(AgentConnection wire) {
+    /** @param files which the agent may ask for instead */
+    StandardInput(AgentConnection wire, Set<String> files) {
         this.wire = wire;
+        this.files = files;
+    }
+
+    /** Sends that file from now on; false, with the reason on standard error, if it does not. */
+    boolean replaceBy(String file) {
+        if (!files.contains(file)) {
+            System.err.println("bowline: the agent asked for a file that the command does not name");
+            return false;
+        }
+        try {
+            in = new FileInputStream(file);
+            return true;
+        } catch (FileNotFoundException e) {
+            System.err.println("bowline: " + e.getMessage());
+            return false;
+        }
     }
 
     /** One more part is wanted. */
@@ -24,7 +45,6 @@ final class StandardInput implements Runnable {
     @Override
     public void run() {
         byte[] bytes = new byte[64 << 10];
-        FileInputStream in = new FileInputStream(FileDescriptor.in);
         try {
             int count = 0;
             while (count >= 0) {

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.concurrent.Callable;
 import org.apache.karaf.shell.api.action.Argument;
 import org.apache.karaf.shell.api.action.Command;
 import org.apache.karaf.shell.api.action.Completion;
@@ -21,6 +22,7 @@ import org.bowline.api.content.ContentItem;
 import org.bowline.api.content.Digest;
 import org.bowline.api.content.Uploads;
 import org.bowline.shell.command.ByteSizeText;
+import org.bowline.shell.command.ClientFiles;
 import org.bowline.shell.command.CommandOutput;
 import org.bowline.shell.command.DetailCommand;
 import org.bowline.shell.command.ProgressBar;
@@ -29,7 +31,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * {@code content:add}: uploads a file of this machine, or all files of a folder. The agent itself reads them, so no
- * byte goes through the shell.
+ * byte goes through the shell. Only a file that the agent's user may not read is sent by the client.
  */
 @Service
 @Command(
@@ -58,9 +60,21 @@ public final class ContentAddCommand extends DetailCommand {
 
     @Override
     protected int run(CommandOutput out) throws Exception {
-        Path path = session().currentDir().resolve(required(words, "file")).normalize();
+        String word = required(words, "file");
+        Path path = session().currentDir().resolve(word).normalize();
         requireFormat();
-        return Files.isDirectory(path) ? addFolder(out, path) : addFile(out, path);
+        if (Files.isDirectory(path)) {
+            return addFolder(out, path);
+        }
+        if (Files.isRegularFile(path) && Files.isReadable(path)) {
+            return addFile(out, path, Files.size(path), () -> Files.newInputStream(path));
+        }
+        if (session().get(ClientFiles.VARIABLE) instanceof ClientFiles client
+                && client.sizes().containsKey(word)) {
+            return addFile(
+                    out, path, client.sizes().get(word), () -> client.open().apply(word));
+        }
+        throw FolderArchive.unreadable(path);
     }
 
     /** Each file becomes an item, named by the folder and its path in it. */
@@ -98,19 +112,15 @@ public final class ContentAddCommand extends DetailCommand {
         warn(out, size);
     }
 
-    private int addFile(CommandOutput out, Path path) throws Exception {
-        if (!Files.isRegularFile(path) || !Files.isReadable(path)) {
-            throw new UsageException("The agent cannot read a file " + path + ".");
-        }
+    private int addFile(CommandOutput out, Path path, long size, Callable<InputStream> open) throws Exception {
         String called = name == null ? path.getFileName().toString() : name;
-        long size = Files.size(path);
         Uploads.Announced file = new Uploads.Announced(called, OptionalLong.of(size), expected());
         if (dry) {
             check(out, called, size);
             out.line("%s would be added as %s.", ByteSizeText.text(size), called);
             return OK;
         }
-        CatalogItem item = upload(out, service(Uploads.class), path, file);
+        CatalogItem item = upload(out, service(Uploads.class), open, file);
         print(
                 out,
                 ContentItem.of(item),
@@ -128,12 +138,12 @@ public final class ContentAddCommand extends DetailCommand {
         }
     }
 
-    private CatalogItem upload(CommandOutput out, Uploads uploads, Path path, Uploads.Announced file)
-            throws IOException {
+    private CatalogItem upload(CommandOutput out, Uploads uploads, Callable<InputStream> open, Uploads.Announced file)
+            throws Exception {
         long size = file.length().orElseThrow();
         ProgressBar progress = new ProgressBar(out);
         Uploads.Taken taken;
-        try (InputStream bytes = new ProgressInput(Files.newInputStream(path), file.name(), size, progress)) {
+        try (InputStream bytes = new ProgressInput(open.call(), file.name(), size, progress)) {
             taken = uploads.take(file, 0, bytes, out.actor());
         } finally {
             progress.end();

@@ -33,11 +33,17 @@ record FolderArchive(List<Member> members) {
         List<Member> members = new ArrayList<>();
         for (Path file : files(folder)) {
             if (!Files.isRegularFile(file) || !Files.isReadable(file)) {
-                throw new UsageException("The agent cannot read a file " + file + ".");
+                throw unreadable(file);
             }
             members.add(new Member(file, name + "/" + folder.relativize(file), Files.size(file)));
         }
         return new FolderArchive(members);
+    }
+
+    /** Says whose rights count: they are not those of who typed the command. */
+    static UsageException unreadable(Path file) {
+        return new UsageException("The agent cannot read a file " + file + ". If it exists, put it where the user "
+                + System.getProperty("user.name") + " may read it.");
     }
 
     private static List<Path> files(Path folder) throws IOException, UsageException {

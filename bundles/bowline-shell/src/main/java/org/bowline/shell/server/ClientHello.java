@@ -25,6 +25,7 @@ import org.jspecify.annotations.Nullable;
  * @param output whether its standard output is a terminal
  * @param cwd its working directory: relative file names are meant from there
  * @param env the few variables that matter to output
+ * @param files the size of each file that the command names and the client can send
  * @param command one command with its arguments, or one element that is a whole line; empty to open a session
  */
 record ClientHello(
@@ -35,6 +36,7 @@ record ClientHello(
         boolean output,
         String cwd,
         Map<String, String> env,
+        Map<String, Long> files,
         List<String> command) {
 
     ClientHello(
@@ -45,6 +47,7 @@ record ClientHello(
             boolean output,
             @Nullable String cwd,
             @Nullable Map<String, String> env,
+            @Nullable Map<String, Long> files,
             @Nullable List<String> command) {
         this.term = term == null || !term.matches("[A-Za-z0-9+._-]{1,64}") ? "dumb" : term;
         this.columns = within(columns, 80);
@@ -53,6 +56,7 @@ record ClientHello(
         this.output = output;
         this.cwd = Objects.requireNonNullElse(cwd, "/");
         this.env = env == null ? Map.of() : Map.copyOf(env);
+        this.files = files == null ? Map.of() : Map.copyOf(files);
         this.command = command == null ? List.of() : List.copyOf(command);
     }
 

@@ -1,8 +1,6 @@
 package org.bowline.shell.server;
 
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import org.apache.karaf.shell.api.console.Session;
 import org.bowline.shell.command.CommandOutput;
 
@@ -26,10 +24,8 @@ interface ClientSession {
 
     /** Tells a new session of the client. */
     static void introduce(Session session, ClientHello hello) {
-        Path directory = hello.directory();
-        if (Files.isDirectory(directory)) {
-            session.currentDir(directory);
-        }
+        // Also if the agent may not enter it: a relative name must never mean a file in the agent's own folder.
+        session.currentDir(hello.directory());
         session.put(CommandOutput.COLOURS, hello.colours());
         session.put(CommandOutput.TERMINAL, hello.output());
         session.put(CommandOutput.ASKS, hello.input());

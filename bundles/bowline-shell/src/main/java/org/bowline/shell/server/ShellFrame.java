@@ -35,6 +35,9 @@ record ShellFrame(char type, byte[] bytes) {
      */
     static final char READ = 'R';
 
+    /** From the server: answer {@link #READ} from now on with this file, which the hello has offered. */
+    static final char FILE = 'F';
+
     /** From the server, last: the exit code, four bytes. */
     static final char EXIT = 'X';
 

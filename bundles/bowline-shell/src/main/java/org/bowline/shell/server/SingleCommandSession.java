@@ -10,6 +10,7 @@ import org.apache.felix.service.command.Job;
 import org.apache.karaf.shell.api.console.Session;
 import org.apache.karaf.shell.api.console.SessionFactory;
 import org.bowline.api.ConditionWait;
+import org.bowline.shell.command.ClientFiles;
 import org.bowline.shell.command.CommandOutput;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -47,6 +48,7 @@ final class SingleCommandSession implements ClientSession {
         shell.setJobListener(this::changed);
         ClientSession.introduce(session, hello);
         session.put(CommandOutput.BINARY, binary);
+        session.put(ClientFiles.VARIABLE, new ClientFiles(hello.files(), in::ofFile));
     }
 
     @Override

@@ -1,0 +1,16 @@
+package org.bowline.shell.command;
+
+import java.io.InputStream;
+import java.util.Map;
+import java.util.function.Function;
+
+/**
+ * Files that the client of a single command offers to send, in case the agent's user may not read them.
+ *
+ * @param sizes in bytes, by the word of the command that names the file
+ * @param open takes such a word; the bytes come in place of standard input, so a command can read only one file
+ */
+public record ClientFiles(Map<String, Long> sizes, Function<String, InputStream> open) {
+    /** The session variable that holds it. */
+    public static final String VARIABLE = "bowline.files";
+}
