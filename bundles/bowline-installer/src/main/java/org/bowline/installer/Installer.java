@@ -133,6 +133,9 @@ public final class Installer implements Runnable {
                 if (!activity.isIdle() || !machine.rests() || round % IDLE_ROUNDS == 0) {
                     problems.set(machine.updates(), machine.updates() ? "" : retryFailed());
                 }
+                if (machine.rests()) {
+                    problems.started();
+                }
                 jvm.endWithoutLauncher();
                 if (!machine.rests() || !trouble.isEmpty() || problems.any()) {
                     activity.touch();

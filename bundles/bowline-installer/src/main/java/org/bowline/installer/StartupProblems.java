@@ -29,6 +29,7 @@ final class StartupProblems {
     private final Path base;
     private final Path file;
     private String written = "";
+    private boolean started;
     private volatile Map<String, String> now = Map.of();
 
     /**
@@ -60,6 +61,18 @@ final class StartupProblems {
         now = Map.of("updating", Boolean.toString(updating), "trouble", trouble);
         if (!trouble.equals(written)) {
             write(trouble);
+        }
+    }
+
+    /** Tells scripts by the file {@code run/started} that all bundles have started. The launcher deletes it. */
+    void started() {
+        if (!started) {
+            started = true;
+            try {
+                Files.writeString(base.resolve("run/started"), "");
+            } catch (IOException e) {
+                LOG.debug("Scripts do not learn of the start: the disk may be full", e);
+            }
         }
     }
 

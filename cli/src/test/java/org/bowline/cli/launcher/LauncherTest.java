@@ -37,7 +37,8 @@ class LauncherTest extends LauncherFixture {
         Process launcher = launch();
         awaitStarts(1);
 
-        assertThat(exitCode(start(new ProcessBuilder("sh", "-c", "kill -USR1 " + launcher.pid())))).isZero();
+        assertThat(exitCode(start(new ProcessBuilder("sh", "-c", "kill -USR1 " + launcher.pid()))))
+                .isZero();
         awaitStarts(2);
         end(launcher);
 
