@@ -43,6 +43,8 @@
     <version.bouncycastle>1.87</version.bouncycastle>
     <version.ratis>3.3.0</version.ratis>
     <version.ratis.thirdparty>1.1.0</version.ratis.thirdparty>
+    <!-- What ratis-thirdparty contains, for the SBOM: shaded.protobuf.version in its parent pom. -->
+    <version.ratis.protobuf>3.25.9</version.ratis.protobuf>
     <version.jetty>12.0.40</version.jetty>
     <version.felix.healthcheck>2.0.4</version.felix.healthcheck>
     <version.felix.http.jetty12>1.1.8</version.felix.http.jetty12>
@@ -412,6 +414,11 @@ Import-Package: org.jspecify.annotations;resolution:=optional,*
           <groupId>org.apache.karaf.tooling</groupId>
           <artifactId>karaf-maven-plugin</artifactId>
           <version>${version.karaf}</version>
+        </plugin>
+        <plugin>
+          <groupId>org.vafer</groupId>
+          <artifactId>jdeb</artifactId>
+          <version>1.14</version>
         </plugin>
         <plugin>
           <groupId>org.codehaus.mojo</groupId>

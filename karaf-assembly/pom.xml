@@ -99,6 +99,7 @@
                 <delete includeemptydirs="true">
                   <fileset dir="${home}" includes="deploy/**,data/**,instances/**,lib/endorsed/**,lib/ext/**,lib/README,lib/boot/README,lib/boot/org.apache.karaf.specs.activator-*.jar" />
                   <fileset dir="${home}/bin" />
+                  <fileset dir="${home}/system" includes="org/eclipse/platform/**,org/ops4j/pax/logging/pax-logging-logback/**" />
                   <fileset dir="${home}/etc" includes="bowline.yaml,org.apache.karaf.kar.cfg,org.apache.felix.fileinstall-deploy.cfg,equinox-debug.properties,all.policy,keys.properties,org.apache.karaf.features.repos.cfg,jmx.acl.*.cfg" />
                 </delete>
                 <mkdir dir="${home}/lib/bowline" />
@@ -113,7 +114,125 @@
               </target>
             </configuration>
           </execution>
+          <execution>
+            <id>generate-files</id>
+            <phase>prepare-package</phase>
+            <goals>
+              <goal>run</goal>
+            </goals>
+            <configuration>
+              <target>
+                <property name="tools" value="${project.build.directory}/tools" />
+                <mkdir dir="${tools}" />
+                <javac srcdir="src/build/java" destdir="${tools}" includeantruntime="false" encoding="UTF-8" debug="true" />
+                <copy todir="${project.build.directory}/licenses" overwrite="true" encoding="UTF-8">
+                  <fileset dir="src/main/licenses" />
+                  <filterchain>
+                    <expandproperties />
+                  </filterchain>
+                </copy>
+                <java classname="org.bowline.assembly.GeneratedFiles" classpath="${tools}" fork="true" failonerror="true">
+                  <jvmarg value="-XX:+UseSerialGC" />
+                  <arg file="${basedir}" />
+                  <arg value="${project.version}" />
+                  <arg value="${project.build.outputTimestamp}" />
+                </java>
+              </target>
+            </configuration>
+          </execution>
         </executions>
+      </plugin>
+      <plugin>
+        <groupId>com.diffplug.spotless</groupId>
+        <artifactId>spotless-maven-plugin</artifactId>
+        <configuration>
+          <java>
+            <includes>
+              <include>src/build/java/**/*.java</include>
+            </includes>
+          </java>
+        </configuration>
+      </plugin>
+      <plugin>
+        <groupId>org.vafer</groupId>
+        <artifactId>jdeb</artifactId>
+        <executions>
+          <execution>
+            <phase>package</phase>
+            <goals>
+              <goal>jdeb</goal>
+            </goals>
+          </execution>
+        </executions>
+        <configuration>
+          <deb>${project.build.directory}/bowline_${project.version}_all.deb</deb>
+          <controlDir>${basedir}/src/main/deb/control</controlDir>
+          <attach>false</attach>
+          <dataSet>
+            <data>
+              <type>directory</type>
+              <src>${project.build.directory}/assembly</src>
+              <excludes>bin/**,docs/**,*.md,LICENSE</excludes>
+              <mapper>
+                <type>perm</type>
+                <prefix>/usr/share/bowline</prefix>
+                <filemode>644</filemode>
+                <dirmode>755</dirmode>
+              </mapper>
+            </data>
+            <data>
+              <type>directory</type>
+              <src>${project.build.directory}/assembly</src>
+              <includes>bin/*</includes>
+              <mapper>
+                <type>perm</type>
+                <prefix>/usr/share/bowline</prefix>
+                <filemode>755</filemode>
+                <dirmode>755</dirmode>
+              </mapper>
+            </data>
+            <data>
+              <type>directory</type>
+              <src>${project.build.directory}/assembly</src>
+              <includes>docs/**,*.md</includes>
+              <mapper>
+                <type>perm</type>
+                <prefix>/usr/share/doc/bowline</prefix>
+                <filemode>644</filemode>
+                <dirmode>755</dirmode>
+              </mapper>
+            </data>
+            <data>
+              <type>directory</type>
+              <src>${project.build.directory}/deb</src>
+              <mapper>
+                <type>perm</type>
+                <filemode>644</filemode>
+                <dirmode>755</dirmode>
+              </mapper>
+            </data>
+            <data>
+              <type>directory</type>
+              <src>${basedir}/src/main/deb/root</src>
+              <excludes>usr/bin/*,**/setup-hint</excludes>
+              <mapper>
+                <type>perm</type>
+                <filemode>644</filemode>
+                <dirmode>755</dirmode>
+              </mapper>
+            </data>
+            <data>
+              <type>directory</type>
+              <src>${basedir}/src/main/deb/root</src>
+              <includes>usr/bin/*,**/setup-hint</includes>
+              <mapper>
+                <type>perm</type>
+                <filemode>755</filemode>
+                <dirmode>755</dirmode>
+              </mapper>
+            </data>
+          </dataSet>
+        </configuration>
       </plugin>
     </plugins>
   </build>

@@ -45,6 +45,11 @@ public final class ProductCopy {
         return copy;
     }
 
+    /** For scripts; takes the arguments of {@link #of}. */
+    public static void main(String[] args) throws IOException {
+        of(Path.of(args[0]), Path.of(args[1]), args[2]);
+    }
+
     public Path home() {
         return home;
     }

@@ -1,0 +1,25 @@
+# Completes commands and options of bowline(1). It does not ask the agent, since "sudo bowline" is completed without root.
+
+_bowline() {
+    local cur prev words cword command= choices i
+    _init_completion -n : || return
+    local -A options=(
+@options@
+        [keygen]=--help [bundle]=--help [sign]=--help [show]=--help
+    )
+    [[ $prev != --base ]] || { _filedir -d; return; }
+    for ((i = 1; i < cword; i++)); do
+        [[ ${words[i]} == -* || ${words[i - 1]} == --base ]] || { command=${words[i]}; break; }
+    done
+    if [[ -z $command ]]; then
+        choices="${!options[*]} help --base --help --version"
+    elif [[ $cur == -* ]]; then
+        choices=${options[$command]-}
+    else
+        _filedir
+        return
+    fi
+    mapfile -t COMPREPLY < <(compgen -W "$choices" -- "$cur")
+    __ltrim_colon_completions "$cur"
+}
+complete -F _bowline bowline
