@@ -43,6 +43,12 @@ record CommandOutcome(int code, String message) {
                 || thrown instanceof ClientGoneException) {
             return new CommandOutcome(INTERRUPTED, "");
         }
+        if (thrown instanceof IllegalArgumentException
+                && String.valueOf(thrown.getMessage()).startsWith("Cannot coerce ")) {
+            // how gogo says that a command which is a plain method got the wrong arguments
+            return new CommandOutcome(
+                    USAGE, TerminalSanitizer.text("The command takes other arguments: " + thrown.getMessage()));
+        }
         Throwable cause = thrown.getCause();
         if (cause != null && (thrown instanceof InvocationTargetException || thrown instanceof EOFException)) {
             return of(cause); // as gogo wraps what its built-in commands and its parser throw

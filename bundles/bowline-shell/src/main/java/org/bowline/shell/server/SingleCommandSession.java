@@ -4,6 +4,8 @@ import java.io.OutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.List;
+import java.util.regex.Pattern;
 import org.apache.felix.service.command.CommandSession;
 import org.apache.felix.service.command.Converter;
 import org.apache.felix.service.command.Job;
@@ -21,6 +23,13 @@ final class SingleCommandSession implements ClientSession {
 
     /** Karaf registers a bundle's commands by itself, some of them after the socket has opened. */
     private static final Duration BEGINNING = Duration.ofSeconds(10);
+
+    /** Karaf's commands that throw if the session has no terminal. */
+    private static final Pattern NEED_TERMINAL =
+            Pattern.compile("(shell:)?(clear|complete|history|keymap|less|ls|more|setopt|tmux|ttop|unsetopt|widget)");
+
+    /** Karaf's {@code help} says nothing about a command if the session has no terminal. */
+    private static final Pattern HELP_OF_COMMAND = Pattern.compile("^help ([a-z]+:[a-z-]+)$");
 
     private final LocalClient client;
     private final ClientHello hello;
@@ -55,8 +64,15 @@ final class SingleCommandSession implements ClientSession {
     public int run() {
         try {
             awaitCommands();
-            client.recordRun(hello.commandNames(session.getRegistry()));
-            CommandOutcome outcome = execute();
+            List<String> names = hello.commandNames(session.getRegistry());
+            client.recordRun(names);
+            CommandOutcome outcome = names.stream()
+                    .filter(NEED_TERMINAL.asMatchPredicate())
+                    .findFirst()
+                    .map(name -> new CommandOutcome(
+                            CommandOutcome.USAGE,
+                            name + " needs a terminal.\nOpen the shell with bin/bowline, and run it there."))
+                    .orElseGet(this::execute);
             if (!outcome.message().isEmpty()) {
                 error.println(outcome.message());
             }
@@ -102,7 +118,7 @@ final class SingleCommandSession implements ClientSession {
 
     private CommandOutcome execute() {
         try {
-            Object result = shell.execute(hello.line());
+            Object result = shell.execute(HELP_OF_COMMAND.matcher(hello.line()).replaceFirst("$1 --help"));
             if (result != null && !(result instanceof Integer)) {
                 out.println(shell.format(result, Converter.INSPECT));
             }
