@@ -397,6 +397,8 @@ Bundle-License: Apache-2.0
 -exportcontents: org.bowline.api.*
 -conditionalpackage: org.bowline.base.*
 Import-Package: org.jspecify.annotations;resolution:=optional,*
+# Declarative Services decide which components can work, not the resolver.
+-dsannotations-options: norequirements
 -noextraheaders: true
 -reproducible: true
 -contract: *

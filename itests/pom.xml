@@ -366,6 +366,55 @@
         <tests.at.once>3</tests.at.once>
         <tests.run>**/*SlowIT.java</tests.run>
       </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <artifactId>maven-dependency-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>copy-stock-karaf</id>
+                <phase>pre-integration-test</phase>
+                <goals>
+                  <goal>copy</goal>
+                </goals>
+                <configuration>
+                  <artifact>org.apache.karaf:apache-karaf:${version.karaf}:tar.gz</artifact>
+                  <outputDirectory>${project.build.directory}</outputDirectory>
+                  <stripVersion>true</stripVersion>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>org.apache.karaf.tooling</groupId>
+            <artifactId>karaf-maven-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>verify-on-stock-karaf</id>
+                <phase>pre-integration-test</phase>
+                <goals>
+                  <goal>verify</goal>
+                </goals>
+                <configuration>
+                  <descriptors>
+                    <descriptor>mvn:org.apache.karaf.features/framework/${version.karaf}/xml/features</descriptor>
+                    <descriptor>mvn:org.apache.karaf.features/standard/${version.karaf}/xml/features</descriptor>
+                    <descriptor>file:${bowline.home}/system/org/bowline/bowline-features/${project.version}/bowline-features-${project.version}-features.xml</descriptor>
+                  </descriptors>
+                  <configuration>file:${bowline.home}/etc/config.properties</configuration>
+                  <javase>17</javase>
+                  <framework>
+                    <feature>framework</feature>
+                  </framework>
+                  <features>
+                    <feature>bowline</feature>
+                  </features>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
     </profile>
     <profile>
       <!-- On demand: tests with many agents, or of many minutes. -->

@@ -2,6 +2,30 @@
 <!-- One feature for each bundle that can be swapped; libraries stand in features of their own. -->
 <features name="bowline" xmlns="http://karaf.apache.org/xmlns/features/v1.6.0">
 
+  <!-- For a Karaf of your own. It lacks the installer and bowline-update, since releases need Bowline's launcher. -->
+  <feature name="bowline" version="${project.version}" description="The Bowline agent, without releases of its own code">
+    <feature>scr</feature>
+    <feature>shell</feature>
+    <feature version="${project.version}">bowline-api</feature>
+    <feature version="${project.version}">bowline-identity</feature>
+    <feature version="${project.version}">bowline-transport-tls</feature>
+    <feature version="${project.version}">bowline-transport-ssh</feature>
+    <feature version="${project.version}">bowline-peers</feature>
+    <feature version="${project.version}">bowline-group</feature>
+    <feature version="${project.version}">bowline-audit</feature>
+    <feature version="${project.version}">bowline-pairing</feature>
+    <feature version="${project.version}">bowline-content</feature>
+    <feature version="${project.version}">bowline-settings</feature>
+    <feature version="${project.version}">bowline-cluster</feature>
+    <feature version="${project.version}">bowline-driver-process</feature>
+    <feature version="${project.version}">bowline-driver-container</feature>
+    <feature version="${project.version}">bowline-monitoring</feature>
+    <feature version="${project.version}">bowline-rest</feature>
+    <feature version="${project.version}">bowline-local-ui</feature>
+    <feature version="${project.version}">bowline-shell</feature>
+    <feature version="${project.version}">bowline-registry</feature>
+  </feature>
+
   <feature name="bowline-json" version="${version.jackson}" description="Jackson">
     <bundle dependency="true">mvn:com.fasterxml.jackson.core/jackson-annotations/${version.jackson.annotations}</bundle>
     <bundle dependency="true">mvn:com.fasterxml.jackson.core/jackson-core/${version.jackson}</bundle>

@@ -1,6 +1,9 @@
 package org.bowline.identity;
 
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import org.osgi.framework.BundleContext;
 
 /**
@@ -12,20 +15,28 @@ import org.osgi.framework.BundleContext;
  */
 public record AgentFolders(Path base, Path etc, Path data) {
     /**
-     * Reads {@code bowline.base}, {@code bowline.etc} and {@code bowline.data}.
+     * Reads {@code bowline.base}, {@code bowline.etc} and {@code bowline.data}. A Karaf without the launcher has none
+     * of them: there the base is the folder {@code bowline} in Karaf's own.
      *
-     * @throws IllegalStateException if one is missing
+     * @throws IOException if the folder for the state cannot be made
      */
-    public static AgentFolders of(BundleContext context) {
-        return new AgentFolders(
-                property(context, "bowline.base"), property(context, "bowline.etc"), property(context, "bowline.data"));
+    public static AgentFolders of(BundleContext context) throws IOException {
+        Path base = property(
+                context,
+                "bowline.base",
+                property(context, "karaf.base", Path.of("")).resolve("bowline"));
+        Path data = property(context, "bowline.data", base.resolve("data"));
+        if (!Files.isDirectory(data)) {
+            Files.createDirectories(data);
+            Files.setPosixFilePermissions(data, PosixFilePermissions.fromString("rwx------"));
+        }
+        return new AgentFolders(base, property(context, "bowline.etc", base.resolve("etc")), data);
     }
 
-    private static Path property(BundleContext context, String name) {
+    private static Path property(BundleContext context, String name, Path otherwise) {
         String value = context.getProperty(name);
-        if (value == null || value.isBlank()) {
-            throw new IllegalStateException("system property " + name + " is not set; start the agent by its launcher");
-        }
-        return Path.of(value).toAbsolutePath().normalize();
+        return (value == null || value.isBlank() ? otherwise : Path.of(value))
+                .toAbsolutePath()
+                .normalize();
     }
 }

@@ -99,6 +99,7 @@ public final class SettingsReconciler {
 
     /** The configuration of the log is a file of the product, read at every start, so the level is set again. */
     private void setLogLevel(String level) throws IOException {
+        configurations.amend("org.ops4j.pax.logging", "log4j2.logger.bowline.name", "org.bowline"); // for a stock Karaf
         configurations.amend("org.ops4j.pax.logging", "log4j2.logger.bowline.level", level.toUpperCase(Locale.ROOT));
     }
 

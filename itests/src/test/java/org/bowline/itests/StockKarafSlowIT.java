@@ -1,0 +1,106 @@
+package org.bowline.itests;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import java.io.IOException;
+import java.lang.ProcessBuilder.Redirect;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** The feature {@code bowline} in Apache Karaf as it is downloaded, installed the way that the documents say. */
+class StockKarafSlowIT {
+    @Test
+    void theFeatureMakesKarafAHostOfAGroup() throws Exception {
+        Path karaf = unpackKaraf();
+        Agent guest = new Agent(TestAgents.home(), karaf.resolve("bowline"), TestAgents.agent("karaf"));
+        Process process = start(karaf);
+        try (Site site = TestAgents.started("stock-leader", "alpha")) {
+            await("Bowline in " + karaf)
+                    .atMost(Duration.ofMinutes(5))
+                    .ignoreExceptions()
+                    .until(() -> guest.rest().get("/hosts").path("ready").asBoolean());
+            Agent leader = site.agents().get(0);
+            String digest = leader.rest()
+                    .upload(Files.writeString(karaf.resolve("note"), "hello"), "note")
+                    .path("digest")
+                    .asText();
+
+            Shell.Outcome joined = Shell.run(guest, Site.token(leader), "link:join", "-y");
+
+            assertThat(joined.exitCode()).as(joined.errors()).isZero();
+            await().atMost(Duration.ofMinutes(2))
+                    .ignoreExceptions()
+                    .untilAsserted(
+                            () -> assertThat(Site.digestOf(guest, digest)).isEqualTo(digest));
+            await().atMost(Duration.ofMinutes(1))
+                    .untilAsserted(() -> assertThat(leader.rest().get("/hosts").findValues("health"))
+                            .hasSize(2)
+                            .allMatch(health -> health.path("state").asText().equals("healthy")));
+            assertThat(karaf.resolve("bowline/data/identity/host.key")).exists();
+            assertThat(karaf.resolve("console.log")).content().doesNotContain("Exception");
+            assertThat(Shell.run(guest, "", "update:status").errors())
+                    .isNotEmpty()
+                    .doesNotContain("Exception");
+            assertKarafsCommandsDoNotThrow(leader);
+        } finally {
+            process.descendants().forEach(ProcessHandle::destroyForcibly);
+            process.destroyForcibly().waitFor();
+        }
+    }
+
+    /** In the packed agent, and without a terminal, as a script runs them. */
+    private static void assertKarafsCommandsDoNotThrow(Agent agent) throws IOException, InterruptedException {
+        assertThat(Shell.run(agent, "", "help").output()).contains("link:hosts", "bundle:list");
+        assertThat(Shell.run(agent, "", "help", "link:hosts").output()).contains("--columns");
+        for (String command : List.of("ls", "history", "scr:info")) {
+            Shell.Outcome refused = Shell.run(agent, "", command);
+            assertThat(refused.exitCode()).as(command).isEqualTo(2);
+            assertThat(refused.errors()).doesNotContain("Exception");
+        }
+    }
+
+    /** Other tests run beside it, so it gets free ports. Its only repository is that of the packed product. */
+    private static Path unpackKaraf() throws IOException {
+        Path karaf = TestAgents.fresh("karaf");
+        ExternalProgram.run(
+                "tar", "-xzf", "target/apache-karaf.tar.gz", "--strip-components=1", "-C", karaf.toString());
+        String host = "127.0.0.1";
+        append(karaf, "org.apache.karaf.shell.cfg", "sshPort = " + Ports.free(host));
+        append(karaf, "org.apache.karaf.management.cfg", "rmiRegistryPort = " + Ports.free(host));
+        append(karaf, "org.apache.karaf.management.cfg", "rmiServerPort = " + Ports.free(host));
+        append(
+                karaf,
+                "org.ops4j.pax.url.mvn.cfg",
+                "org.ops4j.pax.url.mvn.localRepository = " + karaf.resolve("repository"));
+        append(
+                karaf,
+                "org.ops4j.pax.url.mvn.cfg",
+                "org.ops4j.pax.url.mvn.repositories = file:" + TestAgents.home().resolve("system") + "@id=bowline");
+        append(karaf, "custom.properties", "org.apache.felix.http.enable = false");
+        return karaf;
+    }
+
+    private static void append(Path karaf, String file, String line) throws IOException {
+        Files.writeString(karaf.resolve("etc").resolve(file), "\n" + line + "\n", StandardOpenOption.APPEND);
+    }
+
+    /** Types the two commands into its console, which stays open. */
+    private static Process start(Path karaf) throws IOException {
+        ProcessBuilder builder = new ProcessBuilder(karaf.resolve("bin/karaf").toString());
+        builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
+        builder.environment().put("EXTRA_JAVA_OPTS", "-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xmx384m");
+        Process process = builder.redirectErrorStream(true)
+                .redirectOutput(Redirect.to(karaf.resolve("console.log").toFile()))
+                .start();
+        process.outputWriter()
+                .append("feature:repo-add mvn:org.bowline/bowline-features/" + TestAgents.product()
+                        + "/xml/features\nfeature:install bowline\n")
+                .flush();
+        return process;
+    }
+}
