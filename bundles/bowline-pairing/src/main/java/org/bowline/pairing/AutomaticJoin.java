@@ -1,6 +1,5 @@
 package org.bowline.pairing;
 
-import org.bowline.api.pairing.LinkParticipant;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -11,6 +10,7 @@ import org.bowline.api.Subscription;
 import org.bowline.api.group.GroupView;
 import org.bowline.api.group.Slice;
 import org.bowline.api.identity.JoinConfig;
+import org.bowline.api.pairing.LinkParticipant;
 import org.bowline.base.thread.Backoff;
 import org.bowline.base.thread.ReconcileLoop;
 import org.osgi.service.component.annotations.Activate;
@@ -96,7 +96,8 @@ public final class AutomaticJoin {
 
     /** A link brings this host's content and settings only if their modules run. One may be missing for good. */
     private boolean mayBegin() {
-        List<String> running = pairing.participants.stream().map(LinkParticipant::module).toList();
+        List<String> running =
+                pairing.participants.stream().map(LinkParticipant::module).toList();
         return running.containsAll(BRINGING) || services.nanos().getAsLong() - began > FOR_MODULES.toNanos();
     }
 

@@ -229,7 +229,7 @@ final class UpdateViews {
                 steps(now, Optional.of(release), first),
                 stays(manifest.wayBack()),
                 RolloutChecks.reason(() -> checks.requireOrder(now, release))
- .or(() -> RolloutChecks.reason(() -> checks.requireReachable(now, first))));
+                        .or(() -> RolloutChecks.reason(() -> checks.requireReachable(now, first))));
     }
 
     /** What removing a plug-in would do. */

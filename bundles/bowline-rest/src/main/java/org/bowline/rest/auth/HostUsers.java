@@ -1,10 +1,10 @@
 package org.bowline.rest.auth;
 
-import java.util.stream.Stream;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.bowline.base.file.StateFile;
 import org.bowline.rest.http.RestJson;
 
@@ -65,7 +65,8 @@ final class HostUsers {
 
     /** The stored users without those who were {@link #keep kept} and have not been changed here since. */
     List<User> withoutKept() throws IOException {
-        List<User> kept = keptFile.readOrSetAside(bytes -> List.of(RestJson.mapper().readValue(bytes, User[].class)))
+        List<User> kept = keptFile.readOrSetAside(
+                        bytes -> List.of(RestJson.mapper().readValue(bytes, User[].class)))
                 .orElse(List.of());
         return stored.stream().filter(user -> !kept.contains(user)).toList();
     }

@@ -63,7 +63,9 @@ final class Sessions {
      * @param source the IP address of the browser
      */
     synchronized Session begin(String secret, User user, String source) {
-        List<Session> own = open().stream().filter(session -> session.user.name().equals(user.name())).toList();
+        List<Session> own = open().stream()
+                .filter(session -> session.user.name().equals(user.name()))
+                .toList();
         if (own.size() >= MAX) {
             byHash.remove(own.get(0).key);
         }

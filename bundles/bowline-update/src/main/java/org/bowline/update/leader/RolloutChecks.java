@@ -121,7 +121,8 @@ public final class RolloutChecks {
         RefusedException.throwIf(first.stream()
                 .filter(host -> !hosts.reachable(host))
                 .findFirst()
-                .map(host -> new Reason(Refusal.PEER_UNREACHABLE, now.view().name(host) + " cannot go first while it is away")));
+                .map(host -> new Reason(
+                        Refusal.PEER_UNREACHABLE, now.view().name(host) + " cannot go first while it is away")));
     }
 
     /** That each of those hosts is a member. */
