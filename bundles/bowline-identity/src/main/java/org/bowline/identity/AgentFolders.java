@@ -30,6 +30,10 @@ public record AgentFolders(Path base, Path etc, Path data) {
             Files.createDirectories(data);
             Files.setPosixFilePermissions(data, PosixFilePermissions.fromString("rwx------"));
         }
+        if (context.getProperty("bowline.base") == null) { // the launcher's umask does not protect bowline.yaml
+            Files.createDirectories(base);
+            Files.setPosixFilePermissions(base, PosixFilePermissions.fromString("rwx------"));
+        }
         return new AgentFolders(base, property(context, "bowline.etc", base.resolve("etc")), data);
     }
 

@@ -21,6 +21,15 @@ public interface Host {
     Path data();
 
     /**
+     * The directory of the files that the operator writes, such as {@code bowline.yaml}.
+     *
+     * @since 1.6
+     */
+    default Path etc() {
+        return data().resolveSibling("etc");
+    }
+
+    /**
      * The transports that this host offers, by their names in {@link Endpoint}, the one that it prefers first.
      *
      * @since 1.1

@@ -39,6 +39,7 @@ public final class ConfiguredHost implements Host {
     private final LocalMachine machine = new LocalMachine();
     private final String bootId = UUID.randomUUID().toString();
     private final Path data;
+    private final Path etc;
     private final HostConfig description;
     private final StoredChoice transport;
     private final StoredChoice name;
@@ -66,10 +67,11 @@ public final class ConfiguredHost implements Host {
     ConfiguredHost(AgentFolders folders, String version) throws IOException {
         this.version = version;
         data = folders.data();
-        description = read(folders.etc().resolve(FILE));
+        etc = folders.etc();
+        description = read(etc.resolve(FILE));
         transport = new StoredChoice(data, "transport", any -> {});
         name = new StoredChoice(data, "name", ConfiguredHost::checkName);
-        join = new PendingJoin(folders.etc().resolve(FILE), data, description.join());
+        join = new PendingJoin(etc.resolve(FILE), data, description.join());
         givenName = description.name().orElseGet(machine::name);
         addressOrder = new AddressOrder(data, System.nanoTime());
         os = osRelease(Path.of(description.osRelease()));
@@ -145,6 +147,11 @@ public final class ConfiguredHost implements Host {
     @Override
     public Path data() {
         return data;
+    }
+
+    @Override
+    public Path etc() {
+        return etc;
     }
 
     @Override

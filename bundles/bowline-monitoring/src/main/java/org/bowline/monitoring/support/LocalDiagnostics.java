@@ -1,5 +1,6 @@
 package org.bowline.monitoring.support;
 
+import java.nio.file.Files;
 import com.fasterxml.jackson.databind.ObjectWriter;
 import com.fasterxml.jackson.datatype.jdk8.Jdk8Module;
 import java.io.IOException;
@@ -81,21 +82,16 @@ public final class LocalDiagnostics {
     @Activate
     public LocalDiagnostics(
             BundleContext context, @Reference Host host, @Reference Group group, @Reference Audit audit) {
-        this(folder(context, "karaf.log", host), folder(context, "bowline.etc", host), host, group, audit);
+        this(Path.of(context.getProperty("karaf.log")), host.etc(), host, group, audit);
     }
 
     LocalDiagnostics(Path logs, Path etc, Host host, Group group, Audit audit) {
-        this.log = new AgentLog(logs.resolve("bowline.log"));
+        boolean stockKaraf = Files.notExists(logs.resolve("bowline.log")) && Files.exists(logs.resolve("karaf.log"));
+        this.log = new AgentLog(logs.resolve(stockKaraf ? "karaf.log" : "bowline.log"));
         this.hostFile = etc.resolve("bowline.yaml");
         this.host = host;
         this.group = group;
         this.audit = audit;
-    }
-
-    /** Without the launcher, which sets these properties, the files are looked for in the data directory. */
-    private static Path folder(BundleContext context, String property, Host host) {
-        String set = context.getProperty(property);
-        return set == null ? host.data() : Path.of(set);
     }
 
     DiagProtocol.Answer answer(DiagProtocol.Question question) {

@@ -1,5 +1,6 @@
 package org.bowline.rest.auth;
 
+import org.bowline.api.identity.Host;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -49,8 +50,8 @@ public final class AuditedCertificate implements SiteCertificate, HealthCheck {
     private String installed = ""; // the hash of the files that were installed last; the thread's own
 
     @Activate // wiring only
-    public AuditedCertificate(@Reference ServerKeys keys, @Reference SignInAudit records, BundleContext context) {
-        this(keys, records, Path.of(context.getProperty("bowline.etc"), "tls"));
+    public AuditedCertificate(@Reference ServerKeys keys, @Reference SignInAudit records, @Reference Host host) {
+        this(keys, records, host.etc().resolve("tls"));
     }
 
     AuditedCertificate(ServerKeys keys, SignInAudit records, Path folder) {

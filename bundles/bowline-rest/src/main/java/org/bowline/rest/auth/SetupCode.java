@@ -43,7 +43,10 @@ final class SetupCode {
             file.write((shown + "\n").getBytes(StandardCharsets.US_ASCII));
         }
         code = shown;
-        LOG.info("First run: set this host up in its Local UI with the setup code {}", shown);
+        boolean logIsPrivate = System.getProperty("bowline.launcher") != null; // anybody may read a stock Karaf's log
+        LOG.info(
+                "First run: set this host up in its Local UI with the setup code {}",
+                logIsPrivate ? shown : "in " + file.path());
     }
 
     private static String parse(byte[] bytes) throws IOException {
