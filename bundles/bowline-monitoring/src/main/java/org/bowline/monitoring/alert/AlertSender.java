@@ -80,10 +80,13 @@ final class AlertSender {
                 receiver.name(),
                 name -> new AlertTracker(new SentAlerts.InFile(folder.resolve(name + ".json")), nanos));
         boolean told = !tracker.owed().isEmpty();
-        boolean fires = view.leaderLost().isPresent() && (told || !isClaimedByAnother(view, receiver.name()));
-        List<Alert> due = fires
+        boolean lost = view.leaderLost().isPresent();
+        List<Alert> due = lost
                 ? tracker.due(AlertConditions.leaderLost(view), delay.plus(TURN.multipliedBy(rank(view))))
                 : tracker.due(AlertConditions.NONE, delay);
+        if (lost && !told && isClaimedByAnother(view, receiver.name())) {
+            due = List.of(); // the delay runs on, or a host whose tries all fail would restart it again and again
+        }
         claim(receiver.name(), told || !due.isEmpty());
         send(receiver, tracker, due);
         claim(receiver.name(), !tracker.owed().isEmpty());

@@ -23,8 +23,8 @@ final class HostFileExcerpt {
         Object all;
         try {
             all = new Yaml(new SafeConstructor(new LoaderOptions())).load(Files.readString(file));
-        } catch (YAMLException e) { // its message quotes the file
-            throw new IOException("it is not valid YAML", e);
+        } catch (YAMLException e) { // its message quotes the file, so it must not reach a log
+            throw new IOException("it is not valid YAML");
         }
         StringBuilder text = new StringBuilder();
         if (all instanceof Map<?, ?> keys) {
