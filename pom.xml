@@ -34,6 +34,8 @@
     <!-- Makes every jar reproducible; raised with each release. -->
     <project.build.outputTimestamp>2026-11-24T00:00:00Z</project.build.outputTimestamp>
     <maven.compiler.release>17</maven.compiler.release>
+    <!-- The Bundle-Version. To release one module alone, build it with a higher one. -->
+    <module.version>${project.version}</module.version>
 
     <version.bnd>7.3.0</version.bnd>
     <version.karaf>4.4.10</version.karaf>
@@ -393,6 +395,7 @@
               <configuration>
                 <bnd><![CDATA[
 Bundle-SymbolicName: org.${replace;${project.artifactId};-;.}
+Bundle-Version: ${module.version}
 Bundle-License: Apache-2.0
 -exportcontents: org.bowline.api.*
 -conditionalpackage: org.bowline.base.*
@@ -416,6 +419,10 @@ Import-Package: org.jspecify.annotations;resolution:=optional,*
           <groupId>org.apache.karaf.tooling</groupId>
           <artifactId>karaf-maven-plugin</artifactId>
           <version>${version.karaf}</version>
+        </plugin>
+        <plugin>
+          <artifactId>maven-source-plugin</artifactId>
+          <version>3.3.1</version>
         </plugin>
         <plugin>
           <groupId>org.vafer</groupId>
