@@ -1,6 +1,5 @@
 package org.bowline.rest.auth;
 
-import org.bowline.api.identity.Host;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -18,6 +17,7 @@ import org.bowline.api.Reason;
 import org.bowline.api.Refusal;
 import org.bowline.api.RefusedException;
 import org.bowline.api.audit.AuditEvent;
+import org.bowline.api.identity.Host;
 import org.bowline.api.peers.HealthCheck;
 import org.bowline.api.peers.HealthCheck.Complaint;
 import org.bowline.api.rest.SiteCertificate;
@@ -25,7 +25,6 @@ import org.bowline.base.hash.Sha256;
 import org.bowline.base.thread.ReconcileLoop;
 import org.bowline.rest.http.ServerKey;
 import org.bowline.rest.http.ServerKeys;
-import org.osgi.framework.BundleContext;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Deactivate;
