@@ -1202,6 +1202,19 @@ paths:
       responses:
         '200': {description: What was found., content: {application/json: {schema: {$ref: '#/components/schemas/AuditVerdict'}}}}
         default: {$ref: '#/components/responses/Problem'}
+  /shell:
+    post:
+      summary: Runs one command for bin/bowline --host. Other clients use the other routes.
+      description: Request and response are streams of frames that flow at the same time; ShellFrame defines them.
+      operationId: runCommand
+      x-bowline-role: admin
+      requestBody:
+        content: {application/octet-stream: {}}
+      responses:
+        '200':
+          description: The command's output, and last its exit code.
+          content: {application/octet-stream: {}}
+        default: {$ref: '#/components/responses/Problem'}
   /join-tokens:
     get:
       summary: The join tokens of the group, without their secrets.

@@ -5,14 +5,14 @@ _bowline() {
     _init_completion -n : || return
     local -A options=(
 @options@
-        [keygen]=--help [bundle]=--help [sign]=--help [show]=--help
+        [login]=--help [keygen]=--help [bundle]=--help [sign]=--help [show]=--help
     )
     [[ $prev != --base ]] || { _filedir -d; return; }
     for ((i = 1; i < cword; i++)); do
-        [[ ${words[i]} == -* || ${words[i - 1]} == --base ]] || { command=${words[i]}; break; }
+        [[ ${words[i]} == -* || ${words[i - 1]} == --@(base|host) ]] || { command=${words[i]}; break; }
     done
     if [[ -z $command ]]; then
-        choices="${!options[*]} help --base --help --version"
+        choices="${!options[*]} help --base --host --help --version"
     elif [[ $cur == -* ]]; then
         choices=${options[$command]-}
     else

@@ -3,7 +3,7 @@ package org.bowline.cli;
 import java.io.EOFException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.nio.channels.SocketChannel;
+import java.nio.channels.ByteChannel;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -14,17 +14,18 @@ final class AgentConnection {
     static final char HELLO = 'H';
     static final char DATA = 'D';
     static final char WINDOW = 'W';
+    static final char KEEP_ALIVE = 'K';
     static final char OUT = 'O';
     static final char ERROR = 'E';
     static final char READ = 'R';
     static final char FILE = 'F';
     static final char EXIT = 'X';
 
-    private final SocketChannel channel;
+    private final ByteChannel channel;
     private @Nullable IOException refused;
     private final ByteBuffer in = ByteBuffer.allocate(32 << 10).limit(0);
 
-    AgentConnection(SocketChannel channel) {
+    AgentConnection(ByteChannel channel) {
         this.channel = channel;
     }
 

@@ -11,15 +11,19 @@ import org.jspecify.annotations.Nullable;
  * @param help whether only help is wanted
  * @param version whether only the version is wanted
  * @param base the agent's folder
+ * @param host the name or address of an agent on another machine; empty for the one in {@code base}
  * @param command what to run there, word by word; empty for a session
  */
-record Arguments(boolean help, boolean version, Path base, List<String> command) {
+record Arguments(boolean help, boolean version, Path base, String host, List<String> command) {
     static final String HELP = """
             Usage: bowline [--base DIR]                    opens the agent's shell
                    bowline [--base DIR] COMMAND [ARG...]   runs one command there
                    ... | bowline [--base DIR]              runs what is piped in
+                   bowline --host HOST COMMAND [ARG...]    runs one command on another machine
+                   bowline login NAME [ADDRESS]            asks for an API token, and saves it for --host NAME
 
               --base DIR    the agent's folder (default: $BOWLINE_BASE, else this product's folder)
+              --host HOST   a name from bowline login; or an address, with a token in $BOWLINE_TOKEN
               --help        shows this
               --version     shows the version
               --            what follows is the command
@@ -40,19 +44,26 @@ record Arguments(boolean help, boolean version, Path base, List<String> command)
     /** @throws IllegalArgumentException if it cannot be understood; the message says why */
     static Arguments of(String[] args) {
         String base = null;
+        String host = "";
         int at = 0;
         while (at < args.length && args[at].startsWith("-")) {
             String option = args[at++];
             if (option.equals("--")) {
                 break;
             } else if (option.equals("--help") || option.equals("-h")) {
-                return new Arguments(true, false, folder(base), List.of());
+                return new Arguments(true, false, folder(base), host, List.of());
             } else if (option.equals("--version")) {
-                return new Arguments(false, true, folder(base), List.of());
+                return new Arguments(false, true, folder(base), host, List.of());
             } else if (option.equals("--base") && at < args.length) {
                 base = args[at++];
             } else if (option.startsWith("--base=")) {
                 base = option.substring("--base=".length());
+            } else if (option.equals("--host") && at < args.length && !args[at].isEmpty()) {
+                host = args[at++];
+            } else if (option.startsWith("--host=") && !option.endsWith("=")) {
+                host = option.substring("--host=".length());
+            } else if (option.equals("--host") || option.equals("--host=")) {
+                throw new IllegalArgumentException("--host needs a name or an address");
             } else {
                 throw new IllegalArgumentException(
                         option.equals("--base") ? "--base needs a folder" : "unknown option " + option);
@@ -62,7 +73,7 @@ record Arguments(boolean help, boolean version, Path base, List<String> command)
         while (at < args.length) {
             command.add(args[at++]);
         }
-        return new Arguments(false, false, folder(base), command);
+        return new Arguments(false, false, folder(base), host, command);
     }
 
     private static Path folder(@Nullable String option) {

@@ -49,6 +49,13 @@ public final class Main {
             System.out.println("bowline " + (version == null ? "(not packed)" : version));
             return 0;
         }
+        if (!arguments.command().isEmpty() && arguments.command().get(0).equals("login")) {
+            return RemoteClient.login(
+                    arguments.command().subList(1, arguments.command().size()));
+        }
+        if (!arguments.host().isEmpty() && !runsHere(arguments.command())) {
+            return RemoteClient.run(arguments.host(), arguments.command());
+        }
         return runsHere(arguments.command())
                 ? Offline.run(arguments.command(), System.out, System.err)
                 : connect(arguments);

@@ -10,12 +10,14 @@ import java.util.Map;
  * client for the bytes. It gets no other file, because the client often runs as root.
  */
 final class NamedFiles {
+    private static final List<String> UPLOADING = List.of("content:add", "site:diff", "site:restore");
+
     private NamedFiles() {}
 
     /** The size in bytes of each, by the word that names it. */
     static Map<String, Long> of(List<String> command) {
         Map<String, Long> sizes = new LinkedHashMap<>();
-        if (!command.isEmpty() && command.get(0).equals("content:add")) {
+        if (!command.isEmpty() && UPLOADING.contains(command.get(0))) {
             for (String word : command.subList(1, command.size())) {
                 File file = new File(word);
                 if (file.isFile() && file.canRead()) {

@@ -56,6 +56,7 @@ class ArchitectureTest {
             "content -> pairing", "LinkParticipant: pairing asks the modules what a host brings",
             "pairing -> cluster", "Cluster: the table of hosts shows who is in use, and by what role",
             "pairing -> content", "ContentReport: the table of hosts reads what each host says",
+            "rest -> shell", "RemoteShell: REST signs in who runs a command from another machine",
             "shell -> rest",
                     "Accounts, SiteCertificate: REST owns who may use it, and the shell is the way in when nobody can sign in");
 

@@ -20,10 +20,14 @@ public final class Shell {
         line.add(agent.home().resolve("bin/bowline").toString());
         line.addAll(List.of("--base", agent.base().toString()));
         line.addAll(List.of(command));
+        return run(new ProcessBuilder(line), input);
+    }
+
+    /** Runs a client as the builder says. */
+    public static Outcome run(ProcessBuilder builder, String input) throws IOException, InterruptedException {
         Path typed = Files.writeString(Files.createTempFile("bowline-in", ".txt"), input);
         Path output = Files.createTempFile("bowline-out", ".txt");
         Path errors = Files.createTempFile("bowline-err", ".txt");
-        ProcessBuilder builder = new ProcessBuilder(line);
         builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
         Process process = builder.redirectInput(typed.toFile())
                 .redirectOutput(output.toFile())
@@ -32,7 +36,7 @@ public final class Shell {
         Files.delete(typed); // the process holds it open
         if (!process.waitFor(10, TimeUnit.MINUTES)) {
             process.destroyForcibly();
-            throw new IOException(command[0] + " did not end in 10 min");
+            throw new IOException(builder.command() + " did not end in 10 min");
         }
         return new Outcome(process.exitValue(), text(output), text(errors));
     }

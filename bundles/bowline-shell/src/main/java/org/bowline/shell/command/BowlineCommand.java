@@ -1,6 +1,9 @@
 package org.bowline.shell.command;
 
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Supplier;
 import org.apache.felix.service.command.Process;
 import org.apache.karaf.shell.api.action.Action;
@@ -119,6 +122,25 @@ public abstract class BowlineCommand implements Action {
     /** The session in which the command runs. */
     protected final Session session() {
         return injected(session);
+    }
+
+    /** The file of this machine that a word names; refused if the command comes from another machine. */
+    protected final Path file(String word) throws UsageException {
+        if (session().get(ClientFiles.VARIABLE) instanceof ClientFiles client && client.remote()) {
+            throw new UsageException(
+                    "With --host the agent cannot use " + word + ". Only content:add, site:diff and"
+                            + " site:restore send a file, if it is a readable one and no folder. Else use standard input or output.");
+        }
+        return session().currentDir().resolve(word).normalize();
+    }
+
+    /** The client's files, if the one that a word names has to come from there because the agent cannot read it. */
+    protected final Optional<ClientFiles> sentByClient(String word) throws UsageException {
+        return session().get(ClientFiles.VARIABLE) instanceof ClientFiles client
+                        && client.sizes().containsKey(word)
+                        && (client.remote() || !Files.isRegularFile(file(word)) || !Files.isReadable(file(word)))
+                ? Optional.of(client)
+                : Optional.empty();
     }
 
     private static <T> T injected(@Nullable T field) {

@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * {@code content:add}: uploads a file of this machine, or all files of a folder. The agent itself reads them, so no
- * byte goes through the shell. Only a file that the agent's user may not read is sent by the client.
+ * byte goes through the shell. The client sends a file only if the agent cannot read it.
  */
 @Service
 @Command(
@@ -61,18 +61,21 @@ public final class ContentAddCommand extends DetailCommand {
     @Override
     protected int run(CommandOutput out) throws Exception {
         String word = required(words, "file");
-        Path path = session().currentDir().resolve(word).normalize();
         requireFormat();
+        Optional<ClientFiles> client = sentByClient(word);
+        if (client.isPresent()) {
+            return addFile(
+                    out,
+                    Path.of(word),
+                    client.get().sizes().get(word),
+                    () -> client.get().open().apply(word));
+        }
+        Path path = file(word);
         if (Files.isDirectory(path)) {
             return addFolder(out, path);
         }
         if (Files.isRegularFile(path) && Files.isReadable(path)) {
             return addFile(out, path, Files.size(path), () -> Files.newInputStream(path));
-        }
-        if (session().get(ClientFiles.VARIABLE) instanceof ClientFiles client
-                && client.sizes().containsKey(word)) {
-            return addFile(
-                    out, path, client.sizes().get(word), () -> client.open().apply(word));
         }
         throw FolderArchive.unreadable(path);
     }

@@ -70,7 +70,7 @@ public final class ContentGetCommand extends BowlineCommand {
         if (FORMATS.contains(output)) {
             throw new UsageException("Here -o names a file. For one of that name say -o ./" + output + ".");
         }
-        Path path = session().currentDir().resolve(output).normalize();
+        Path path = file(output);
         if (content.endsWith("/")) {
             return save(out, inFolder(catalog, content, path), path);
         }

@@ -78,11 +78,7 @@ public final class SupportCommand extends BowlineCommand {
         }
         List<String> missing = output == null
                 ? diagnostics.write(host, out.binary().orElseThrow(), out.actor())
-                : save(
-                        out,
-                        diagnostics,
-                        host,
-                        session().currentDir().resolve(output).normalize());
+                : save(out, diagnostics, host, file(output));
         missing.forEach(line -> out.warn("It is not complete: " + line));
         return missing.isEmpty() ? OK : PARTLY;
     }

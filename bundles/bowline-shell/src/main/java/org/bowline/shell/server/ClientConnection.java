@@ -3,7 +3,7 @@ package org.bowline.shell.server;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.nio.channels.SocketChannel;
+import java.nio.channels.ByteChannel;
 import java.time.Duration;
 import java.util.Optional;
 import org.bowline.base.thread.NamedThreads;
@@ -23,16 +23,16 @@ final class ClientConnection implements Closeable {
 
     /** Makes the session that a client asks for. */
     interface Sessions {
-        ClientSession create(ClientHello hello, SocketChannel socket, FrameWriter writer) throws IOException;
+        ClientSession create(ClientHello hello, FrameWriter writer) throws IOException;
     }
 
-    private final SocketChannel socket;
+    private final ByteChannel socket;
     private final Sessions sessions;
     private final FrameWriter writer;
     private volatile @Nullable ClientSession session;
     private volatile @Nullable Thread writing;
 
-    ClientConnection(SocketChannel socket, Sessions sessions) {
+    ClientConnection(ByteChannel socket, Sessions sessions) {
         this.socket = socket;
         this.sessions = sessions;
         writer = new FrameWriter(socket);
@@ -50,13 +50,19 @@ final class ClientConnection implements Closeable {
         });
     }
 
+    /** The same with the calling thread as the one that reads; returns at the end of the connection. */
+    void serve() {
+        writing = NamedThreads.start("bowline-shell-write", writer);
+        read();
+    }
+
     /** Reads the socket until either side ends. */
     private void read() {
         try (socket) {
             Optional<ShellFrame> first = ShellFrame.read(socket);
             if (first.isPresent()) {
                 ClientHello hello = ClientHello.of(first.get());
-                ClientSession begun = LocalClient.asAdmin(() -> begin(hello));
+                ClientSession begun = ShellUser.asAdmin(() -> begin(hello));
                 Optional<ShellFrame> next = ShellFrame.read(socket);
                 while (next.isPresent()) {
                     pass(next.get(), begun);
@@ -71,7 +77,7 @@ final class ClientConnection implements Closeable {
     }
 
     private ClientSession begin(ClientHello hello) throws IOException {
-        ClientSession begun = sessions.create(hello, socket, writer);
+        ClientSession begun = sessions.create(hello, writer);
         session = begun;
         NamedThreads.start("bowline-shell-run", () -> {
             int code = 1;

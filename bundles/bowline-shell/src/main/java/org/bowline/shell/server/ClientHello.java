@@ -93,7 +93,8 @@ record ClientHello(
     }
 
     private static String literal(String word) {
-        return word.matches("[A-Za-z0-9_@+:,./-]+") ? word : "'" + word.replace("'", "'\\''") + "'";
+        boolean plain = word.matches("[A-Za-z0-9_@+:,./-]+") && !word.contains("//"); // that begins a comment
+        return plain ? word : "'" + word.replace("'", "'\\''") + "'";
     }
 
     /** The commands in the line that the shell knows, and nothing else of it: an argument may be a secret. */

@@ -1,7 +1,7 @@
 package org.bowline.shell.server;
 
 import java.io.IOException;
-import java.nio.channels.SocketChannel;
+import java.nio.channels.ByteChannel;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.Queue;
@@ -19,7 +19,7 @@ final class FrameWriter implements Runnable {
     private static final Logger LOG = LoggerFactory.getLogger(FrameWriter.class);
     private static final int MOST = 64; // frames
 
-    private final SocketChannel socket;
+    private final ByteChannel socket;
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition changed = lock.newCondition();
     // guarded by lock
@@ -27,7 +27,7 @@ final class FrameWriter implements Runnable {
     private boolean ended;
     private boolean gone;
 
-    FrameWriter(SocketChannel socket) {
+    FrameWriter(ByteChannel socket) {
         this.socket = socket;
     }
 

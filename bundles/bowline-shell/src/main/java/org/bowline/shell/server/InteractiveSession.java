@@ -19,7 +19,7 @@ import org.slf4j.LoggerFactory;
 final class InteractiveSession implements ClientSession {
     private static final Logger LOG = LoggerFactory.getLogger(InteractiveSession.class);
 
-    private final LocalClient client;
+    private final ShellUser client;
     private final RemoteTerminal terminal;
     private final TerminalInput keyboard;
     private final Session session;
@@ -29,7 +29,7 @@ final class InteractiveSession implements ClientSession {
             SessionFactory factory,
             HostFacts host,
             String notice,
-            LocalClient client,
+            ShellUser client,
             ClientHello hello,
             FrameWriter writer)
             throws IOException {

@@ -3,12 +3,13 @@ package org.bowline.shell.server;
 import java.io.EOFException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.nio.channels.SocketChannel;
+import java.nio.channels.ReadableByteChannel;
+import java.nio.channels.WritableByteChannel;
 import java.util.Optional;
 
 /**
  * One message between {@code bin/bowline} and the shell server: a letter, four bytes of length (big-endian), the bytes.
- * Both ends are of one release and one host, so there is no negotiation.
+ * There is no negotiation; a client on another machine may be of another release, so letters keep their meaning.
  *
  * @param type one of the letters below
  * @param bytes what it carries; never changed after
@@ -22,6 +23,9 @@ record ShellFrame(char type, byte[] bytes) {
 
     /** From the client: the terminal's size, two bytes of columns and two of rows. */
     static final char WINDOW = 'W';
+
+    /** From a client on another machine, at any time: nothing, so that its connection is not closed as idle. */
+    static final char KEEP_ALIVE = 'K';
 
     /** From the server: bytes for standard output. */
     static final char OUT = 'O';
@@ -51,7 +55,15 @@ record ShellFrame(char type, byte[] bytes) {
     }
 
     /** Waits for the next frame; empty once the other end has closed. */
-    static Optional<ShellFrame> read(SocketChannel socket) throws IOException {
+    static Optional<ShellFrame> read(ReadableByteChannel socket) throws IOException {
+        Optional<ShellFrame> frame;
+        do {
+            frame = readAny(socket);
+        } while (frame.isPresent() && frame.get().type() == KEEP_ALIVE);
+        return frame;
+    }
+
+    private static Optional<ShellFrame> readAny(ReadableByteChannel socket) throws IOException {
         ByteBuffer header = ByteBuffer.allocate(HEADER);
         if (!fill(socket, header)) {
             return Optional.empty();
@@ -69,7 +81,7 @@ record ShellFrame(char type, byte[] bytes) {
     }
 
     /** Writes it whole; waits while the other end does not read. */
-    void write(SocketChannel socket) throws IOException {
+    void write(WritableByteChannel socket) throws IOException {
         ByteBuffer all = ByteBuffer.allocate(HEADER + bytes.length);
         all.put((byte) type).putInt(bytes.length).put(bytes).flip();
         while (all.hasRemaining()) {
@@ -77,7 +89,7 @@ record ShellFrame(char type, byte[] bytes) {
         }
     }
 
-    private static boolean fill(SocketChannel socket, ByteBuffer buffer) throws IOException {
+    private static boolean fill(ReadableByteChannel socket, ByteBuffer buffer) throws IOException {
         while (buffer.hasRemaining()) {
             if (socket.read(buffer) < 0) {
                 if (buffer.position() > 0) {

@@ -1,6 +1,9 @@
 package org.bowline.shell.server;
 
 import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.channels.ByteChannel;
 import java.nio.channels.ClosedChannelException;
 import java.nio.channels.ServerSocketChannel;
 import java.nio.channels.SocketChannel;
@@ -13,9 +16,11 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.karaf.shell.api.console.SessionFactory;
 import org.bowline.api.audit.Audit;
 import org.bowline.api.identity.Host;
+import org.bowline.api.rest.RemoteShell;
 import org.bowline.base.thread.NamedThreads;
 import org.jspecify.annotations.Nullable;
 import org.osgi.service.component.annotations.Activate;
@@ -34,14 +39,15 @@ import org.slf4j.LoggerFactory;
 /**
  * Listens on a Unix socket, where {@code bin/bowline} opens a session of Karaf's shell or runs one command. Whoever may
  * open the socket is the agent's admin, so only the owner of the agent's files may. Owns the thread
- * {@code bowline-shell} and a few per client.
+ * {@code bowline-shell} and a few per client. REST passes on the clients of other machines.
  */
 @Component(
-        service = {},
+        service = RemoteShell.class,
+        immediate = true,
         configurationPid = "bowline.shell",
         configurationPolicy = ConfigurationPolicy.REQUIRE)
 @Designate(ocd = ShellServer.Config.class)
-public final class ShellServer {
+public final class ShellServer implements RemoteShell {
     @ObjectClassDefinition(name = "Bowline shell")
     public @interface Config {
         @AttributeDefinition(
@@ -52,12 +58,14 @@ public final class ShellServer {
 
     private static final Logger LOG = LoggerFactory.getLogger(ShellServer.class);
     private static final int MAX_CLIENTS = 16; // a session costs about five threads
+    private static final int MAX_REMOTE = 8; // besides those; each also holds a thread of the web server
     private static final Duration LAST_WORDS = Duration.ofSeconds(3);
 
     private final SessionFactory factory;
     private final Host host;
     private final SessionBanner banner;
     private final Set<ClientConnection> connections = ConcurrentHashMap.newKeySet();
+    private final AtomicInteger remote = new AtomicInteger(); // how many of them come from other machines
 
     /** None while the audit is being replaced; the shell goes on without it. */
     @Reference(policy = ReferencePolicy.DYNAMIC, cardinality = ReferenceCardinality.MULTIPLE)
@@ -122,11 +130,11 @@ public final class ShellServer {
     }
 
     private void connect(SocketChannel client) throws IOException {
-        if (connections.size() >= MAX_CLIENTS) {
-            refuse(client);
+        if (connections.size() - remote.get() >= MAX_CLIENTS) {
+            refuse(client, MAX_CLIENTS);
             return;
         }
-        ClientConnection connection = new ClientConnection(client, this::session);
+        ClientConnection connection = new ClientConnection(client, (hello, writer) -> session(hello, client, writer));
         connections.add(connection);
         try {
             connection.start(() -> connections.remove(connection));
@@ -138,14 +146,34 @@ public final class ShellServer {
     }
 
     private ClientSession session(ClientHello hello, SocketChannel socket, FrameWriter writer) throws IOException {
-        LocalClient client = LocalClient.at(socket, () -> audits);
+        ShellUser client = ShellUser.at(socket, () -> audits);
         return hello.interactive()
                 ? new InteractiveSession(factory, host.facts(), banner.text(), client, hello, writer)
                 : new SingleCommandSession(factory, client, hello, writer, opened);
     }
 
-    private static void refuse(SocketChannel client) {
-        String message = MAX_CLIENTS + " shell sessions are open already.\nEnd one of them first.\n";
+    @Override
+    public void serve(InputStream in, OutputStream out, String user, String source) {
+        StreamChannel channel = new StreamChannel(in, out);
+        ShellUser client = new ShellUser(user, "The API token " + user + " from " + source, true, () -> audits);
+        ClientConnection connection = new ClientConnection(
+                channel, (hello, writer) -> new SingleCommandSession(factory, client, hello, writer, opened));
+        try {
+            if (remote.incrementAndGet() > MAX_REMOTE) {
+                refuse(channel, MAX_REMOTE);
+            } else {
+                connections.add(connection);
+                connection.serve();
+            }
+        } finally {
+            connections.remove(connection);
+            remote.decrementAndGet();
+            channel.release();
+        }
+    }
+
+    private static void refuse(ByteChannel client, int limit) {
+        String message = limit + " shell sessions are open already.\nEnd one of them first.\n";
         try (client) {
             new ShellFrame(ShellFrame.ERROR, message.getBytes(StandardCharsets.UTF_8)).write(client);
             ShellFrame.exit(5).write(client);

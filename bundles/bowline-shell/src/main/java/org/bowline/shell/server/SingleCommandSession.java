@@ -31,7 +31,11 @@ final class SingleCommandSession implements ClientSession {
     /** Karaf's {@code help} says nothing about a command if the session has no terminal. */
     private static final Pattern HELP_OF_COMMAND = Pattern.compile("^help ([a-z]+:[a-z-]+)$");
 
-    private final LocalClient client;
+    /** What a client on another machine may run. Karaf's language would let it call any method and read any file. */
+    private static final Pattern OF_BOWLINE =
+            Pattern.compile("help|(cluster|content|diag|link|op|site|update|user):[a-z-]+");
+
+    private final ShellUser client;
     private final ClientHello hello;
     private final RemoteInput in;
     private final PrintStream out;
@@ -42,8 +46,7 @@ final class SingleCommandSession implements ClientSession {
     private volatile int code; // of the line's last job that has ended
 
     /** @param opened when the socket was opened, in nanoTime */
-    SingleCommandSession(
-            SessionFactory factory, LocalClient client, ClientHello hello, FrameWriter writer, long opened) {
+    SingleCommandSession(SessionFactory factory, ShellUser client, ClientHello hello, FrameWriter writer, long opened) {
         this.opened = opened;
         this.client = client;
         this.hello = hello;
@@ -57,12 +60,19 @@ final class SingleCommandSession implements ClientSession {
         shell.setJobListener(this::changed);
         ClientSession.introduce(session, hello);
         session.put(CommandOutput.BINARY, binary);
-        session.put(ClientFiles.VARIABLE, new ClientFiles(hello.files(), in::ofFile));
+        session.put(ClientFiles.VARIABLE, new ClientFiles(hello.files(), in::ofFile, client.remote()));
+        session.put("USER", client.name());
     }
 
     @Override
     public int run() {
         try {
+            if (client.remote() && !mayRunRemotely()) {
+                client.recordRefusal();
+                error.println("With --host, name one of Bowline's commands, such as link:hosts, or help.");
+                error.println("Karaf's own commands, pipes and scripts run only in the shell of that host.");
+                return CommandOutcome.USAGE;
+            }
             awaitCommands();
             List<String> names = hello.commandNames(session.getRegistry());
             client.recordRun(names);
@@ -88,6 +98,14 @@ final class SingleCommandSession implements ClientSession {
         } finally {
             hangUp();
         }
+    }
+
+    private boolean mayRunRemotely() {
+        return !hello.interactive()
+                && (hello.command().get(0).equals("help")
+                                ? hello.command()
+                                : hello.command().subList(0, 1))
+                        .stream().allMatch(OF_BOWLINE.asMatchPredicate());
     }
 
     private void awaitCommands() throws InterruptedException {

@@ -63,7 +63,7 @@ public final class CertificateCommand extends DetailCommand {
     private String text(List<String> files) throws UsageException {
         StringBuilder pem = new StringBuilder();
         for (String file : files) {
-            Path path = session().currentDir().resolve(file).normalize();
+            Path path = file(file);
             try (InputStream in = Files.newInputStream(path)) {
                 pem.append(text(in)).append('\n');
             } catch (IOException e) {

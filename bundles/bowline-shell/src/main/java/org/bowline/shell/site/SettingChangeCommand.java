@@ -2,10 +2,12 @@ package org.bowline.shell.site;
 
 import java.io.IOException;
 import java.nio.charset.CharacterCodingException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collection;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.Callable;
@@ -15,6 +17,7 @@ import org.bowline.api.ConditionWait;
 import org.bowline.api.settings.Setting;
 import org.bowline.api.settings.SettingPlan;
 import org.bowline.api.settings.Settings;
+import org.bowline.shell.command.ClientFiles;
 import org.bowline.shell.command.CommandOutput;
 import org.bowline.shell.command.ConfirmedCommand;
 import org.bowline.shell.command.UsageException;
@@ -40,12 +43,18 @@ abstract class SettingChangeCommand extends ConfirmedCommand {
     }
 
     /**
-     * The text of a file that the agent can read.
+     * The text of a file that the agent can read, or that the client sends.
      *
      * @param longest in bytes
      */
     final String text(String file, int longest) throws IOException, UsageException {
-        Path path = session().currentDir().resolve(file).normalize();
+        Optional<ClientFiles> client =
+                sentByClient(file).filter(files -> files.sizes().get(file) <= longest);
+        if (client.isPresent()) {
+            session().put(CommandOutput.ASKS, false); // the file takes the place of standard input
+            return new String(client.get().open().apply(file).readNBytes(longest), StandardCharsets.UTF_8);
+        }
+        Path path = file(file);
         boolean readable = Files.isRegularFile(path) && Files.isReadable(path);
         if (!readable || Files.size(path) > longest) {
             throw new UsageException("The agent cannot read a text from " + path + ".");

@@ -13,20 +13,22 @@ import jdk.net.ExtendedSocketOptions;
 import org.apache.karaf.jaas.boot.principal.RolePrincipal;
 import org.apache.karaf.jaas.boot.principal.UserPrincipal;
 import org.bowline.api.Actor;
+import org.bowline.api.Refusal;
 import org.bowline.api.audit.Audit;
 import org.bowline.api.audit.AuditEvent;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The user at the other end of the socket. Whoever may open it owns the agent's files, and so is the agent's admin
- * without signing in.
+ * Who uses the shell, always as an admin. Whoever may open the socket owns the agent's files, and need not sign in.
  *
- * @param user what the machine calls him
+ * @param name as the actor of changes
+ * @param description begins a sentence of the audit log
+ * @param remote whether the client is on another machine
  * @param audits none while the audit is being replaced, which the shell outlives; then the log alone has the lines
  */
-record LocalClient(String user, Supplier<List<Audit>> audits) {
-    private static final Logger LOG = LoggerFactory.getLogger(LocalClient.class);
+record ShellUser(String name, String description, boolean remote, Supplier<List<Audit>> audits) {
+    private static final Logger LOG = LoggerFactory.getLogger(ShellUser.class);
     private static final String NAME = "local";
     private static final Set<Principal> ADMIN = Set.of(
             new UserPrincipal(NAME),
@@ -35,9 +37,9 @@ record LocalClient(String user, Supplier<List<Audit>> audits) {
             new RolePrincipal("viewer"),
             new RolePrincipal("systembundles"));
 
-    static LocalClient at(SocketChannel socket, Supplier<List<Audit>> audits) throws IOException {
-        return new LocalClient(
-                socket.getOption(ExtendedSocketOptions.SO_PEERCRED).user().getName(), audits);
+    static ShellUser at(SocketChannel socket, Supplier<List<Audit>> audits) throws IOException {
+        String user = socket.getOption(ExtendedSocketOptions.SO_PEERCRED).user().getName();
+        return new ShellUser(NAME, "The machine's user " + user, false, audits);
     }
 
     /** Does something as the admin; threads that start inside inherit that. */
@@ -50,29 +52,43 @@ record LocalClient(String user, Supplier<List<Audit>> audits) {
     }
 
     void recordStart() {
-        record("shell.open", "", "A shell session of the machine's user " + user + " begins.");
+        record("shell.open", "", description + " opens a shell session.");
     }
 
     void recordEnd() {
-        record("shell.close", "", "A shell session of the machine's user " + user + " has ended.");
+        record("shell.close", "", description + " has ended a shell session.");
     }
 
     /** Records a line that is run without a session, by the commands that it names. */
     void recordRun(List<String> commands) {
         String names = commands.isEmpty() ? "a line without a command" : String.join(", ", commands);
-        record("shell.run", String.join(" ", commands), "The machine's user " + user + " runs " + names + ".");
+        record("shell.run", String.join(" ", commands), description + " runs " + names + ".");
+    }
+
+    /** Records that a client on another machine wanted more than one of Bowline's commands. */
+    void recordRefusal() {
+        record(AuditEvent.refused(
+                new Actor(name, "shell"),
+                "shell.run",
+                "",
+                Refusal.FORBIDDEN.code(),
+                description + " may run only Bowline's commands."));
     }
 
     private void record(String action, String subject, String detail) {
+        record(AuditEvent.done(new Actor(name, "shell"), action, subject, detail));
+    }
+
+    private void record(AuditEvent event) {
         List<Audit> now = audits.get();
         if (now.isEmpty()) {
-            LOG.warn("The audit is away, so it misses {}: {}", action, detail);
+            LOG.warn("The audit is away, so it misses {}: {}", event.action(), event.detail());
             return;
         }
         // A client that goes away interrupts the thread, but an interrupt would close the log that is being written.
         boolean interrupted = Thread.interrupted();
         try {
-            now.get(0).record(AuditEvent.done(new Actor(NAME, "shell"), action, subject, detail));
+            now.get(0).record(event);
         } finally {
             if (interrupted) {
                 Thread.currentThread().interrupt();

@@ -1,0 +1,58 @@
+package org.bowline.shell.server;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.ByteBuffer;
+import java.nio.channels.ByteChannel;
+import java.nio.channels.ClosedChannelException;
+
+/**
+ * Two streams that belong to somebody else, as a channel. Closing it ends only the writing: it is read until the client
+ * has gone, or a slow client would lose the end of its output.
+ */
+final class StreamChannel implements ByteChannel {
+    private final InputStream in;
+    private final OutputStream out;
+    private volatile boolean open = true;
+
+    StreamChannel(InputStream in, OutputStream out) {
+        this.in = in;
+        this.out = out;
+    }
+
+    @Override
+    public int read(ByteBuffer into) throws IOException {
+        int count = in.read(into.array(), into.arrayOffset() + into.position(), into.remaining());
+        into.position(into.position() + Math.max(count, 0));
+        return count;
+    }
+
+    @Override
+    public synchronized int write(ByteBuffer from) throws IOException {
+        if (!open) {
+            throw new ClosedChannelException();
+        }
+        int count = from.remaining();
+        out.write(from.array(), from.arrayOffset() + from.position(), count);
+        out.flush();
+        from.position(from.limit());
+        return count;
+    }
+
+    @Override
+    public boolean isOpen() {
+        return open;
+    }
+
+    /** Never waits, so a write may still be under way. */
+    @Override
+    public void close() {
+        open = false;
+    }
+
+    /** Closes it, and waits for a write that is under way. */
+    synchronized void release() {
+        close();
+    }
+}

@@ -1,0 +1,191 @@
+package org.bowline.cli;
+
+import java.io.BufferedReader;
+import java.io.Console;
+import java.io.IOException;
+import java.io.InputStreamReader;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.FileSystemException;
+import java.security.GeneralSecurityException;
+import java.security.cert.CertificateEncodingException;
+import java.util.List;
+import java.util.Objects;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLException;
+import javax.net.ssl.SSLParameters;
+import javax.net.ssl.SSLSocket;
+import javax.net.ssl.SSLSocketFactory;
+import javax.net.ssl.TrustManager;
+import org.bowline.base.connection.AcceptAnyCertificate;
+import org.bowline.base.hash.Sha256;
+
+/** Runs a command in the agent of another machine, over its REST port. The certificate is pinned at the first use. */
+final class RemoteClient {
+    private static final int PATIENCE = 20_000; // milliseconds to connect, and for each answer until the command runs
+    private static final int KEEP_ALIVE = 10_000; // milliseconds; the agent closes a connection after 60 s of silence
+
+    private RemoteClient() {}
+
+    /** Returns the exit code. */
+    static int run(String name, List<String> command) {
+        try {
+            if (command.isEmpty()) {
+                throw new RemoteException(
+                        RemoteException.USAGE,
+                        "--host runs one command, and opens no session\nTry: bowline --host " + name + " help");
+            }
+            KnownHost host = KnownHost.named(name);
+            String given = Objects.requireNonNullElse(System.getenv("BOWLINE_TOKEN"), "");
+            try (HttpChannel channel = open(host, host.token().isEmpty() ? given : host.token(), false)) {
+                AgentConnection wire = new AgentConnection(channel);
+                keepAlive(wire);
+                return new SingleCommand(wire, Terminal.ofProcess(), command).run();
+            }
+        } catch (IOException e) {
+            return failed(name, e);
+        }
+    }
+
+    /** Asks for a token, and saves it if the host accepts it. Returns the exit code. */
+    static int login(List<String> words) {
+        if (words.isEmpty() || words.size() > 2 || words.get(0).startsWith("-")) {
+            System.err.println(
+                    "Usage: bowline login NAME [ADDRESS]\nAsks for an API token of an admin, and saves it for --host NAME.");
+            return words.contains("--help") ? 0 : RemoteException.USAGE;
+        }
+        try {
+            KnownHost saved = KnownHost.named(words.get(0));
+            KnownHost host = words.size() == 2 ? saved.at(words.get(1)) : saved;
+            open(host, askForToken(), true).close();
+            System.out.println("Saved in " + host.file() + ". Try: bowline --host " + words.get(0) + " link:hosts");
+            return 0;
+        } catch (IOException e) {
+            return failed(words.get(0), e);
+        }
+    }
+
+    private static String askForToken() throws IOException {
+        Console console = System.console();
+        if (console != null) {
+            char[] typed = console.readPassword("API token: ");
+            return typed == null ? "" : new String(typed).strip();
+        }
+        String line = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8)).readLine();
+        return line == null ? "" : line.strip();
+    }
+
+    private static int failed(String name, IOException cause) {
+        if (cause instanceof RemoteException known) {
+            System.err.println("bowline: " + known.getMessage());
+            return known.code;
+        }
+        if (cause instanceof FileSystemException) {
+            System.err.println("bowline: the file about " + name + " cannot be read or written: " + cause);
+            return 1;
+        }
+        System.err.println("bowline: no connection to " + name + ": " + cause);
+        System.err.println("Check the address, and that its agent runs.");
+        return RemoteException.NO_AGENT;
+    }
+
+    private static HttpChannel open(KnownHost host, String token, boolean saveToken) throws IOException {
+        if (!token.matches("[!-\\[\\]-~]+")) {
+            throw new RemoteException(
+                    RemoteException.NOT_ALLOWED,
+                    "there is no API token for " + host.url().getHost()
+                            + "\nOn that host, run: bowline user:token-add NAME --role admin"
+                            + "\nHere, give it to bowline login, or set BOWLINE_TOKEN.");
+        }
+        SSLSocket socket = connect(host.url(), anyCertificate(), false);
+        String seen = fingerprint(socket);
+        if (!host.pin().isEmpty() && !host.pin().equals(seen)) {
+            socket.close();
+            socket = connectByAuthority(host, seen);
+            seen = fingerprint(socket);
+        }
+        if (host.pin().isEmpty()) { // before the token leaves, whatever the answer is
+            System.err.println("bowline: first use of " + host.url() + "; its certificate has the SHA-256 " + seen);
+        }
+        HttpChannel channel = HttpChannel.open(socket, host.url(), token);
+        socket.setSoTimeout(0); // a command may say nothing for long
+        if (saveToken || !host.pin().equals(seen)) {
+            host.with(seen, saveToken ? token : host.token()).save();
+        }
+        return channel;
+    }
+
+    /** A certificate may change if an authority that this machine trusts has signed the new one for that name. */
+    private static SSLSocket connectByAuthority(KnownHost host, String seen) throws IOException {
+        try {
+            return connect(host.url(), (SSLSocketFactory) SSLSocketFactory.getDefault(), true);
+        } catch (SSLException e) {
+            throw new RemoteException(
+                    RemoteException.NOT_ALLOWED,
+                    host.url() + " has another certificate than before, so it did not get the token (" + e.getMessage()
+                            + ")"
+                            + "\nIts SHA-256 is " + seen
+                            + "\nIf site:certificate on that host shows the same, write it as the pin into "
+                            + host.file());
+        }
+    }
+
+    private static SSLSocket connect(URI url, SSLSocketFactory factory, boolean checkName) throws IOException {
+        Socket plain = new Socket();
+        try {
+            plain.connect(new InetSocketAddress(url.getHost(), url.getPort()), PATIENCE);
+            plain.setSoTimeout(PATIENCE);
+            plain.setTcpNoDelay(true);
+            SSLSocket socket = (SSLSocket) factory.createSocket(plain, url.getHost(), url.getPort(), true);
+            if (checkName) {
+                SSLParameters parameters = socket.getSSLParameters();
+                parameters.setEndpointIdentificationAlgorithm("HTTPS");
+                socket.setSSLParameters(parameters);
+            }
+            socket.startHandshake();
+            return socket;
+        } catch (IOException e) {
+            plain.close();
+            throw e;
+        }
+    }
+
+    /** The caller compares the certificate with the pin before it sends anything. */
+    private static SSLSocketFactory anyCertificate() {
+        try {
+            SSLContext context = SSLContext.getInstance("TLS");
+            context.init(null, new TrustManager[] {new AcceptAnyCertificate()}, null);
+            return context.getSocketFactory();
+        } catch (GeneralSecurityException e) {
+            throw new IllegalStateException("every Java platform has TLS", e);
+        }
+    }
+
+    private static String fingerprint(SSLSocket socket) throws IOException {
+        try {
+            return Sha256.hex(socket.getSession().getPeerCertificates()[0].getEncoded());
+        } catch (CertificateEncodingException e) {
+            throw new IOException("its certificate cannot be read", e);
+        }
+    }
+
+    private static void keepAlive(AgentConnection wire) {
+        Thread thread = new Thread(
+                () -> {
+                    try {
+                        while (true) {
+                            Thread.sleep(KEEP_ALIVE);
+                            wire.send(AgentConnection.KEEP_ALIVE, new byte[0], 0);
+                        }
+                    } catch (IOException | InterruptedException e) {
+                        // the thread that reads the agent says why, and ends the process
+                        Thread.currentThread().interrupt();
+                    }
+                },
+                "bowline-keep-alive");
+        thread.setDaemon(true);
+        thread.start();
+    }
+}
