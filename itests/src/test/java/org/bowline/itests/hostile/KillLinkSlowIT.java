@@ -29,7 +29,7 @@ import org.junit.jupiter.api.TestMethodOrder;
 
 /**
  * A link that ends before its end leaves no half member. A power cut of either host comes right after one TLS record of
- * the link went over the wire: by default after each that carries a word of the exchange; after every single one,
+ * the link went over the wire: by default after each message from the proof on, since nothing is stored before; after every single one,
  * handshakes included, with {@code -Dkill.all=true}, which takes some 15 minutes.
  */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
@@ -154,8 +154,6 @@ class KillLinkSlowIT {
         try (RelayedLink detour = undisturbed()) {
             Relay relay = detour.relay();
             Map<String, Position> spots = new LinkedHashMap<>();
-            spots.put("hello", relay.last(0, Direction.TO_LEADER, 1));
-            spots.put("welcome", relay.last(0, Direction.TO_FOLLOWER, 1));
             spots.put("prove", relay.last(0, Direction.TO_LEADER, 0));
             spots.put("admitted", relay.last(0, Direction.TO_FOLLOWER, 0));
             spots.put("confirm", relay.last(1, Direction.TO_LEADER, 0));

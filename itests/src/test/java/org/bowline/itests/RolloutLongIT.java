@@ -27,7 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
  * told in order by commands.
  */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
-class RolloutSlowIT {
+class RolloutLongIT {
     private static final Duration ROLLOUT = Duration.ofMinutes(5);
     private static final Duration LONGER_THAN_THE_CANARY = Duration.ofSeconds(25);
     private static final String FEATURE = "bowline-pairing";

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
  * cause. {@code -Drace.rounds=50} for more moments.
  */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
-class ConflictingOrdersSlowIT {
+class ConflictingOrdersLongIT {
     private static final int ROUNDS = Integer.getInteger("race.rounds", 3);
 
     @TempDir

@@ -41,7 +41,7 @@ import org.osgi.service.component.runtime.dto.ComponentDescriptionDTO;
 /** Inside the packed Karaf: each module is taken out, put back and replaced while the others live. */
 @RunWith(PaxExam.class)
 @ExamReactorStrategy(PerClass.class)
-public class ModuleReplacementIT {
+public class ModuleReplacementSlowIT {
     private static final Set<String> SWAPPABLE = Set.of(
             "bowline-identity",
             "bowline-transport-tls",

@@ -29,7 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** What a cluster runs goes on while agents are updated, killed and started. The tests run in order. */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
-class WorkloadSlowIT {
+class WorkloadLongIT {
     @TempDir
     private static Path files;
 
