@@ -1,20 +1,22 @@
 package org.bowline.itests;
 
-import org.junit.jupiter.api.AutoClose;
-import org.junit.jupiter.api.BeforeAll;
-import java.nio.file.Files;
-import java.io.IOException;
-import java.util.List;
-import org.junit.jupiter.api.MethodOrderer;
-import org.junit.jupiter.api.Order;
-import java.nio.file.Path;
-import java.util.stream.Stream;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestMethodOrder;
 import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.api.io.TempDir;
+
 /** Two agents are used only through {@code bowline --host}, from a folder that has nothing but the client. */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class RemoteShellSlowIT {
@@ -48,8 +50,10 @@ class RemoteShellSlowIT {
         String told = run(0, alpha.token(), "login", "alpha", alpha.url()).errors();
         run(0, beta.token(), "login", "beta", beta.url());
 
-        assertThat(told).contains(alpha.rest().get("/certificate").path("sha256").asText());
-        assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(saved("alpha")))).isEqualTo("rw-------");
+        assertThat(told)
+                .contains(alpha.rest().get("/certificate").path("sha256").asText());
+        assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(saved("alpha"))))
+                .isEqualTo("rw-------");
     }
 
     @Test
@@ -65,14 +69,16 @@ class RemoteShellSlowIT {
         assertThat(on(0, "beta", "content:get", "notes.txt").output()).isEqualTo(text);
         on(4, "beta", "content:info", "none.txt");
         on(5, "beta", "content:remove", "notes.txt", "-y");
-        assertThat(alpha.rest().get("/audit").toString()).contains("The API token script from 127.0.0.1 runs content:add");
+        assertThat(alpha.rest().get("/audit").toString())
+                .contains("The API token script from 127.0.0.1 runs content:add");
     }
 
     @Test
     @Order(3)
     void settingsAreBackedUpAndRestored() throws Exception {
         on(0, "alpha", "site:config-set", "bowline.tags", "tags=north", "-y");
-        Files.writeString(laptop.resolve("site.json"), on(0, "alpha", "site:backup").output());
+        Files.writeString(
+                laptop.resolve("site.json"), on(0, "alpha", "site:backup").output());
         on(0, "alpha", "site:config-set", "bowline.tags", "tags=south", "-y");
 
         on(0, "alpha", "site:restore", "site.json", "-y");
@@ -100,7 +106,8 @@ class RemoteShellSlowIT {
     @Test
     @Order(5)
     void aViewerAndAnotherCertificateAreRefused() throws Exception {
-        String viewer = on(0, "alpha", "user:token-add", "look", "--role", "viewer").output();
+        String viewer =
+                on(0, "alpha", "user:token-add", "look", "--role", "viewer").output();
         assertThat(run(3, viewer, "login", "alpha").errors()).contains("This needs admin");
 
         Files.writeString(saved("alpha"), Files.readString(saved("alpha")).replace(alpha.url(), beta.url()));
@@ -115,7 +122,10 @@ class RemoteShellSlowIT {
     }
 
     private static Shell.Outcome on(int exitCode, String host, String... command) throws Exception {
-        return run(exitCode, "", Stream.concat(Stream.of("--host", host), Stream.of(command)).toArray(String[]::new));
+        return run(
+                exitCode,
+                "",
+                Stream.concat(Stream.of("--host", host), Stream.of(command)).toArray(String[]::new));
     }
 
     private static Shell.Outcome run(int exitCode, String input, String... words) throws Exception {
@@ -123,7 +133,9 @@ class RemoteShellSlowIT {
         client.command().addAll(List.of(words));
         client.environment().put("XDG_CONFIG_HOME", laptop.toString());
         Shell.Outcome outcome = Shell.run(client, input);
-        assertThat(outcome.exitCode()).as("%s: %s", List.of(words), outcome.errors()).isEqualTo(exitCode);
+        assertThat(outcome.exitCode())
+                .as("%s: %s", List.of(words), outcome.errors())
+                .isEqualTo(exitCode);
         return outcome;
     }
 }

@@ -29,8 +29,8 @@ import org.junit.jupiter.api.TestMethodOrder;
 
 /**
  * A link that ends before its end leaves no half member. A power cut of either host comes right after one TLS record of
- * the link went over the wire: by default after each message from the proof on, since nothing is stored before; after every single one,
- * handshakes included, with {@code -Dkill.all=true}, which takes some 15 minutes.
+ * the link went over the wire: by default after each message from the proof on, since nothing is stored before; after
+ * every single one, handshakes included, with {@code -Dkill.all=true}, which takes some 15 minutes.
  */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class KillLinkSlowIT {
