@@ -1,7 +1,7 @@
-import { useId, useState } from 'preact/hooks';
+import { useState } from 'preact/hooks';
 import { many } from '../../format';
 import { Confirm } from '../../parts/Dialog';
-import { Field } from '../../parts/Field';
+import { Choice, Field } from '../../parts/Field';
 import { Icon } from '../../parts/Icon';
 import { ProblemNotice } from '../../parts/Notice';
 import { useLook, whyNot, type Look } from '../../parts/Planned';
@@ -60,18 +60,9 @@ function backFrom(planned: Look<UpdatePlan>): string {
 }
 
 function FirstHost({ value, onChange }: { value: string; onChange: (id: string) => void }) {
-  const id = useId();
-  return (
-    <div class="field">
-      <label for={id}>First host</label>
-      <select id={id} value={value} onChange={(event) => onChange(event.currentTarget.value)}>
-        <option value="">Let Bowline choose</option>
-        {useStore().hosts.map((host) => (
-          <option value={host.id}>{host.name}</option>
-        ))}
-      </select>
-    </div>
-  );
+  const options: Record<string, string> = { '': 'Let Bowline choose' };
+  useStore().hosts.forEach((host) => (options[host.id] = host.name));
+  return <Choice label="First host" value={value} options={options} onPick={onChange} />;
 }
 
 function summary(plan: UpdatePlan, asked: Asked): string {
