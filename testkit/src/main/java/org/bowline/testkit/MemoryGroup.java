@@ -2,6 +2,7 @@ package org.bowline.testkit;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -335,6 +336,12 @@ public final class MemoryGroup implements Group {
         commit(Commit.of(Actor.SYSTEM, new Change.Put("group", "wanted", wanted)));
         now.vote(self.id(), voters);
         now.watchers.forEach(Runnable::run);
+    }
+
+    /** One file, {@code current}, with the group's id. */
+    @Override
+    public Map<String, byte[]> backup() {
+        return Map.of("current", view().id().getBytes(StandardCharsets.US_ASCII));
     }
 
     @Override

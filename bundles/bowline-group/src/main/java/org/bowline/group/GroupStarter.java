@@ -150,8 +150,8 @@ public final class GroupStarter {
         }
         return isDenied(thrown)
                 ? told + ". The agent's user may not use that; " + StateFile.ownerFix(folder)
-                : told + ". If that stays so, restore " + folder + " from a backup, or delete it: this host is a group"
-                        + " of one then, and can be linked again";
+                : told + ". If that stays so, delete " + folder + ": this host is a group of one then, and can be"
+                        + " linked again, or restored from a backup with host:restore";
     }
 
     /** As after an agent that was run as root once: nothing is damaged. */

@@ -1,14 +1,18 @@
 package org.bowline.group;
 
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.bowline.base.file.AtomicFiles;
 import org.bowline.base.file.StateFile;
 import org.bowline.base.json.Json;
+import org.bowline.group.state.GroupState;
+import org.bowline.group.state.SnapshotCodec;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -40,6 +44,23 @@ final class GroupStorage {
     /** Replaces {@code current}: whole and on the disk when this returns. */
     void write(CurrentGroup next) throws IOException {
         current.write(Json.MAPPER.writeValueAsBytes(next));
+    }
+
+    Path directory() {
+        return directory;
+    }
+
+    /** The files of a follower that was restored, by their paths in this directory. */
+    static Map<String, byte[]> backup(CurrentGroup follower, GroupState state) throws IOException {
+        ByteArrayOutputStream snapshot = new ByteArrayOutputStream();
+        SnapshotCodec.write(state, snapshot);
+        return Map.of(
+                "current",
+                Json.MAPPER.writeValueAsBytes(follower),
+                follower.group() + "/feed/snapshot",
+                snapshot.toByteArray(),
+                RestoredHosts.NAME,
+                new byte[0]);
     }
 
     /** What was set aside, beside the groups. */

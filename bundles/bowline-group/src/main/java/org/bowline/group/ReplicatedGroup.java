@@ -7,6 +7,7 @@ import java.time.Instant;
 import java.util.Base64;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -61,6 +62,7 @@ public final class ReplicatedGroup implements Group, Closeable {
     private final GroupStatusReporter statusReporter;
     private final TakeoverClaims claims;
     private final EntryCommitter committer;
+    private final RestoredHosts restored;
     private final VoterReconciler voterReconciler;
     private final MembershipHolder memberships;
     private final Takeovers takeovers;
@@ -90,7 +92,8 @@ public final class ReplicatedGroup implements Group, Closeable {
         this.statusReporter = new GroupStatusReporter(presence, System::nanoTime);
         this.claims = new TakeoverClaims(feedServer::hasLed, statusReporter::membersOf, timeouts.lost());
         this.committer = new EntryCommitter(self.id(), changes);
-        this.voterReconciler = new VoterReconciler(self.id(), voterSlice, committer);
+        this.restored = new RestoredHosts(self.id(), presence, voterSlice, storage.directory());
+        this.voterReconciler = new VoterReconciler(self.id(), voterSlice, committer, restored);
         this.memberships = new MembershipHolder(
                 new MembershipDependencies(
                         self.id(), voterSlice, storage, copyCheck, timeouts.election(), changes::wake),
@@ -128,8 +131,13 @@ public final class ReplicatedGroup implements Group, Closeable {
 
     private void reconcile() throws IOException {
         copyCheck.isCopy(); // others would take this start for the host's latest as soon as it speaks
+        if (TakeoverRules.isRestoredAlone(current())) {
+            takeovers.takeOver(Actor.SYSTEM);
+        }
         memberships.round(now -> {
-            now.adjustRole();
+            if (!restored.mustWait(now)) {
+                now.adjustRole();
+            }
             try {
                 now.remember();
             } finally {
@@ -312,6 +320,16 @@ public final class ReplicatedGroup implements Group, Closeable {
             checkMayChange(now);
             return committer.commit(now, Commit.of(Actor.SYSTEM, voterSlice.want(voters)));
         });
+    }
+
+    @Override
+    public Map<String, byte[]> backup() throws IOException {
+        Membership now = current();
+        GroupState state = now.state();
+        if (state.revision() == 0 || state.revision() < now.link() || !state.has(self.id())) {
+            throw new RefusedException(Refusal.STARTING, "This host has not received the state of its group yet");
+        }
+        return GroupStorage.backup(now.current().as(false, now.voters()), state);
     }
 
     @Override

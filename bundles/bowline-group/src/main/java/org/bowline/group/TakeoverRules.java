@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.function.BiPredicate;
 import org.bowline.api.Refusal;
 import org.bowline.api.RefusedException;
+import org.bowline.api.group.GroupView;
 import org.bowline.api.group.Member;
 import org.bowline.api.group.Takeover;
 import org.bowline.api.group.Takeover.Ancestor;
@@ -62,11 +63,22 @@ final class TakeoverRules {
             checkMayLeadOn(now);
             return;
         }
-        checkLost(now);
+        if (!isRestoredAlone(now)) {
+            checkLost(now);
+        }
         if (!state.has(identity.id()) || state.revision() < now.link()) {
             throw refused("This host has not received the state of group %s since it follows"
                     .formatted(now.current().group()));
         }
+    }
+
+    /** Whether this host follows in a group of one, as after a restore. There is nobody to wait for. */
+    static boolean isRestoredAlone(Membership now) {
+        if (now.votes()) {
+            return false;
+        }
+        GroupView view = now.view();
+        return view.alone() && view.voters().equals(Set.of(view.self()));
     }
 
     /** Of those who decide: one whom another host challenges, or who has lost the majority. */

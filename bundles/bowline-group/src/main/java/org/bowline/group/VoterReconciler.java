@@ -4,6 +4,7 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -30,12 +31,14 @@ final class VoterReconciler implements Closeable {
     private final HostId self;
     private final VoterSlice voters;
     private final EntryCommitter committer;
+    private final RestoredHosts restored;
     private volatile Thread thread = new Thread(); // never started: there was nothing to change yet
     private volatile boolean closed;
     private volatile long notBefore = System.nanoTime();
     private int turn; // the reconciling thread alone
 
-    VoterReconciler(HostId self, VoterSlice voters, EntryCommitter committer) {
+    VoterReconciler(HostId self, VoterSlice voters, EntryCommitter committer, RestoredHosts restored) {
+        this.restored = restored;
         this.self = self;
         this.voters = voters;
         this.committer = committer;
@@ -68,7 +71,9 @@ final class VoterReconciler implements Closeable {
     private boolean isDue(Membership membership) {
         return !membership.isNew() // or it is founded first, whoever sees first that it leads
                 && membership.leads()
-                && !(isSettled(membership) && hasWanted(membership));
+                && !(isSettled(membership)
+                        && hasWanted(membership)
+                        && restored.unconfirmed(membership.state()).isEmpty());
     }
 
     private void reconcile(Membership membership) throws IOException {
@@ -77,11 +82,35 @@ final class VoterReconciler implements Closeable {
                 Change settle = voters.settle(membership.voters());
                 committer.commit(membership, Commit.of(Actor.SYSTEM, settle));
             }
+            if (confirmRestored(membership)) {
+                continue;
+            }
             if (hasWanted(membership)) {
                 return;
             }
             step(membership);
         }
+    }
+
+    /** Removes one restored host from the voters, or confirms that it is none; whether there was one. */
+    private boolean confirmRestored(Membership membership) throws IOException {
+        RaftVoter raft = membership.voter();
+        Map<HostId, String> hosts = restored.unconfirmed(membership.state());
+        for (HostId host : hosts.keySet()) {
+            if (raft == null || raft.isAnsweredBy(host)) {
+                continue; // the original still votes, and this is a copy
+            }
+            if (raft.knows(host)) {
+                Set<HostId> others = raft.voters();
+                others.remove(host);
+                raft.keepVoters(others);
+                LOG.info("{} was restored from a backup, and is no voter until it has joined again", host);
+            } else {
+                committer.commit(membership, Commit.of(Actor.SYSTEM, voters.confirmRestore(host, hosts.get(host))));
+            }
+            return true;
+        }
+        return false;
     }
 
     /** Whether the log names the voters as they are. */

@@ -2,6 +2,7 @@ package org.bowline.group;
 
 import com.fasterxml.jackson.core.type.TypeReference;
 import java.io.IOException;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.Optional;
 import java.util.Set;
@@ -17,13 +18,15 @@ import org.jspecify.annotations.Nullable;
 /**
  * The group's own slice, {@code group}: under {@code wanted} the hosts that are to be voters, under {@code voters}
  * those that are, as the leader last settled it, both JSON lists of host ids; under {@code origin} the takeover by
- * which the group came to be, if it was not founded.
+ * which the group came to be, if it was not founded; under {@code restored/<host id>} the boot id of a host that was
+ * restored, once it is no voter ({@link RestoredHosts}).
  */
 final class VoterSlice {
     static final String SLICE = "group";
     private static final String WANTED = "wanted";
     private static final String SETTLED = "voters";
     private static final String ORIGIN = "origin";
+    private static final String RESTORED = "restored/";
 
     /** What was read last of one key: it is asked for far more often than it changes. */
     private final class Reading<T> {
@@ -95,6 +98,16 @@ final class VoterSlice {
     /** How that group came to be, as far as the log says. */
     Optional<Takeover> origin(GroupState state) {
         return origin.in(state);
+    }
+
+    /** Says that the host is no voter now, so that none of its old votes counts. */
+    Change confirmRestore(HostId host, String bootId) {
+        return put(RESTORED + host.value(), bootId);
+    }
+
+    boolean isRestoreConfirmed(GroupState state, HostId host, String bootId) {
+        StoredValue stored = state.slice(SLICE).get(RESTORED + host.value());
+        return stored != null && Arrays.equals(stored.value(), Json.bytes(bootId));
     }
 
     private static Change put(String key, Object value) {

@@ -14,6 +14,7 @@ import org.bowline.api.group.Member;
 import org.bowline.api.identity.Endpoint;
 import org.bowline.testkit.LoopbackNetwork;
 import org.bowline.testkit.LoopbackPeers;
+import org.bowline.testkit.MemoryPresence;
 import org.bowline.testkit.MemoryTrust;
 import org.bowline.testkit.TestHost;
 import org.bowline.testkit.TestIdentity;
@@ -44,7 +45,15 @@ class FoundingTest {
         peers = new LoopbackPeers(network.join(at, identity, trust), trust);
         VoterSlice voterSlice = new VoterSlice();
         committer = new EntryCommitter(self.id(), changes);
-        voterReconciler = new VoterReconciler(self.id(), voterSlice, committer);
+        voterReconciler = new VoterReconciler(
+                self.id(),
+                voterSlice,
+                committer,
+                new RestoredHosts(
+                        self.id(),
+                        new MemoryPresence(new MemoryPresence.Board(), self.id(), "boot"),
+                        voterSlice,
+                        data));
         CurrentGroup current = CurrentGroup.founded(self);
         membership = Membership.open(
                 new MembershipDependencies(

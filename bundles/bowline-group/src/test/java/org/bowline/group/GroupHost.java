@@ -13,6 +13,7 @@ import java.nio.file.attribute.BasicFileAttributes;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -164,6 +165,22 @@ final class GroupHost implements Closeable {
         delete(host.data());
         copy(image, host.data());
         start();
+    }
+
+    /** Starts it, once it is stopped, with nothing but the files of that backup. */
+    void restore(Map<String, byte[]> backup) throws IOException {
+        delete(host.data());
+        for (Map.Entry<String, byte[]> file : backup.entrySet()) {
+            Path path = host.data().resolve("group").resolve(file.getKey());
+            Files.createDirectories(path.getParent());
+            Files.write(path, file.getValue());
+        }
+        start();
+    }
+
+    /** From now on this one hears that the other waits as a restored host. */
+    void hearsRestored(GroupHost other) {
+        new MemoryPresence(board, other.id(), other.host.bootId()).say(RestoredHosts.NAME, new byte[] {'1'});
     }
 
     /** The groups that its disk has something of. */

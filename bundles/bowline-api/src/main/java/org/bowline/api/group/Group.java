@@ -3,6 +3,7 @@ package org.bowline.api.group;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.bowline.api.Actor;
 import org.bowline.api.Subscription;
@@ -125,6 +126,17 @@ public interface Group {
      * @throws IOException as {@link #commit}
      */
     void wantVoters(Set<HostId> voters) throws IOException;
+
+    /**
+     * The files for a backup of this host, by their paths in {@code data/group}: all that the group has agreed on, and
+     * no vote. An agent that starts from them follows the group, and joins as a new voter if it is wanted as one. If it
+     * was the only voter, somebody has to {@link #takeOver}; a host that was on its own does so by itself. Does not
+     * wait.
+     *
+     * @throws org.bowline.api.RefusedException {@code STARTING} if this host has not received the state yet
+     * @since 1.3
+     */
+    Map<String, byte[]> backup() throws IOException;
 
     /**
      * Calls back after something changed: an entry, a member, the leader, the feed, the group itself. Wake-ups may be

@@ -111,11 +111,14 @@ public record GroupView(
 
     /**
      * Why this host can change nothing of the group now; empty if it can. The one rule for everybody who changes
-     * something: {@code USE_THE_LEADER}, {@code SUPERSEDED} or {@code MAJORITY_LOST}.
+     * something: {@code USE_THE_LEADER}, {@code LEADER_RESTORED}, {@code SUPERSEDED} or {@code MAJORITY_LOST}.
      *
      * @param now by the clock of this host
      */
     public Optional<Reason> cannotChange(Instant now) {
+        if (!voter && voters.equals(Set.of(self))) {
+            return Optional.of(new Reason(Refusal.LEADER_RESTORED, "It was the only leader when its backup was made"));
+        }
         if (!voter) {
             return Optional.of(new Reason(
                     Refusal.USE_THE_LEADER, "Use the leader " + leaderAddress().orElse("of the group")));

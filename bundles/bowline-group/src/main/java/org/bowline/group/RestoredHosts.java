@@ -1,0 +1,79 @@
+package org.bowline.group;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.Map;
+import org.bowline.api.identity.HostId;
+import org.bowline.api.peers.Presence;
+import org.bowline.base.file.StateFile;
+import org.bowline.group.state.GroupState;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Keeps a host that was restored from a backup from voting as the voter that it once was. It has forgotten its votes
+ * and its log, so Raft would count on promises that it cannot keep. That holds for each restored host: it may have
+ * become a voter after its backup was made.
+ *
+ * <ol>
+ *   <li>It starts as a follower, with the file {@code group/restored}, and says so in presence.
+ *   <li>The Raft leader removes it from the voters, and then confirms that in the log, for this start of its agent.
+ *   <li>It reads that, and deletes the file. If it is wanted as a voter, it is added like any new one.
+ * </ol>
+ *
+ * <p>If it takes the group over instead, it votes in a new group, and needs no confirmation.
+ */
+final class RestoredHosts {
+    /** The file in {@code group/}, and the key in presence. */
+    static final String NAME = "restored";
+
+    private static final Logger LOG = LoggerFactory.getLogger(RestoredHosts.class);
+
+    private final HostId self;
+    private final Presence presence;
+    private final VoterSlice voters;
+    private final Path file;
+    private boolean waiting; // the rounds' alone
+
+    /** @param directory {@code group/} */
+    RestoredHosts(HostId self, Presence presence, VoterSlice voters, Path directory) {
+        this.self = self;
+        this.presence = presence;
+        this.voters = voters;
+        this.file = directory.resolve(NAME);
+        this.waiting = !Files.notExists(file); // what cannot be seen may be there
+    }
+
+    /** Whether this host was restored, and may not start a voter yet. By the thread of the rounds. */
+    boolean mustWait(Membership now) throws IOException {
+        if (!waiting) {
+            return false;
+        }
+        String bootId = presence.heard().get(self).bootId(); // as the leader hears it, which is not Host.bootId
+        if (!now.votes() && !voters.isRestoreConfirmed(now.state(), self, bootId)) {
+            presence.say(NAME, new byte[] {'1'});
+            return true;
+        }
+        new StateFile(file).delete();
+        presence.say(NAME, new byte[0]);
+        waiting = false;
+        LOG.info("This host is back in its group after it was restored");
+        return false;
+    }
+
+    /** The members that wait for a confirmation, with their boot ids. By any thread. */
+    Map<HostId, String> unconfirmed(GroupState state) {
+        Map<HostId, String> hosts = new HashMap<>();
+        presence.heard().forEach((host, said) -> {
+            if (said.values().containsKey(NAME)
+                    && !host.equals(self)
+                    && state.has(host)
+                    && !voters.isRestoreConfirmed(state, host, said.bootId())) {
+                hosts.put(host, said.bootId());
+            }
+        });
+        return hosts;
+    }
+}

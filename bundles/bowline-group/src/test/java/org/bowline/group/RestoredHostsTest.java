@@ -1,0 +1,103 @@
+package org.bowline.group;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Map;
+import org.bowline.api.Reason;
+import org.bowline.api.Refusal;
+import org.bowline.api.group.Takeover;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class RestoredHostsTest {
+    @TempDir
+    private Path data;
+
+    @Test
+    void aHostThatVotedSinceItsBackupIsRemovedBeforeItVotesAgain() throws IOException {
+        try (TestGroup hosts = new TestGroup(data, "b", "c")) {
+            GroupHost a = hosts.get("a");
+            GroupHost b = hosts.get("b");
+            GroupHost c = hosts.get("c");
+            Map<String, byte[]> backup = c.group().backup();
+            a.letVote(a, b, c);
+            c.stop();
+            a.writeAtLast("three");
+
+            c.restore(backup);
+            TestGroup.awaitSame(c, a);
+            await().during(Duration.ofMillis(300))
+                    .until(() -> c.group().current().voter() == null && isWaiting(c));
+            long before = a.view().revision();
+            a.hearsRestored(c);
+            b.hearsRestored(c);
+
+            await().until(() -> c.view().voter() && c.view().revision() >= before + 3);
+            assertThat(isWaiting(c)).isFalse();
+            assertThat(c.view().revision()).as("removed, confirmed, added").isEqualTo(before + 3);
+            a.stop();
+            c.writeAtLast("four");
+            a.begin();
+            assertThat(c.texts()).containsExactlyInAnyOrder("one", "two", "three", "four");
+        }
+    }
+
+    private static boolean isWaiting(GroupHost host) {
+        return host.presence.heard().get(host.id()).values().containsKey(RestoredHosts.NAME);
+    }
+
+    @Test
+    void aVoterStaysThoughACopyOfItWasRestored() throws IOException {
+        try (TestGroup hosts = new TestGroup(data, "b", "c")) {
+            GroupHost a = hosts.get("a");
+            a.letVote(a, hosts.get("b"), hosts.get("c"));
+            long before = a.view().revision();
+
+            a.hearsRestored(hosts.get("c"));
+
+            assertThat(a.write("three")).isEqualTo(before + 1);
+            await().during(Duration.ofMillis(500)).until(() -> a.view().revision() == before + 1);
+        }
+    }
+
+    @Test
+    void theOnlyLeaderLeadsAgainOnlyInTheNextGeneration() throws IOException {
+        try (TestGroup hosts = new TestGroup(data, "b")) {
+            GroupHost a = hosts.get("a");
+            Map<String, byte[]> backup = a.group().backup();
+            a.stop();
+
+            a.restore(backup);
+
+            assertThat(a.view().cannotChange(Instant.now()).map(Reason::refusal))
+                    .hasValue(Refusal.LEADER_RESTORED);
+            Takeover takeover = hosts.takeOver(a);
+            hosts.follow(hosts.get("b"), takeover, a);
+            a.write("three");
+            TestGroup.awaitSame(hosts.get("b"), a);
+            assertThat(a.view().generation()).isEqualTo(2);
+            assertThat(a.texts()).containsExactlyInAnyOrder("one", "two", "three");
+        }
+    }
+
+    @Test
+    void aHostThatWasOnItsOwnGoesOnByItself() throws IOException {
+        try (TestGroup hosts = new TestGroup(data)) {
+            GroupHost a = hosts.get("a");
+            Map<String, byte[]> backup = a.group().backup();
+            a.write("lost");
+            a.stop();
+
+            a.restore(backup);
+
+            a.writeAtLast("three");
+            assertThat(a.view().generation()).isEqualTo(2);
+            assertThat(a.texts()).containsExactlyInAnyOrder("one", "two", "three");
+        }
+    }
+}
