@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.bowline.cluster.Fleet.soon;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
@@ -68,6 +69,28 @@ class LostHostTest extends FiveHosts {
         soon(() -> assertThat(a.driver.calls).containsExactly("erased"));
         soon(() -> assertThat(b.view().hosts()).allMatch(host -> host.unfit().isEmpty()));
         soon(() -> assertThat(base.resolve("a/cluster")).isEmptyDirectory());
+    }
+
+    @Test
+    void aRestoredNodeRunsNothingUntilItIsAdmittedAnew() throws IOException {
+        a.create(fleet.roles("a b c", ""));
+        fleet.awaitRunning("a b c", "");
+        a.stop();
+        a.driver.running = Optional.empty();
+        Files.move(base.resolve("a/cluster/role"), base.resolve("a/cluster/restored"));
+
+        a.start();
+
+        soon(() -> assertThat(a.clusters().role())
+                .map(RoleState::fix)
+                .hasValue("Remove it from the cluster, and add it again."));
+        assertThat(a.driver.running).isEmpty();
+        b.change(new ClusterChange.Remove(a.id()));
+        fleet.awaitRunning("b c", "");
+        soon(() -> assertThat(b.view().hosts()).allMatch(host -> host.unfit().isEmpty()));
+        b.change(new ClusterChange.Add(fleet.roles("a", "")));
+        fleet.awaitRunning("a b c", "");
+        assertThat(a.driver.running.orElseThrow().first()).isFalse();
     }
 
     /** Then it may hold something, and nobody but an operator gives that up. */

@@ -1,6 +1,7 @@
 package org.bowline.cluster.host;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -12,12 +13,14 @@ import org.bowline.api.audit.AuditEvent;
 import org.bowline.api.cluster.Assignment;
 import org.bowline.api.cluster.Cluster;
 import org.bowline.api.cluster.Cluster.Node;
+import org.bowline.api.cluster.NodeRole;
 import org.bowline.api.cluster.RoleDriver;
 import org.bowline.api.cluster.RoleState;
 import org.bowline.api.group.Member;
 import org.bowline.api.identity.HostId;
 import org.bowline.api.peers.Presence;
 import org.bowline.base.file.StateFile;
+import org.bowline.cluster.RolesOnlyDriver;
 import org.bowline.cluster.state.ClusterSlices;
 import org.bowline.cluster.state.ClusterSlices.Snapshot;
 import org.jspecify.annotations.Nullable;
@@ -49,6 +52,7 @@ public final class RoleReconciler {
     private final RoleDrivers drivers;
     private final ClusterSecrets secrets;
     private final StateFile roleFile;
+    private final StateFile restored; // is there from a restore until this host begins a role
     private final LongSupplier nanos;
     private @Nullable Long driverMissingSince; // by nanos
     private String lastProblem = ""; // as it was logged; empty if the last round went well
@@ -74,6 +78,7 @@ public final class RoleReconciler {
         this.drivers = drivers;
         this.secrets = secrets;
         this.roleFile = new StateFile(folder.resolve("role"));
+        this.restored = new StateFile(folder.resolve("restored"));
     }
 
     /** What this host is to run; empty if that is nothing, or was not looked at yet. */
@@ -174,6 +179,11 @@ public final class RoleReconciler {
             report(now, RoleState.starting("It waits for the other control-plane nodes"));
             return;
         }
+        if (driver.joinsInOrder() && !(driver instanceof RolesOnlyDriver) && hasLostData(snapshot, cluster)) {
+            String why = "This host was restored from a backup, which has no data of its role";
+            report(now, RoleState.failed(why, "Remove it from the cluster, and add it again."));
+            return;
+        }
         RoleState next;
         try {
             Assignment wanted = assignment(snapshot, cluster, secrets.get(cluster));
@@ -202,6 +212,21 @@ public final class RoleReconciler {
                         .isPresent();
     }
 
+    /**
+     * Whether other nodes know this one with data that it has lost. They have to admit it anew: else it could begin a
+     * second cluster, or vote in theirs as if it remembered.
+     */
+    private boolean hasLostData(Snapshot snapshot, Cluster cluster) {
+        HostId self = snapshot.view().self();
+        return Files.exists(restored.path())
+                && cluster.node(self)
+                        .filter(node -> node.stage() != Cluster.Stage.JOINING)
+                        .isPresent()
+                && cluster.nodes().stream()
+                        .anyMatch(node -> node.role() == NodeRole.CONTROL_PLANE
+                                && !node.host().equals(self));
+    }
+
     /** A driver is away for a moment while it is updated; else this host never had it. */
     private RoleState withoutDriver(String driver) {
         long now = nanos.getAsLong();
@@ -224,6 +249,7 @@ public final class RoleReconciler {
 
     private void begin(AssignedRole now, Cluster cluster, Assignment wanted) throws IOException {
         String word = wanted.self().role().word();
+        restored.delete();
         now.write(roleFile);
         secrets.keepOnly(cluster.id());
         report(now, RoleState.starting("")); // what comes now may take a while
