@@ -37,6 +37,7 @@
     <module>bowline-installer</module>
     <module>bowline-settings</module>
     <module>bowline-monitoring</module>
+    <module>bowline-backup</module>
   </modules>
 
   <dependencies>

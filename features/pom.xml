@@ -101,6 +101,12 @@
     </dependency>
     <dependency>
       <groupId>org.bowline</groupId>
+      <artifactId>bowline-backup</artifactId>
+      <version>${project.version}</version>
+      <scope>provided</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.bowline</groupId>
       <artifactId>bowline-monitoring</artifactId>
       <version>${project.version}</version>
       <scope>provided</scope>

@@ -76,6 +76,7 @@
             <feature>bowline-driver-container</feature>
             <feature>bowline-update</feature>
             <feature>bowline-monitoring</feature>
+            <feature>bowline-backup</feature>
             <feature>bowline-rest</feature>
             <feature>bowline-local-ui</feature>
             <feature>bowline-shell</feature>

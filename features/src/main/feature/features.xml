@@ -20,6 +20,7 @@
     <feature version="${project.version}">bowline-driver-process</feature>
     <feature version="${project.version}">bowline-driver-container</feature>
     <feature version="${project.version}">bowline-monitoring</feature>
+    <feature version="${project.version}">bowline-backup</feature>
     <feature version="${project.version}">bowline-rest</feature>
     <feature version="${project.version}">bowline-local-ui</feature>
     <feature version="${project.version}">bowline-shell</feature>
@@ -143,6 +144,11 @@
     <bundle dependency="true">mvn:org.yaml/snakeyaml/${version.snakeyaml}</bundle>
     <bundle dependency="true">mvn:org.apache.felix/org.apache.felix.healthcheck.api/${version.felix.healthcheck}</bundle>
     <bundle>mvn:org.bowline/bowline-monitoring/${project.version}</bundle>
+  </feature>
+
+  <feature name="bowline-backup" version="${project.version}" description="The backup of a host, and its restore">
+    <feature version="${project.version}" dependency="true">bowline-api</feature>
+    <bundle>mvn:org.bowline/bowline-backup/${project.version}</bundle>
   </feature>
 
   <feature name="bowline-rest" version="${project.version}" description="REST, events, sign-in">

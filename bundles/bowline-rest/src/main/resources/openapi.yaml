@@ -1379,6 +1379,32 @@ paths:
           description: The oldest line first.
           content: {application/json: {schema: {$ref: '#/components/schemas/LogPage'}}}
         default: {$ref: '#/components/responses/Problem'}
+  /backup:
+    get:
+      summary: A backup of this host, with its private key and the secrets of its group. The audit notes who made it.
+      operationId: downloadBackup
+      x-bowline-role: admin
+      parameters:
+        - {name: noContent, in: query, schema: {type: boolean, default: false}, description: Leaves the content out.}
+      responses:
+        '200': {description: A tar archive in gzip. It is not encrypted., content: {application/gzip: {}}}
+        default: {$ref: '#/components/responses/Problem'}
+  /restore:
+    put:
+      summary: |
+        Makes this machine the host of a backup: `curl -T FILE`. This host must be on its own, and the host of
+        the backup must not answer. A dry run needs only the first MiB.
+      operationId: restoreBackup
+      x-bowline-role: admin
+      parameters:
+        - {$ref: '#/components/parameters/dryRun'}
+      requestBody: {content: {application/octet-stream: {}}}
+      responses:
+        '200': {description: The plan of a dry run., content: {application/json: {schema: {$ref: '#/components/schemas/RestorePlan'}}}}
+        '202':
+          description: The agent restarts. Then only the users and API tokens of the backup can sign in.
+          content: {application/json: {schema: {$ref: '#/components/schemas/RestorePlan'}}}
+        default: {$ref: '#/components/responses/Problem'}
   /support-bundle:
     get:
       summary: Logs and state of hosts, with secrets taken out. The audit notes who made it.
@@ -2348,6 +2374,15 @@ components:
         outdated: {type: [string, 'null'], description: The version that it runs until its turn in an upgrade.}
         deciding: {type: boolean, description: Whether it takes part in decisions already.}
         cannotRemove: {$ref: '#/components/schemas/MaybeReason'}
+    RestorePlan:
+      type: object
+      required: [host, name, time, effects, refused]
+      properties:
+        host: {type: string, description: The id that this machine gets.}
+        name: {type: string, description: The name of that host when the backup was made.}
+        time: {type: string, format: date-time, description: When the backup was made.}
+        effects: {type: array, items: {type: string}, description: 'What the restore does, for people.'}
+        refused: {$ref: '#/components/schemas/MaybeReason'}
     SupportPlan:
       type: object
       required: [hosts, missing, parts, privacy]

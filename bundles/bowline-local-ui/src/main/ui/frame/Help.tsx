@@ -107,6 +107,7 @@ const TOPICS: Record<string, Topic> = {
       'diag:ping HOST': 'tries each of its addresses',
       'diag:logs HOST': 'the log of its agent',
       'diag:support --all -o FILE': 'writes a support bundle',
+      'host:backup -o FILE': 'writes a backup of this host',
       'diag:bundles': 'the OSGi bundles that run here',
     },
   },

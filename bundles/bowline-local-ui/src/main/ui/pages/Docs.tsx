@@ -15,6 +15,7 @@ export const DOCS: Record<string, string> = {
   providers: 'Providers',
   updates: 'Updates',
   monitoring: 'Monitoring',
+  backup: 'Backup',
   plugins: 'Plug-ins',
   architecture: 'Architecture',
   limits: 'Limits',

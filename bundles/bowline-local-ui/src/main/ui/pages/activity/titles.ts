@@ -49,6 +49,8 @@ const TITLES: Record<string, string> = {
   'shell.close': 'Shell session ended',
   'shell.open': 'Shell session opened',
   'shell.run': 'Shell commands',
+  'host.backup': 'Backup made',
+  'host.restore': 'Restored from a backup',
   'support.bundle': 'Support bundle made',
   'token.make': 'API token made',
   'token.remove': 'API token revoked',

@@ -4,6 +4,7 @@ import { Icon } from '../../parts/Icon';
 import { useStore } from '../../store';
 import { Bundles } from '../updates/Bundles';
 import { Alerts } from './Alerts';
+import { Backup } from './Backup';
 import { Reachability } from './Reachability';
 import { Support } from './Support';
 import { Transport } from './Transport';
@@ -21,6 +22,7 @@ export function Diagnostics() {
       </div>
       <Reachability />
       <Support />
+      <Backup />
       <Alerts />
       <Transport />
       <section class="card flush" aria-labelledby="bundles-title">

@@ -30,7 +30,7 @@ export function Hosts() {
         <div>
           <h1>Linked Edge Hosts</h1>
           <p class="lead">
-            {where === 'follower' && (
+            {where === 'follower' && !leader?.self && (
               <>
                 Linked to <strong>{leader?.name ?? 'its leader'}</strong>
                 {leader && <> ({leader.addresses[0]})</>}.{' '}

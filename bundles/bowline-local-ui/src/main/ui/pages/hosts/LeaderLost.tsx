@@ -40,23 +40,31 @@ function Lost({ seconds: lost, closed, onFind }: LostProps) {
   const leader = leaderOf(state)?.name ?? 'the leader';
   const missing = decides ? 'the majority of the control plane' : leader;
   const me = self(state)?.name ?? 'This host';
+  const restored = !decides && self(state)?.leader; // only then does a leader follow
   return (
     <>
       <Notice kind="warn">
         <strong>
-          {missing.replace(/^the /, 'The ')} has not answered for{' '}
-          <span role="timer">{seconds(lost)}</span>
+          {restored ? 'No leader has answered' : `${missing.replace(/^the /, 'The ')} has not answered`}{' '}
+          for <span role="timer">{seconds(lost)}</span>
         </strong>
-        <p>
-          {majorityLost(state)} Meanwhile the group keeps its content and its table, but accepts no
-          changes here. If {missing} will not return soon, take over here.
-          {!decides && ' If its address has changed, paste its token.'}
-        </p>
+        {restored ? (
+          <p>
+            This host was restored from a backup, and leads again only after a takeover. If other
+            hosts have kept running, take over on one of them: they may know more than the backup.
+          </p>
+        ) : (
+          <p>
+            {majorityLost(state)} Meanwhile the group keeps its content and its table, but accepts
+            no changes here. If {missing} will not return soon, take over here.
+            {!decides && ' If its address has changed, paste its token.'}
+          </p>
+        )}
         <div class="notice-actions">
           <Button kind="primary" icon="flag" reason={closed} onClick={() => ask(true)}>
             Take over
           </Button>
-          {!decides && (
+          {!decides && !restored && (
             <Button icon="link" onClick={onFind}>
               Paste its token
             </Button>
@@ -75,7 +83,7 @@ function Lost({ seconds: lost, closed, onFind }: LostProps) {
           <p>
             <strong>{me}</strong> becomes the leader of the same group, in its next generation. The
             other hosts follow it as soon as they have lost{' '}
-            <strong>{missing}</strong> too.
+            <strong>{restored ? 'their leader' : missing}</strong> too.
           </p>
           <p class="hint">
             Who returns later becomes a follower; what was accepted there alone is set aside and

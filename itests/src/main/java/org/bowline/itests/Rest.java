@@ -105,8 +105,13 @@ public final class Rest {
 
     /** Opens the bytes of a content bundle; the caller closes them. */
     public InputStream download(String digest) throws IOException {
-        HttpResponse<InputStream> response = exchange(
-                request("GET", "/content/" + digest + "/data", BodyPublishers.noBody()), BodyHandlers.ofInputStream());
+        return open("/content/" + digest + "/data");
+    }
+
+    /** Opens an answer that is no JSON; the caller closes it. */
+    public InputStream open(String path) throws IOException {
+        HttpResponse<InputStream> response =
+                exchange(request("GET", path, BodyPublishers.noBody()), BodyHandlers.ofInputStream());
         if (response.statusCode() != 200) {
             try (InputStream body = response.body()) {
                 throw new IOException(response.statusCode() + " " + new String(body.readAllBytes()));

@@ -46,6 +46,7 @@ class ArchitectureTest {
             Map.entry("update", 6),
             Map.entry("driver", 7),
             Map.entry("monitoring", 7),
+            Map.entry("backup", 7),
             Map.entry("rest", 8),
             Map.entry("registry", 7),
             Map.entry("local-ui", 8),

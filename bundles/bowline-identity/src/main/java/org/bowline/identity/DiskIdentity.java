@@ -170,7 +170,7 @@ public final class DiskIdentity implements Identity {
 
     private static String damaged(Path file) {
         return file
-                + " is missing or damaged: restore the identity directory from a backup, or remove"
-                + " the whole data directory to start as a new host";
+                + " is missing or damaged: remove its directory to start as a new host, which can then be"
+                + " restored from a backup with host:restore";
     }
 }

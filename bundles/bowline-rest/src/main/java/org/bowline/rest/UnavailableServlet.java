@@ -21,7 +21,7 @@ import org.osgi.service.component.annotations.Component;
 public final class UnavailableServlet extends ApiServlet {
     /** The paths of all other servlets. */
     private static final Pattern KNOWN = Pattern.compile(
-            "/(alerts/test|diagnostics/state|events|health|metrics|openapi\\.yaml|setup|shell"
+            "/(alerts/test|backup|restore|diagnostics/state|events|health|metrics|openapi\\.yaml|setup|shell"
                     + "|certificate|session(/password)?|(sessions|users)(/.*)?"
                     + "|(audit|cluster|config|content|group/aside|hosts|images|join-tokens|leader|link|logs|operations|registry|support-bundle|sync|tokens|updates|uploads)(/.*)?)");
 

@@ -38,6 +38,7 @@ import org.bowline.rest.http.RestContext;
 import org.bowline.rest.http.RestJson;
 import org.bowline.rest.http.RestServlet;
 import org.bowline.rest.http.RestSettings;
+import org.bowline.testkit.FakeBackups;
 import org.bowline.testkit.FakeClusters;
 import org.bowline.testkit.FakeDiagnostics;
 import org.bowline.testkit.FakeOperations;
@@ -144,6 +145,7 @@ public final class TestApi implements AutoCloseable {
         all.add(new ConfigServlet(config));
         all.add(new ContentServlet(content, content));
         all.add(new DiagnosticsServlet(group.group));
+        all.add(new BackupServlet(new FakeBackups()));
         all.add(new SupportServlet(new FakeDiagnostics(), identity));
         all.add(new EventsServlet(hub));
         all.add(new HealthServlet(modules));

@@ -3,8 +3,10 @@ package org.bowline.cli.launcher;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -43,6 +45,34 @@ class LauncherTest extends LauncherFixture {
         end(launcher);
 
         assertThat(lines("signals")).containsExactly("TERM restart", "TERM");
+    }
+
+    @Test
+    void aBackupReplacesTheStateOnceAndKeepsContentAndConfiguration() throws Exception {
+        Path base = folder.resolve("base");
+        runOnce();
+        for (String file :
+                List.of("data/ui/users.json", "data/group/current", "data/store/refs/own", "data/restore/ready")) {
+            write(base.resolve(file), "machine");
+        }
+        for (String file : List.of("data/group/current", "data/store/refs/other", "etc/bowline.yaml")) {
+            write(base.resolve("data/restore/files").resolve(file), "backup");
+        }
+
+        runOnce();
+
+        assertThat(base.resolve("data/ui")).isEmptyDirectory();
+        assertThat(base.resolve("data/group/current")).hasContent("backup");
+        assertThat(base.resolve("data/store/refs").toFile().list()).containsExactlyInAnyOrder("own", "other");
+        assertThat(base.resolve("etc/bowline.yaml")).hasContent("name: test");
+        assertThat(base.resolve("etc/bowline.yaml.restored")).hasContent("backup");
+        assertThat(base.resolve("data/restore/ready")).doesNotExist();
+        assertThat(base.resolve("data/restore/done")).exists();
+    }
+
+    private static void write(Path file, String text) throws IOException {
+        Files.createDirectories(file.getParent());
+        Files.writeString(file, text);
     }
 
     @Test

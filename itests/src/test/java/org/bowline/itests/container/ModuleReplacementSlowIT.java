@@ -56,6 +56,7 @@ public class ModuleReplacementSlowIT {
             "bowline-driver-container",
             "bowline-update",
             "bowline-monitoring",
+            "bowline-backup",
             "bowline-rest",
             "bowline-local-ui",
             "bowline-registry",

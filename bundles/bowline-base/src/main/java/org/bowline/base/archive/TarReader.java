@@ -32,6 +32,7 @@ public final class TarReader {
     private final Map<String, Boolean> taken = new HashMap<>(); // paths; whether by a folder
     private long size; // of the member that was found last
     private boolean endMark;
+    private boolean counts = true;
 
     /**
      * A file or a folder.
@@ -55,6 +56,12 @@ public final class TarReader {
         this.in = in;
         this.allowed = allowed;
         this.refusal = refusal;
+    }
+
+    /** Accepts any number of members. The caller then has to refuse two members in one place. */
+    public TarReader ofAnyLength() {
+        counts = false;
+        return this;
     }
 
     /** The next member; empty at the end. The content of the one before must have been copied or skipped. */
@@ -89,7 +96,9 @@ public final class TarReader {
                 folder || header.kind() == TarHeader.FILE,
                 "has something that is neither file nor folder: " + printable(path));
         require(allowed.test(path), "has a name that is not allowed: " + printable(path));
-        take(path, folder);
+        if (counts) {
+            take(path, folder);
+        }
         return new Member(path, folder, size, (header.mode() & 0100) != 0);
     }
 

@@ -31,6 +31,7 @@ final class ApiTypes {
             "org.bowline.api.content.Images$ImageSharing",
             "org.bowline.api.monitoring.Alerts$Delivery",
             "org.bowline.api.monitoring.SupportPlan",
+            "org.bowline.api.backup.RestorePlan",
             "org.bowline.api.operation.Operation",
             "org.bowline.api.pairing.ActionPlan",
             "org.bowline.api.pairing.JoinTokens$Created",

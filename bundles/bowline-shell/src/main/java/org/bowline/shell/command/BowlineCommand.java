@@ -1,5 +1,7 @@
 package org.bowline.shell.command;
 
+import java.io.IOException;
+import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -128,7 +130,7 @@ public abstract class BowlineCommand implements Action {
     protected final Path file(String word) throws UsageException {
         if (session().get(ClientFiles.VARIABLE) instanceof ClientFiles client && client.remote()) {
             throw new UsageException(
-                    "With --host the agent cannot use " + word + ". Only content:add, site:diff and"
+                    "With --host the agent cannot use " + word + ". Only content:add, host:restore, site:diff and"
                             + " site:restore send a file, if it is a readable one and no folder. Else use standard input or output.");
         }
         return session().currentDir().resolve(word).normalize();
@@ -141,6 +143,20 @@ public abstract class BowlineCommand implements Action {
                         && (client.remote() || !Files.isRegularFile(file(word)) || !Files.isReadable(file(word)))
                 ? Optional.of(client)
                 : Optional.empty();
+    }
+
+    /** Opens the file that a word names, here or at the client; the caller closes it. */
+    protected final InputStream open(String word) throws IOException, UsageException {
+        Optional<ClientFiles> client = sentByClient(word);
+        if (client.isPresent()) {
+            session().put(CommandOutput.ASKS, false); // the file takes the place of standard input
+            return client.get().open().apply(word);
+        }
+        Path path = file(word);
+        if (!Files.isRegularFile(path) || !Files.isReadable(path)) {
+            throw new UsageException("The agent cannot read a file " + path + ".");
+        }
+        return Files.newInputStream(path);
     }
 
     private static <T> T injected(@Nullable T field) {

@@ -1,12 +1,6 @@
 package org.bowline.shell.diag;
 
-import java.io.IOException;
-import java.io.OutputStream;
-import java.nio.file.FileAlreadyExistsException;
-import java.nio.file.FileSystemException;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -22,9 +16,9 @@ import org.bowline.api.identity.Identity;
 import org.bowline.api.monitoring.Diagnostics;
 import org.bowline.api.monitoring.SupportPlan;
 import org.bowline.shell.command.BowlineCommand;
-import org.bowline.shell.command.ByteSizeText;
 import org.bowline.shell.command.CommandOutput;
 import org.bowline.shell.command.Completers;
+import org.bowline.shell.command.NewFile;
 import org.bowline.shell.command.UsageException;
 import org.jspecify.annotations.Nullable;
 
@@ -76,9 +70,13 @@ public final class SupportCommand extends BowlineCommand {
             out.warn("Nothing was written.");
             return CANCELLED;
         }
-        List<String> missing = output == null
-                ? diagnostics.write(host, out.binary().orElseThrow(), out.actor())
-                : save(out, diagnostics, host, file(output));
+        List<String> missing = new ArrayList<>();
+        NewFile.Content bundle = zip -> missing.addAll(diagnostics.write(host, zip, out.actor()));
+        if (output == null) {
+            bundle.writeTo(out.binary().orElseThrow());
+        } else {
+            NewFile.write(out, file(output), bundle);
+        }
         missing.forEach(line -> out.warn("It is not complete: " + line));
         return missing.isEmpty() ? OK : PARTLY;
     }
@@ -102,29 +100,5 @@ public final class SupportCommand extends BowlineCommand {
         plan.missing().forEach(missing -> line.accept("Left out: " + missing));
         plan.parts().forEach(part -> line.accept("  %-15s %s".formatted(part.file(), part.content())));
         line.accept(plan.privacy());
-    }
-
-    private static List<String> save(CommandOutput out, Diagnostics diagnostics, Optional<HostId> host, Path file)
-            throws IOException, UsageException {
-        OutputStream zip = create(file);
-        List<String> missing;
-        try (zip) {
-            missing = diagnostics.write(host, zip, out.actor());
-        } catch (IOException e) {
-            Files.delete(file);
-            throw e;
-        }
-        out.line("Wrote %s, %s.", file, ByteSizeText.text(Files.size(file)));
-        return missing;
-    }
-
-    private static OutputStream create(Path file) throws IOException, UsageException {
-        try {
-            return Files.newOutputStream(file, StandardOpenOption.CREATE_NEW);
-        } catch (FileAlreadyExistsException e) {
-            throw new UsageException(file + " exists. Name a new file.");
-        } catch (FileSystemException e) {
-            throw new UsageException("The agent cannot write " + file + ". Leave out -o, and redirect the output.");
-        }
     }
 }

@@ -33,7 +33,7 @@ final class SingleCommandSession implements ClientSession {
 
     /** What a client on another machine may run. Karaf's language would let it call any method and read any file. */
     private static final Pattern OF_BOWLINE =
-            Pattern.compile("help|(cluster|content|diag|link|op|site|update|user):[a-z-]+");
+            Pattern.compile("help|(cluster|content|diag|host|link|op|site|update|user):[a-z-]+");
 
     private final ShellUser client;
     private final ClientHello hello;

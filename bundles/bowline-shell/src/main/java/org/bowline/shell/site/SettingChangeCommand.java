@@ -1,13 +1,12 @@
 package org.bowline.shell.site;
 
 import java.io.IOException;
+import java.io.InputStream;
+import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collection;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.Callable;
@@ -17,7 +16,7 @@ import org.bowline.api.ConditionWait;
 import org.bowline.api.settings.Setting;
 import org.bowline.api.settings.SettingPlan;
 import org.bowline.api.settings.Settings;
-import org.bowline.shell.command.ClientFiles;
+import org.bowline.shell.command.ByteSizeText;
 import org.bowline.shell.command.CommandOutput;
 import org.bowline.shell.command.ConfirmedCommand;
 import org.bowline.shell.command.UsageException;
@@ -48,21 +47,17 @@ abstract class SettingChangeCommand extends ConfirmedCommand {
      * @param longest in bytes
      */
     final String text(String file, int longest) throws IOException, UsageException {
-        Optional<ClientFiles> client =
-                sentByClient(file).filter(files -> files.sizes().get(file) <= longest);
-        if (client.isPresent()) {
-            session().put(CommandOutput.ASKS, false); // the file takes the place of standard input
-            return new String(client.get().open().apply(file).readNBytes(longest), StandardCharsets.UTF_8);
-        }
-        Path path = file(file);
-        boolean readable = Files.isRegularFile(path) && Files.isReadable(path);
-        if (!readable || Files.size(path) > longest) {
-            throw new UsageException("The agent cannot read a text from " + path + ".");
-        }
-        try {
-            return Files.readString(path);
+        try (InputStream in = open(file)) {
+            byte[] bytes = in.readNBytes(longest + 1);
+            if (bytes.length > longest) {
+                throw new UsageException(file + " is too long: more than " + ByteSizeText.text(longest) + ".");
+            }
+            return StandardCharsets.UTF_8
+                    .newDecoder()
+                    .decode(ByteBuffer.wrap(bytes))
+                    .toString();
         } catch (CharacterCodingException e) {
-            throw new UsageException(path + " is no text in UTF-8.");
+            throw new UsageException(file + " is no text in UTF-8.");
         }
     }
 

@@ -1,0 +1,228 @@
+package org.bowline.backup;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.locks.ReentrantLock;
+import org.bowline.api.Actor;
+import org.bowline.api.Refusal;
+import org.bowline.api.RefusedException;
+import org.bowline.api.audit.Audit;
+import org.bowline.api.audit.AuditEvent;
+import org.bowline.api.backup.Backups;
+import org.bowline.api.backup.RestorePlan;
+import org.bowline.api.cluster.Cluster;
+import org.bowline.api.group.Group;
+import org.bowline.api.group.GroupView;
+import org.bowline.api.identity.Host;
+import org.bowline.api.identity.HostFacts;
+import org.bowline.api.peers.Peers;
+import org.bowline.base.file.AtomicFiles;
+import org.bowline.base.file.StateFile;
+import org.bowline.base.json.Json;
+import org.osgi.framework.BundleContext;
+import org.osgi.service.component.annotations.Activate;
+import org.osgi.service.component.annotations.Component;
+import org.osgi.service.component.annotations.Reference;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Makes and restores backups. A restore only unpacks, into {@code data/restore}, and restarts the agent. The launcher
+ * puts the files in their places while no module runs.
+ *
+ * <pre>
+ * restore/files/   the unpacked backup
+ * restore/ready    is written last: the line for the audit log. The launcher renames it to
+ * restore/done     once it has put all files in their places
+ * </pre>
+ */
+@Component(immediate = true) // it writes the line of a restore into the restored audit log
+public final class HostBackups implements Backups {
+    private static final Logger LOG = LoggerFactory.getLogger(HostBackups.class);
+    private static final String RESTORE = "host.restore";
+
+    private final Host host;
+    private final Group group;
+    private final Audit audit;
+    private final Optional<Runnable> restart;
+    private final RestorePlanner planner;
+    private final Path folder;
+    private final ReentrantLock restoring = new ReentrantLock();
+
+    @Activate // wiring only
+    public HostBackups(
+            BundleContext context,
+            @Reference Host host,
+            @Reference Group group,
+            @Reference Peers peers,
+            @Reference Audit audit) {
+        this(
+                host,
+                group,
+                peers,
+                audit,
+                Optional.ofNullable(context.getProperty("bowline.launcher")).map(pid -> () -> signal(pid)));
+    }
+
+    /** @param restart has the agent restarted soon; empty if nobody would start it again */
+    HostBackups(Host host, Group group, Peers peers, Audit audit, Optional<Runnable> restart) {
+        this.host = host;
+        this.group = group;
+        this.audit = audit;
+        this.restart = restart;
+        this.planner = new RestorePlanner(host, group, peers, restart.isPresent());
+        this.folder = host.data().resolve("restore");
+    }
+
+    /** The second is for the answer to whoever asked. */
+    private static void signal(String launcher) {
+        try {
+            new ProcessBuilder("sh", "-c", "sleep 1; kill -USR1 \"$0\"", launcher).start();
+        } catch (IOException e) {
+            LOG.error("The backup is restored once somebody restarts the agent", e);
+        }
+    }
+
+    /** Records a restore that is done, and deletes what is left of one that broke off. */
+    @Activate
+    void start() {
+        try {
+            new StateFile(folder.resolve("done"))
+                    .readOrDrop(bytes -> Json.MAPPER.readValue(bytes, AuditEvent.class))
+                    .ifPresent(audit::record);
+            if (!isReady()) {
+                AtomicFiles.deleteTree(folder);
+            }
+        } catch (IOException e) {
+            LOG.warn("{} stays until the next start", folder, e);
+        }
+    }
+
+    private boolean isReady() {
+        return Files.exists(folder.resolve("ready"));
+    }
+
+    @Override
+    public void write(boolean content, OutputStream backup, Actor actor) throws IOException {
+        audit.during(
+                actor,
+                "host.backup",
+                "",
+                () -> write(content, backup),
+                manifest -> manifest.content() ? "With content" : "Without content");
+    }
+
+    private BackupManifest write(boolean content, OutputStream backup) throws IOException {
+        group.backup(); // refuses before anything is written
+        BackupManifest manifest = manifest(content);
+        try (BackupWriter writer = new BackupWriter(backup)) {
+            writer.add(BackupManifest.FILE, Json.bytes(manifest));
+            for (String name : BackupPaths.OPERATOR) {
+                writer.addAll("etc/" + name, host.etc().resolve(name), any -> true);
+            }
+            for (String name : BackupPaths.STATE) {
+                writer.addAll("data/" + name, host.data().resolve(name), BackupPaths::isState);
+            }
+            writer.add(BackupPaths.ROLE_RESTORED, new byte[0]);
+            for (Map.Entry<String, byte[]> file : group.backup().entrySet()) { // no file before it is newer
+                writer.add("data/group/" + file.getKey(), file.getValue());
+            }
+            writer.addAll("data/group/aside", host.data().resolve("group/aside"), BackupPaths::isState);
+            if (content) {
+                writer.addStore(host.data().resolve("store"));
+            }
+            writer.finish();
+        }
+        return manifest;
+    }
+
+    private BackupManifest manifest(boolean content) {
+        GroupView view = group.view();
+        HostFacts facts = host.facts();
+        return new BackupManifest(
+                BackupManifest.FORMAT,
+                view.self(),
+                facts.name(),
+                Instant.now().truncatedTo(ChronoUnit.SECONDS),
+                facts.version(),
+                facts.endpoints(),
+                view.members().size() - 1,
+                view.voters().equals(Set.of(view.self())),
+                group.slice(Cluster.SLICE, Cluster.class)
+                        .get(Cluster.KEY)
+                        .flatMap(cluster -> cluster.value().node(view.self()))
+                        .isPresent(),
+                content);
+    }
+
+    @Override
+    public RestorePlan plan(InputStream backup) throws IOException {
+        try (BackupReader reader = new BackupReader(backup)) {
+            return planner.plan(reader.manifest());
+        }
+    }
+
+    @Override
+    public RestorePlan restore(InputStream backup, Actor actor) throws IOException {
+        RestorePlan plan = audit.during(actor, RESTORE, "", () -> unpackAlone(backup, actor), HostBackups::detail);
+        LOG.info("The agent restarts as {}, from its backup of {}", plan.name(), plan.time());
+        restart.orElseThrow().run();
+        return plan;
+    }
+
+    private static String detail(RestorePlan plan) {
+        return "From the backup of %s of %s".formatted(plan.name(), plan.time());
+    }
+
+    private RestorePlan unpackAlone(InputStream backup, Actor actor) throws IOException {
+        if (!restoring.tryLock()) {
+            throw new RefusedException(Refusal.RESTORE_FAILED, "Another backup is being restored");
+        }
+        try {
+            if (isReady()) {
+                throw new RefusedException(
+                        Refusal.RESTORE_FAILED, "Another backup is restored when the agent restarts");
+            }
+            return unpackOrDelete(backup, actor);
+        } finally {
+            restoring.unlock();
+        }
+    }
+
+    private RestorePlan unpackOrDelete(InputStream backup, Actor actor) throws IOException {
+        try {
+            return unpack(backup, actor);
+        } catch (RefusedException e) {
+            throw e;
+        } catch (IOException e) {
+            throw new RefusedException(
+                    Refusal.RESTORE_FAILED, "It cannot be unpacked into " + folder + ": " + e.getMessage(), e);
+        } finally {
+            if (!isReady()) {
+                AtomicFiles.deleteTree(folder);
+            }
+        }
+    }
+
+    private RestorePlan unpack(InputStream backup, Actor actor) throws IOException {
+        try (BackupReader reader = new BackupReader(backup)) {
+            BackupManifest manifest = reader.manifest();
+            RestorePlan plan = planner.plan(manifest);
+            RefusedException.throwIf(plan.refused());
+            AtomicFiles.deleteTree(folder);
+            reader.unpack(folder.resolve("files"));
+            RefusedException.throwIf(planner.refusal(manifest)); // that may have taken an hour
+            AtomicFiles.force(host.data());
+            AtomicFiles.replace(folder.resolve("ready"), Json.bytes(AuditEvent.done(actor, RESTORE, "", detail(plan))));
+            return plan;
+        }
+    }
+}

@@ -1,0 +1,139 @@
+import { useRef, useState } from 'preact/hooks';
+import type { RestorePlan } from 'rest';
+import { call, url } from '../../http';
+import { Button } from '../../parts/Button';
+import { Confirm, Dialog } from '../../parts/Dialog';
+import { Choice } from '../../parts/Field';
+import { Icon } from '../../parts/Icon';
+import { Notice, ProblemNotice } from '../../parts/Notice';
+import { useLook, whyNot } from '../../parts/Planned';
+import { useStore } from '../../store';
+
+const HEAD = 1 << 20; // bytes of a backup that its plan needs
+
+/** Downloads a backup of this host, or restores that of another one here. */
+export function Backup() {
+  const { session } = useStore();
+  const input = useRef<HTMLInputElement>(null);
+  const [making, make] = useState(false);
+  const [file, choose] = useState<File | null>(null);
+  const [restored, done] = useState<RestorePlan | null>(null);
+  const reason = session?.role === 'admin' ? null : 'Only an admin may do that.';
+  return (
+    <section class="card flush" aria-labelledby="backup-title">
+      <div class="card-head">
+        <div>
+          <h2 id="backup-title">Backup and restore</h2>
+          <p class="hint">With a backup, a new machine takes the place of a lost host.</p>
+        </div>
+        <div class="head-actions">
+          <Button icon="download" reason={reason} reasonAs="tip" onClick={() => make(true)}>
+            Back up
+          </Button>
+          <Button icon="upload" reason={reason} reasonAs="tip" onClick={() => input.current?.click()}>
+            Restore
+          </Button>
+        </div>
+      </div>
+      <input
+        ref={input}
+        type="file"
+        hidden
+        onChange={(event) => {
+          choose(event.currentTarget.files?.[0] ?? null);
+          event.currentTarget.value = '';
+        }}
+      />
+      {restored && (
+        <div class="inset">
+          <Notice kind="warn">
+            The agent restarts as {restored.name}. Reload this page in half a minute, and sign in as
+            a user of that host. The page then has that host’s certificate, or a new one.
+          </Notice>
+        </div>
+      )}
+      {making && <BackupDialog onClose={() => make(false)} />}
+      {file && <RestoreDialog file={file} onRestored={done} onClose={() => choose(null)} />}
+    </section>
+  );
+}
+
+function BackupDialog({ onClose }: { onClose: () => void }) {
+  const name = useStore().host?.name ?? 'host';
+  const [noContent, pick] = useState('false');
+  const day = new Date().toISOString().slice(0, 10);
+  return (
+    <Dialog
+      title={`Back up ${name}`}
+      onClose={onClose}
+      actions={
+        <>
+          <Button onClick={onClose}>Close</Button>
+          <a
+            class="button primary"
+            href={url(`/backup?noContent=${noContent}`)}
+            download={`${name}-${day}.backup.tar.gz`}
+          >
+            <Icon name="download" />
+            Download
+          </a>
+        </>
+      }
+    >
+      <p>
+        The backup has this host’s users, settings and audit log, and all that its group has agreed
+        on. It has no data of what a cluster runs.
+      </p>
+      <Choice
+        label="Content"
+        value={noContent}
+        options={{ false: 'Include it', true: 'Leave it out; other hosts have it too' }}
+        onPick={pick}
+      />
+      <Notice kind="warn">
+        The file is not encrypted, and has this host’s private key and the group’s secrets. Whoever
+        has it can act as this host.
+      </Notice>
+    </Dialog>
+  );
+}
+
+interface RestoreProps {
+  file: File;
+  onRestored: (plan: RestorePlan) => void;
+  onClose: () => void;
+}
+
+function RestoreDialog({ file, onRestored, onClose }: RestoreProps) {
+  const planned = useLook(file.name, (more) =>
+    call<RestorePlan>('PUT', '/restore?dryRun=true', file.slice(0, HEAD), more),
+  );
+  const plan = planned && 'host' in planned ? planned : null;
+  return (
+    <Confirm
+      title={`Restore ${plan?.name ?? file.name} here?`}
+      danger
+      wide
+      reason={whyNot(planned)}
+      action={() => call<RestorePlan>('PUT', '/restore', file).then(onRestored)}
+      onClose={onClose}
+    >
+      {planned === null && (
+        <p class="loading" role="status">
+          <Icon name="sync" spin /> Reading the backup …
+        </p>
+      )}
+      {planned && <ProblemNotice problem={'failed' in planned ? planned.failed : planned.refused} />}
+      {plan && (
+        <>
+          <p>
+            A backup of <strong>{plan.name}</strong>, made at {new Date(plan.time).toLocaleString()}.
+          </p>
+          {plan.effects.map((effect) => (
+            <p>{effect}</p>
+          ))}
+        </>
+      )}
+    </Confirm>
+  );
+}

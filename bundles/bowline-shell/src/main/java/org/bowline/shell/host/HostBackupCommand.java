@@ -1,0 +1,47 @@
+package org.bowline.shell.host;
+
+import org.apache.karaf.shell.api.action.Command;
+import org.apache.karaf.shell.api.action.Completion;
+import org.apache.karaf.shell.api.action.Option;
+import org.apache.karaf.shell.api.action.lifecycle.Service;
+import org.apache.karaf.shell.support.completers.FileCompleter;
+import org.bowline.api.backup.Backups;
+import org.bowline.shell.command.BowlineCommand;
+import org.bowline.shell.command.CommandOutput;
+import org.bowline.shell.command.NewFile;
+import org.bowline.shell.command.UsageException;
+import org.jspecify.annotations.Nullable;
+
+/** {@code host:backup}: writes all that a new machine needs to become this host. */
+@Service
+@Command(
+        scope = "host",
+        name = "backup",
+        description =
+                "Writes a backup of this host and of what its group has agreed on. It contains the host's private key.")
+public final class HostBackupCommand extends BowlineCommand {
+    @Option(name = "--no-content", description = "Leaves the content out; a restored host fetches it from the others.")
+    boolean noContent;
+
+    @Option(
+            name = "-o",
+            aliases = "--output",
+            description = "A new file on the agent's machine; without it, standard output.")
+    @Completion(FileCompleter.class)
+    @Nullable
+    String output;
+
+    @Override
+    protected int run(CommandOutput out) throws Exception {
+        Backups backups = service(Backups.class);
+        NewFile.Content backup = bytes -> backups.write(!noContent, bytes, out.actor());
+        if (output == null) {
+            backup.writeTo(out.binary()
+                    .orElseThrow(() -> new UsageException(
+                            "Name a file with -o, or redirect the output of bin/bowline host:backup.")));
+        } else {
+            NewFile.write(out, file(output), backup);
+        }
+        return OK;
+    }
+}

@@ -1,0 +1,44 @@
+package org.bowline.shell.host;
+
+import java.io.ByteArrayInputStream;
+import java.io.InputStream;
+import java.io.SequenceInputStream;
+import java.util.ArrayList;
+import java.util.List;
+import org.apache.karaf.shell.api.action.Argument;
+import org.apache.karaf.shell.api.action.Command;
+import org.apache.karaf.shell.api.action.Completion;
+import org.apache.karaf.shell.api.action.lifecycle.Service;
+import org.apache.karaf.shell.support.completers.FileCompleter;
+import org.bowline.api.backup.Backups;
+import org.bowline.api.backup.RestorePlan;
+import org.bowline.shell.command.CommandOutput;
+import org.bowline.shell.command.ConfirmedCommand;
+
+/** {@code host:restore}: makes this machine the host of a backup. */
+@Service
+@Command(
+        scope = "host",
+        name = "restore",
+        description = "Makes this new machine the host of a backup, in place of one that is lost. The agent restarts.")
+public final class HostRestoreCommand extends ConfirmedCommand {
+    @Argument(name = "file", description = "What host:backup has written.", multiValued = true, valueToShowInHelp = "")
+    @Completion(FileCompleter.class)
+    List<String> words = List.of();
+
+    @Override
+    protected int run(CommandOutput out) throws Exception {
+        String file = required(words, "file");
+        Backups backups = service(Backups.class);
+        try (InputStream in = open(file)) {
+            byte[] head = in.readNBytes(Backups.HEAD);
+            RestorePlan plan = backups.plan(new ByteArrayInputStream(head));
+            List<String> lines = new ArrayList<>(plan.effects());
+            lines.add(0, "A backup of %s, made at %s.".formatted(plan.name(), plan.time()));
+            return carryOut(out, new Plan(plan, lines, plan.refused()), "Restore it here?", () -> {
+                backups.restore(new SequenceInputStream(new ByteArrayInputStream(head), in), out.actor());
+                return "The agent restarts now. Then see link:status.";
+            });
+        }
+    }
+}

@@ -1,0 +1,167 @@
+package org.bowline.itests;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.http.HttpRequest.BodyPublishers;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
+
+/**
+ * Three control-plane nodes lose one machine, and later all. New machines take their places. The tests run in order.
+ */
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+class BackupSlowIT {
+    @AutoClose
+    private static Site site;
+
+    @AutoClose
+    private static Site spare;
+
+    private static Agent a;
+    private static Agent b;
+    private static Agent c;
+    private static Agent newB;
+    private static Path ofAlpha;
+    private static Path ofBeta;
+    private static String digest;
+    private static String token;
+
+    @BeforeAll
+    static void aClusterWithContentAndBackups() throws Exception {
+        site = TestAgents.linked("backup", "alpha", "beta", "gamma");
+        spare = TestAgents.site("backup-spare");
+        a = site.agent("alpha");
+        b = site.agent("beta");
+        c = site.agent("gamma");
+        Path files = TestAgents.fresh("backup-files");
+        byte[] bytes = new byte[3 << 20];
+        new Random(1).nextBytes(bytes);
+        digest = a.rest()
+                .upload(Files.write(files.resolve("blob"), bytes), "blob")
+                .path("digest")
+                .asText();
+        token = Shell.run(a, "", "user:token-add", "kept", "--role", "admin")
+                .output()
+                .strip();
+
+        ofBeta = files.resolve("beta.tar.gz"); // from before it is a voter
+        assertThat(Shell.run(b, "", "host:backup", "--no-content", "-o", ofBeta.toString())
+                        .exitCode())
+                .isZero();
+        ClusterCalls.create(a, "", List.of(a, b, c), List.of());
+        awaitVoters(a, 3);
+        ofAlpha = files.resolve("alpha.tar.gz");
+        try (InputStream in = a.rest().open("/backup")) {
+            Files.copy(in, ofAlpha);
+        }
+        newB = spare.start(TestAgents.agent("beta")).awaitReady();
+    }
+
+    private static void awaitVoters(Agent seenBy, int count) throws IOException {
+        Site.await(count + " voters, seen by " + seenBy.name(), Site.SOON, () -> {
+            JsonNode group = seenBy.rest().get("/diagnostics/state");
+            return group.findPath("leader").asBoolean()
+                    && group.findPath("voters").size() == count;
+        });
+    }
+
+    private static Rest.Answer restore(Agent agent, Path backup) throws IOException {
+        return agent.rest().send("PUT", "/restore", BodyPublishers.ofFile(backup));
+    }
+
+    private static String id(Agent agent) throws IOException {
+        return ClusterCalls.id(agent, agent);
+    }
+
+    private static void awaitRestart(Agent agent, long pid) throws IOException {
+        Site.await("the agent restarts", Site.SOON, () -> ProcessHandle.of(pid).isEmpty());
+        agent.awaitReady();
+    }
+
+    @Test
+    @Order(1)
+    void aRestoreIsRefusedBesideTheOriginalAndOnALinkedHost() throws Exception {
+        String before = id(newB);
+
+        Shell.Outcome beside = Shell.run(newB, "", "host:restore", ofBeta.toString(), "-y");
+
+        assertThat(beside.exitCode()).isEqualTo(5);
+        assertThat(beside.errors()).contains("still runs", "beta answers at");
+        assertThat(restore(c, ofBeta).refusal()).isEqualTo("has-followers");
+        assertThat(id(newB)).isEqualTo(before);
+    }
+
+    @Test
+    @Order(2)
+    void aRestoredHostJoinsAsANewVoterAndFetchesTheContent() throws Exception {
+        String id = id(b);
+        long pid = newB.pid();
+        b.kill();
+        byte[] whole = Files.readAllBytes(ofBeta);
+        Path cut = Files.write(ofBeta.resolveSibling("cut"), Arrays.copyOf(whole, whole.length - 1));
+        assertThat(restore(newB, cut).refusal()).isEqualTo("backup-invalid");
+
+        assertThat(restore(newB, ofBeta).status()).isEqualTo(202);
+
+        awaitRestart(newB, pid);
+        assertThat(id(newB)).isEqualTo(id);
+        awaitVoters(newB, 3);
+        assertThat(Files.readString(a.base().resolve("log/bowline.log"))
+                        + Files.readString(c.base().resolve("log/bowline.log")))
+                .contains(id + " was restored from a backup, and is no voter");
+        Site.awaitHosts(a, 3, Site::synced, "three Synced hosts", Site.SOON);
+        assertThat(Site.digestOf(newB, digest)).isEqualTo(digest);
+        assertThat(newB.rest().get("/audit").findValuesAsText("action")).contains("host.restore", "link.join");
+        ClusterCalls.awaitRunning(newB, 3);
+
+        c.kill();
+        Site.await("alpha and the new beta are a majority", Site.SOON, () -> upload(newB, "later") == 201);
+    }
+
+    private static int upload(Agent agent, String name) throws IOException {
+        return agent.rest()
+                .send("PUT", "/uploads/" + name, BodyPublishers.ofString(name))
+                .status();
+    }
+
+    @Test
+    @Order(3)
+    void aLostGroupComesBackFromOneBackupAsTheNextGeneration() throws Exception {
+        a.kill();
+        newB.kill();
+        Agent newA = spare.start(TestAgents.agent("alpha")).awaitReady();
+        long pid = newA.pid();
+
+        Shell.Outcome restored = Shell.run(newA, "", "host:restore", ofAlpha.toString(), "-y");
+
+        assertThat(restored.exitCode()).as(restored.errors()).isZero();
+        awaitRestart(newA, pid);
+        assertThat(Site.digestOf(newA, digest)).isEqualTo(digest);
+        assertThat(upload(newA, "early")).isEqualTo(409);
+        Rest asBefore = new Rest(newA.url(), token);
+        Site.await(
+                "alpha may take over",
+                Site.SOON,
+                () -> asBefore.get("/leader").path("cannotTakeOver").isNull());
+        asBefore.post("/leader/takeover", Map.of());
+
+        assertThat(asBefore.get("/diagnostics/state").findPath("generation").asInt())
+                .isEqualTo(2);
+        assertThat(asBefore.get("/hosts").path("items").findValuesAsText("name"))
+                .contains("alpha", "beta", "gamma");
+        assertThat(upload(newA, "again")).isEqualTo(201);
+    }
+}
