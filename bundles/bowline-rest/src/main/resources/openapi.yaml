@@ -1338,6 +1338,38 @@ paths:
       security: []
       responses:
         '200': {description: It., content: {application/yaml: {}}}
+  /host/reboot:
+    post:
+      summary: Reboots this machine a few seconds after the answer. Needs system.apply and root.
+      operationId: rebootHost
+      x-bowline-role: admin
+      parameters: [{$ref: '#/components/parameters/dryRun'}]
+      requestBody:
+        content: {application/json: {schema: {$ref: '#/components/schemas/PowerConfirmation'}}}
+      responses:
+        '200':
+          description: With `dryRun`; nothing was done.
+          content: {application/json: {schema: {$ref: '#/components/schemas/PowerPlan'}}}
+        '202':
+          description: The operating system has accepted it.
+          content: {application/json: {schema: {$ref: '#/components/schemas/PowerPlan'}}}
+        default: {$ref: '#/components/responses/Problem'}
+  /host/poweroff:
+    post:
+      summary: Shuts this machine down a few seconds after the answer. Needs system.apply and root.
+      operationId: powerOffHost
+      x-bowline-role: admin
+      parameters: [{$ref: '#/components/parameters/dryRun'}]
+      requestBody:
+        content: {application/json: {schema: {$ref: '#/components/schemas/PowerConfirmation'}}}
+      responses:
+        '200':
+          description: With `dryRun`; nothing was done.
+          content: {application/json: {schema: {$ref: '#/components/schemas/PowerPlan'}}}
+        '202':
+          description: The operating system has accepted it.
+          content: {application/json: {schema: {$ref: '#/components/schemas/PowerPlan'}}}
+        default: {$ref: '#/components/responses/Problem'}
   /alerts/test:
     post:
       summary: Sends a test from this host to the webhook and the command of the setting `bowline.alerts`, and waits for them.
@@ -1695,6 +1727,19 @@ components:
         action: {enum: [unlink, forget, take-over, yield, stop-leading, new-identity, drop-aside]}
         changes: {$ref: '#/components/schemas/Changes'}
         stays: {type: array, items: {type: string}}
+        refused: {$ref: '#/components/schemas/MaybeReason'}
+    PowerConfirmation:
+      type: object
+      required: [name]
+      properties:
+        name: {type: string, description: The name of this host; another one is refused.}
+    PowerPlan:
+      type: object
+      required: [host, delaySeconds, warnings, refused]
+      properties:
+        host: {type: string}
+        delaySeconds: {type: integer}
+        warnings: {type: array, items: {type: string}, description: What the group cannot do while this host is down.}
         refused: {$ref: '#/components/schemas/MaybeReason'}
     Token:
       type: object

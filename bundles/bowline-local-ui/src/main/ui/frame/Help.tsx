@@ -109,6 +109,7 @@ const TOPICS: Record<string, Topic> = {
       'diag:support --all -o FILE': 'writes a support bundle',
       'host:backup -o FILE': 'writes a backup of this host',
       'diag:bundles': 'the OSGi bundles that run here',
+      'host:reboot': 'reboots this machine; host:poweroff shuts it down',
     },
   },
 };

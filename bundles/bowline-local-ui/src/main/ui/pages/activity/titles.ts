@@ -25,6 +25,8 @@ const TITLES: Record<string, string> = {
   'group.follow': 'Takeover followed',
   'host.addresses': 'Change of addresses',
   'host.moved': 'Host moved',
+  'host.poweroff': 'Shutdown',
+  'host.reboot': 'Reboot',
   'leader.challenged': 'Taken over by another host',
   'leader.start': 'Generate token',
   'leader.stop': 'Stop token generation',

@@ -5,6 +5,7 @@ import { useStore } from '../../store';
 import { Bundles } from '../updates/Bundles';
 import { Alerts } from './Alerts';
 import { Backup } from './Backup';
+import { Power } from './Power';
 import { Reachability } from './Reachability';
 import { Support } from './Support';
 import { Transport } from './Transport';
@@ -25,6 +26,7 @@ export function Diagnostics() {
       <Backup />
       <Alerts />
       <Transport />
+      <Power />
       <section class="card flush" aria-labelledby="bundles-title">
         <h2 id="bundles-title">Bundles and components</h2>
         <Bundles />

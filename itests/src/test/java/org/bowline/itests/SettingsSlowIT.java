@@ -218,6 +218,38 @@ class SettingsSlowIT {
 
     @Test
     @Order(8)
+    void aHostRebootsItselfWhereThatIsAllowedAndConfirmed() throws Exception {
+        Shell.Outcome off = Shell.run(a, "", "host:reboot", "-y");
+        assertThat(off.exitCode()).isEqualTo(5);
+        assertThat(off.output()).contains("the only leader");
+        assertThat(off.errors()).contains("system.apply is off on alpha", "Set system.apply: true");
+        assertThat(reboot(c, "gamma").body().path("detail").asText()).contains("has no", "systemd-run");
+
+        FakeSystemd systemd = new FakeSystemd(systems.resolve("gamma"));
+        systemd.refuse("Access denied");
+        assertThat(reboot(c, "gamma").body().toString()).contains("Access denied", "runs as root");
+        systemd.accept();
+        assertThat(reboot(c, "alpha").refusal()).isEqualTo("host-not-confirmed");
+        assertThat(c.rest().post("/host/reboot?dryRun=true", Map.of()).path("warnings"))
+                .isEmpty();
+        assertThat(Shell.run(c, "", "host:reboot").errors()).contains("Reboot gamma?");
+        assertThat(systemd.calls()).isEmpty();
+
+        assertThat(reboot(c, "gamma").status()).isEqualTo(202);
+        assertThat(Shell.run(c, "", "host:poweroff", "-y").output()).contains("gamma goes down in 5 seconds");
+        assertThat(systemd.calls())
+                .satisfiesExactly(
+                        call -> assertThat(call).contains("--on-active=5").endsWith("systemctl reboot"),
+                        call -> assertThat(call).endsWith("systemctl poweroff"));
+        assertThat(c.rest().get("/audit").toString()).contains("host.reboot", "host.poweroff", "power-failed");
+    }
+
+    private static Rest.Answer reboot(Agent agent, String name) throws IOException {
+        return agent.rest().send("POST", "/host/reboot", Rest.json(Map.of("name", name)));
+    }
+
+    @Test
+    @Order(9)
     void anUnlinkedHostKeepsItsSettingsWithoutSecrets() throws Exception {
         Map<String, String> proxy = Map.of("http", "http://proxy.example:3128", "user", "site", "password", "hunter2");
         assertThat(a.rest()

@@ -152,6 +152,7 @@ public final class TestApi implements AutoCloseable {
         all.add(new MetricsServlet(modules));
         all.add(hosts);
         all.add(new ImagesServlet(new FakeImages()));
+        all.add(new PowerServlet(new FakePower()));
         all.add(new RegistryServlet(new FakeImages()));
         all.add(new JoinTokensServlet(new FakeJoinTokens()));
         all.add(new ShellServlet((in, out, user, source) -> in.transferTo(out)));

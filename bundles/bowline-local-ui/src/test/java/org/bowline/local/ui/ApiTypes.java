@@ -46,6 +46,7 @@ final class ApiTypes {
             "org.bowline.api.rest.Accounts$TokenRow",
             "org.bowline.api.rest.Accounts$UserRow",
             "org.bowline.api.rest.SiteCertificate$View",
+            "org.bowline.api.settings.Power$Plan",
             "org.bowline.api.settings.SettingChange",
             "org.bowline.api.settings.SettingPlan",
             "org.bowline.api.update.Inventory",

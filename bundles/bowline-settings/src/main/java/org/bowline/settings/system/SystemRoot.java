@@ -12,6 +12,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.function.IntPredicate;
 import org.bowline.base.file.AtomicFiles;
 
 /**
@@ -124,9 +125,25 @@ final class SystemRoot {
         if (root.getNameCount() > 0) {
             return;
         }
+        IntPredicate absent = code -> code == NO_PROGRAM || code == NO_UNIT && command.startsWith("systemctl ");
+        execute(command, List.of("sh", "-c", "umask 022 && exec " + command), code -> !set && absent.test(code));
+    }
+
+    /** Runs a program that lies in this root, and waits until it has ended well. */
+    void runProgram(String path, String... arguments) throws IOException {
+        List<String> line = new ArrayList<>(List.of(arguments));
+        line.add(0, of(path).toString());
+        execute(path, line, code -> false);
+    }
+
+    /**
+     * @param command what a failure calls it
+     * @param harmless the exit codes besides 0 that are no failure
+     */
+    private static void execute(String command, List<String> line, IntPredicate harmless) throws IOException {
         Path output = Files.createTempFile("bowline-command", null);
         try {
-            Process process = new ProcessBuilder("sh", "-c", "umask 022 && exec " + command)
+            Process process = new ProcessBuilder(line)
                     .redirectErrorStream(true)
                     .redirectOutput(output.toFile())
                     .start();
@@ -135,8 +152,7 @@ final class SystemRoot {
                 throw new IOException(command + " did not end in " + PATIENCE + " s");
             }
             int code = process.exitValue();
-            boolean there = code != NO_PROGRAM && !(code == NO_UNIT && command.startsWith("systemctl "));
-            if (code != 0 && (set || there)) {
+            if (code != 0 && !harmless.test(code)) {
                 throw new IOException(command + " failed: " + last(output));
             }
         } catch (InterruptedException e) {

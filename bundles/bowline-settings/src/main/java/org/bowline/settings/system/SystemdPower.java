@@ -1,0 +1,107 @@
+package org.bowline.settings.system;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import org.bowline.api.Actor;
+import org.bowline.api.Reason;
+import org.bowline.api.Refusal;
+import org.bowline.api.RefusedException;
+import org.bowline.api.audit.Audit;
+import org.bowline.api.group.Group;
+import org.bowline.api.group.GroupView;
+import org.bowline.api.identity.Host;
+import org.bowline.api.settings.Power;
+import org.bowline.settings.GroupSettings;
+import org.osgi.service.component.annotations.Activate;
+import org.osgi.service.component.annotations.Component;
+import org.osgi.service.component.annotations.ConfigurationPolicy;
+import org.osgi.service.component.annotations.Reference;
+
+/**
+ * Reboots and powers off by a transient timer of systemd. So a refusal is known at once, and the machine goes down only
+ * after the answer.
+ */
+@Component(configurationPid = "bowline.settings", configurationPolicy = ConfigurationPolicy.REQUIRE)
+public final class SystemdPower implements Power {
+    /** Below {@code system.root}, never from the PATH: a test with another root cannot reach the real program. */
+    private static final String SYSTEMD_RUN = "/usr/bin/systemd-run";
+
+    private static final int DELAY = 5; // seconds
+
+    private final boolean allowed;
+    private final SystemRoot root;
+    private final Host host;
+    private final Group group;
+    private final Audit audit;
+
+    @Activate
+    public SystemdPower(
+            GroupSettings.Config config, @Reference Host host, @Reference Group group, @Reference Audit audit) {
+        allowed = config.apply();
+        root = new SystemRoot(Path.of(config.root()));
+        this.host = host;
+        this.group = group;
+        this.audit = audit;
+    }
+
+    @Override
+    public Plan plan() {
+        String name = host.facts().name();
+        return new Plan(name, DELAY, warnings(group.view()), refused(name));
+    }
+
+    private Optional<Reason> refused(String name) {
+        if (!allowed) {
+            return Optional.of(new Reason(Refusal.SYSTEM_APPLY_OFF, "system.apply is off on " + name));
+        }
+        return root.has(SYSTEMD_RUN)
+                ? Optional.empty()
+                : Optional.of(new Reason(Refusal.POWER_FAILED, name + " has no " + root.of(SYSTEMD_RUN)));
+    }
+
+    static List<String> warnings(GroupView view) {
+        int voters = view.voters().size();
+        int left = voters - view.silent().size() - 1;
+        if (view.alone() || !view.voter() || left > voters / 2) {
+            return List.of();
+        }
+        String cause = voters == 1
+                ? "This host is the only leader."
+                : "Without this host the control-plane nodes have no majority.";
+        return List.of(cause + " Nothing in the group can be changed while it is down.");
+    }
+
+    @Override
+    public Plan schedule(Action action, String name, Actor actor) throws IOException {
+        String verb = action.name().toLowerCase(Locale.ROOT);
+        return audit.during(
+                actor,
+                "host." + verb,
+                "",
+                () -> startTimer(verb, name),
+                plan -> plan.host() + " goes down in " + DELAY + " s");
+    }
+
+    private Plan startTimer(String verb, String name) throws RefusedException {
+        Plan plan = plan();
+        RefusedException.throwIf(plan.refused());
+        if (!plan.host().equals(name)) {
+            throw new RefusedException(Refusal.HOST_NOT_CONFIRMED, "This host is " + plan.host());
+        }
+        try {
+            root.runProgram(
+                    SYSTEMD_RUN,
+                    "--no-ask-password",
+                    "--on-active=" + DELAY,
+                    "--timer-property=AccuracySec=1s", // else up to a minute later
+                    "systemctl",
+                    verb);
+        } catch (IOException e) {
+            throw new RefusedException(Refusal.POWER_FAILED, String.valueOf(e.getMessage()), e);
+        }
+        return plan;
+    }
+}

@@ -1,0 +1,38 @@
+package org.bowline.itests;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
+
+/** A script in the place of {@code systemd-run}. An agent with this {@code system.root} cannot reach the real one. */
+public final class FakeSystemd {
+    private final Path script;
+    private final Path calls;
+
+    /** Installs one that accepts. */
+    public FakeSystemd(Path root) throws IOException {
+        script = Files.createDirectories(root.resolve("usr/bin")).resolve("systemd-run");
+        calls = Files.createFile(root.resolve("usr/bin/systemd-run.calls"));
+        accept();
+    }
+
+    public void accept() throws IOException {
+        write("echo \"$*\" >>\"$0.calls\"");
+    }
+
+    public void refuse(String message) throws IOException {
+        write("echo '" + message + "' >&2; exit 1");
+    }
+
+    /** The arguments of each call that it has accepted. */
+    public List<String> calls() throws IOException {
+        return Files.readAllLines(calls);
+    }
+
+    private void write(String line) throws IOException {
+        Files.writeString(script, "#!/bin/sh\n" + line + "\n");
+        Files.setPosixFilePermissions(script, PosixFilePermissions.fromString("rwx------"));
+    }
+}
