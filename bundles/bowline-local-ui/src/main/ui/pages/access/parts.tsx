@@ -6,6 +6,7 @@ import { Button } from '../../parts/Button';
 import { Back, Dialog, useAction } from '../../parts/Dialog';
 import { Choice } from '../../parts/Field';
 import { ProblemNotice } from '../../parts/Notice';
+import { TableHead } from '../../parts/TableHead';
 
 const AGAIN_MS = 5000;
 
@@ -55,18 +56,7 @@ export function TableCard({ title, hint, button, failed, columns, rows }: TableP
       {rows.length > 0 && (
         <div class="scroll" tabIndex={0} role="group" aria-labelledby={id}>
           <table aria-labelledby={id}>
-            <thead>
-              <tr>
-                {columns.map((column) => (
-                  <th key={column} scope="col">
-                    {column}
-                  </th>
-                ))}
-                <th scope="col">
-                  <span class="unseen">Actions</span>
-                </th>
-              </tr>
-            </thead>
+            <TableHead columns={columns} actions />
             <tbody>{rows}</tbody>
           </table>
         </div>

@@ -2,6 +2,7 @@ import { useState } from 'preact/hooks';
 import { STATE_WORDS, type Cluster, type ClusterNode } from '../../cluster';
 import { since } from '../../format';
 import { Bar, Chip } from '../../parts/Chip';
+import { TableHead } from '../../parts/TableHead';
 import { nameOf, useStore } from '../../store';
 import { RemoveNode, ReplaceNode, RestartNode } from './Changes';
 import { NodeCredentials, NodeLogs } from './NodeDialogs';
@@ -43,16 +44,7 @@ export function Nodes({ cluster }: { cluster: Cluster }) {
       </header>
       <div class="scroll" tabIndex={0} role="group" aria-label="Nodes">
         <table class="stacked" aria-label="Nodes">
-          <thead>
-            <tr>
-              {COLUMNS.map((column) => (
-                <th scope="col">{column}</th>
-              ))}
-              <th scope="col">
-                <span class="unseen">Actions</span>
-              </th>
-            </tr>
-          </thead>
+          <TableHead columns={COLUMNS} actions />
           <tbody>
             {cluster.nodes.map((node) => (
               <NodeRow key={node.host} node={node} ask={(what) => ask({ node, what })} />

@@ -9,6 +9,7 @@ import { Confirm } from '../../parts/Dialog';
 import { Icon } from '../../parts/Icon';
 import { ProblemNotice } from '../../parts/Notice';
 import { useLook, whyNot } from '../../parts/Planned';
+import { TableHead } from '../../parts/TableHead';
 import { actorName, useStore } from '../../store';
 import { notYours, planRevert, revert } from './actions';
 import { HostStates } from './HostStates';
@@ -33,16 +34,7 @@ export function Journal({ config }: { config: Setting[] }) {
   return (
     <div class="scroll" tabIndex={0} role="group" aria-label="Journal">
       <table class="stacked" aria-label="Journal">
-        <thead>
-          <tr>
-            {COLUMNS.map((column) => (
-              <th scope="col">{column}</th>
-            ))}
-            <th scope="col">
-              <span class="unseen">Actions</span>
-            </th>
-          </tr>
-        </thead>
+        <TableHead columns={COLUMNS} actions />
         <tbody>
           {lines.map((line) => (
             <tr key={line.id}>

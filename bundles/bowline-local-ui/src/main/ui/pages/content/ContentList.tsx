@@ -7,6 +7,7 @@ import { Bar, Chip, Why } from '../../parts/Chip';
 import { Confirm } from '../../parts/Dialog';
 import { Icon } from '../../parts/Icon';
 import { Menu, type Entry } from '../../parts/Menu';
+import { TableHead } from '../../parts/TableHead';
 import { self, useStore, type State } from '../../store';
 import { cannotUpload } from './Content';
 import { ImageNames } from './Images';
@@ -20,18 +21,7 @@ export function ContentList({ content }: { content: ContentItem[] }) {
   return (
     <div class="scroll" tabIndex={0} role="group" aria-label="Content bundles">
       <table class="stacked" aria-label="Content bundles">
-        <thead>
-          <tr>
-            <th scope="col">Name</th>
-            <th scope="col">Kind</th>
-            <th scope="col">Size</th>
-            <th scope="col">Hosts</th>
-            <th scope="col">Added</th>
-            <th scope="col">
-              <span class="unseen">Actions</span>
-            </th>
-          </tr>
-        </thead>
+        <TableHead columns={['Name', 'Kind', 'Size', 'Hosts', 'Added']} actions />
         <tbody>
           {content.map((item) => (
             <Row key={`${item.digest} ${item.name}`} item={item} ask={ask} />

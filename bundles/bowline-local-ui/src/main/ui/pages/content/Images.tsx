@@ -5,6 +5,7 @@ import { get, problem } from '../../http';
 import { Button } from '../../parts/Button';
 import { Dialog } from '../../parts/Dialog';
 import { ProblemNotice } from '../../parts/Notice';
+import { TableHead } from '../../parts/TableHead';
 
 const SHOWN = 3; // names in a row of the list
 
@@ -45,14 +46,7 @@ function ImagesDialog({ item, onClose }: { item: ContentItem; onClose: () => voi
     >
       <ProblemNotice problem={failed} />
       <table class="stacked images" aria-label="Images">
-        <thead>
-          <tr>
-            <th scope="col">Name</th>
-            <th scope="col">Platform</th>
-            <th scope="col">Size</th>
-            <th scope="col">Shared</th>
-          </tr>
-        </thead>
+        <TableHead columns={['Name', 'Platform', 'Size', 'Shared']} />
         <tbody>
           {item.images.map((image) => (
             <tr key={image.digest}>

@@ -2,6 +2,7 @@ import { useMemo, useState } from 'preact/hooks';
 import type { ContentItem, HostRow } from '../../api';
 import { isWhole, runs } from '../../holdings';
 import { Chip } from '../../parts/Chip';
+import { TableHead } from '../../parts/TableHead';
 import { useStore } from '../../store';
 import { HoldingCell } from './HoldingCell';
 import { HoldingDialog } from './HoldingDialog';
@@ -18,14 +19,7 @@ export function SyncTable({ content }: { content: ContentItem[] }) {
   const table = useMemo(
     () => (
       <table aria-label="Bundles on hosts">
-        <thead>
-          <tr>
-            <th scope="col">Name</th>
-            {hosts.map((host) => (
-              <th scope="col">{host.name}</th>
-            ))}
-          </tr>
-        </thead>
+        <TableHead columns={['Name'].concat(hosts.map((host) => host.name))} />
         <tbody>
           {content.map((item) => (
             <tr>

@@ -5,6 +5,7 @@ import { post, problem } from '../../http';
 import { Button } from '../../parts/Button';
 import { Chip, HealthCell, Why } from '../../parts/Chip';
 import { Icon } from '../../parts/Icon';
+import { TableHead } from '../../parts/TableHead';
 import { self, useNow, useStore } from '../../store';
 import { LastContact } from '../hosts/Row';
 
@@ -61,17 +62,7 @@ export function Reachability() {
       </div>
       <div class="scroll" tabIndex={0} role="group" aria-labelledby="health-title">
         <table class="stacked" aria-labelledby="health-title">
-          <thead>
-            <tr>
-              <th scope="col">Host</th>
-              <th scope="col">Health</th>
-              <th scope="col">Last contact</th>
-              <th scope="col">Dialled from {here}</th>
-              <th scope="col">
-                <span class="unseen">Actions</span>
-              </th>
-            </tr>
-          </thead>
+          <TableHead columns={['Host', 'Health', 'Last contact', `Dialled from ${here}`]} actions />
           <tbody>
             {state.hosts.map((host) => (
               <tr key={host.id} class={host.self ? 'mine' : undefined}>

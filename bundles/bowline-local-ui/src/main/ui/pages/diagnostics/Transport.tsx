@@ -2,6 +2,7 @@ import { useState } from 'preact/hooks';
 import { call } from '../../http';
 import { Button } from '../../parts/Button';
 import { Confirm } from '../../parts/Dialog';
+import { TableHead } from '../../parts/TableHead';
 import { useStore } from '../../store';
 import { overWhat, transportName, useTransports, type Transports } from '../../transports';
 
@@ -42,12 +43,7 @@ export function Transport() {
       {others.length > 0 && (
         <div class="scroll" tabIndex={0} role="group" aria-labelledby="transport-title">
           <table aria-labelledby="transport-title">
-            <thead>
-              <tr>
-                <th scope="col">Host</th>
-                <th scope="col">Connected over</th>
-              </tr>
-            </thead>
+            <TableHead columns={['Host', 'Connected over']} />
             <tbody>
               {others.map((host) => (
                 <tr key={host.id}>

@@ -1,5 +1,6 @@
 import { useState } from 'preact/hooks';
 import type { HostRow } from '../../api';
+import { TableHead } from '../../parts/TableHead';
 import { useNow, useStore } from '../../store';
 import { ForgetHost, UnlinkHost } from './HostActions';
 import { HostCheckDialog } from './HostCheckDialog';
@@ -32,13 +33,7 @@ export function HostTable({ title }: { title: string }) {
       </h2>
       <div class="scroll" tabIndex={0} role="group" aria-labelledby="hosts-title">
         <table class="stacked" aria-labelledby="hosts-title">
-          <thead>
-            <tr>
-              {COLUMNS.map((column) => (
-                <th scope="col">{column}</th>
-              ))}
-            </tr>
-          </thead>
+          <TableHead columns={COLUMNS} />
           <tbody>
             {hosts.map((host) => (
               <Row key={host.id} host={host} ask={(what) => ask({ host, what })} />

@@ -9,6 +9,7 @@ import { Copy } from '../../parts/Copy';
 import { Confirm, Dialog, useAction } from '../../parts/Dialog';
 import { Field } from '../../parts/Field';
 import { Notice, ProblemNotice } from '../../parts/Notice';
+import { TableHead } from '../../parts/TableHead';
 import { useStore } from '../../store';
 
 const STATES: Record<JoinToken['state'], [Tone, string]> = {
@@ -90,16 +91,7 @@ function TokenTable(props: { tokens: JoinToken[]; onRevoke: (name: string) => vo
   if (props.tokens.length === 0) return null;
   return (
     <table class="stacked" aria-label="Join tokens of the group">
-      <thead>
-        <tr>
-          {['Name', 'State', 'Uses left', 'Expires'].map((column) => (
-            <th scope="col">{column}</th>
-          ))}
-          <th scope="col">
-            <span class="unseen">Actions</span>
-          </th>
-        </tr>
-      </thead>
+      <TableHead columns={['Name', 'State', 'Uses left', 'Expires']} actions />
       <tbody>
         {props.tokens.map((token) => (
           <tr key={token.name}>

@@ -2,6 +2,7 @@ import { useState } from 'preact/hooks';
 import { many, sentence } from '../../format';
 import { Chip, Why, type Tone } from '../../parts/Chip';
 import { Disclose } from '../../parts/Disclose';
+import { TableHead } from '../../parts/TableHead';
 import type { BundleRow, ComponentRow } from '../../updates';
 
 const COLUMNS = ['Id', 'Bundle', 'Version', 'State', 'Components'];
@@ -10,13 +11,7 @@ export function BundleTable({ bundles }: { bundles: BundleRow[] }) {
   return (
     <div class="scroll" tabIndex={0} role="group" aria-label="Bundles">
       <table class="stacked" aria-label="Bundles">
-        <thead>
-          <tr>
-            {COLUMNS.map((column) => (
-              <th scope="col">{column}</th>
-            ))}
-          </tr>
-        </thead>
+        <TableHead columns={COLUMNS} />
         <tbody>
           {bundles.map((bundle) => (
             <Row key={bundle.id} bundle={bundle} />

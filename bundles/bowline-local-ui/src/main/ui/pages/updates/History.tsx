@@ -1,5 +1,6 @@
 import { dateTime } from '../../format';
 import { Icon } from '../../parts/Icon';
+import { TableHead } from '../../parts/TableHead';
 import { actorName, useStore } from '../../store';
 import type { Updates } from '../../updates';
 import { KeyName } from './Releases';
@@ -22,13 +23,7 @@ export function History({ updates }: { updates: Updates }) {
   return (
     <div class="scroll" tabIndex={0} role="group" aria-label="History">
       <table class="stacked" aria-label="History">
-        <thead>
-          <tr>
-            {COLUMNS.map((column) => (
-              <th scope="col">{column}</th>
-            ))}
-          </tr>
-        </thead>
+        <TableHead columns={COLUMNS} />
         <tbody>
           {updates.history.map((line) => (
             <tr key={line.number}>

@@ -3,6 +3,7 @@ import { sentence, shortDigest } from '../../format';
 import { because, Button } from '../../parts/Button';
 import { Chip, Why } from '../../parts/Chip';
 import { Icon } from '../../parts/Icon';
+import { TableHead } from '../../parts/TableHead';
 import { useStore, type State } from '../../store';
 import type { Publisher, Release, Updates } from '../../updates';
 import { notYours } from './actions';
@@ -31,16 +32,7 @@ export function Releases({ updates }: { updates: Updates }) {
   return (
     <div class="scroll" tabIndex={0} role="group" aria-label="Releases">
       <table class="stacked" aria-label="Releases">
-        <thead>
-          <tr>
-            {COLUMNS.map((column) => (
-              <th scope="col">{column}</th>
-            ))}
-            <th scope="col">
-              <span class="unseen">Actions</span>
-            </th>
-          </tr>
-        </thead>
+        <TableHead columns={COLUMNS} actions />
         <tbody>
           {updates.releases.map((release) => (
             <Row
