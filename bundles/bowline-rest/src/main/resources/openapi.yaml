@@ -1411,7 +1411,7 @@ paths:
           description: The oldest line first.
           content: {application/json: {schema: {$ref: '#/components/schemas/LogPage'}}}
         default: {$ref: '#/components/responses/Problem'}
-  /backup:
+  /host/backup:
     get:
       summary: A backup of this host, with its private key and the secrets of its group. The audit notes who made it.
       operationId: downloadBackup
@@ -1421,7 +1421,7 @@ paths:
       responses:
         '200': {description: A tar archive in gzip. It is not encrypted., content: {application/gzip: {}}}
         default: {$ref: '#/components/responses/Problem'}
-  /restore:
+  /host/restore:
     put:
       summary: |
         Makes this machine the host of a backup: `curl -T FILE`. This host must be on its own, and the host of

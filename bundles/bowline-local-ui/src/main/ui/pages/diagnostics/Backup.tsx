@@ -71,7 +71,7 @@ function BackupDialog({ onClose }: { onClose: () => void }) {
           <Button onClick={onClose}>Close</Button>
           <a
             class="button primary"
-            href={url(`/backup?noContent=${noContent}`)}
+            href={url(`/host/backup?noContent=${noContent}`)}
             download={`${name}-${day}.backup.tar.gz`}
           >
             <Icon name="download" />
@@ -106,7 +106,7 @@ interface RestoreProps {
 
 function RestoreDialog({ file, onRestored, onClose }: RestoreProps) {
   const planned = useLook(file.name, (more) =>
-    call<RestorePlan>('PUT', '/restore?dryRun=true', file.slice(0, HEAD), more),
+    call<RestorePlan>('PUT', '/host/restore?dryRun=true', file.slice(0, HEAD), more),
   );
   const plan = planned && 'host' in planned ? planned : null;
   return (
@@ -115,7 +115,7 @@ function RestoreDialog({ file, onRestored, onClose }: RestoreProps) {
       danger
       wide
       reason={whyNot(planned)}
-      action={() => call<RestorePlan>('PUT', '/restore', file).then(onRestored)}
+      action={() => call<RestorePlan>('PUT', '/host/restore', file).then(onRestored)}
       onClose={onClose}
     >
       {planned === null && (

@@ -64,7 +64,7 @@ class BackupSlowIT {
         ClusterCalls.create(a, "", List.of(a, b, c), List.of());
         awaitVoters(a, 3);
         ofAlpha = files.resolve("alpha.tar.gz");
-        try (InputStream in = a.rest().open("/backup")) {
+        try (InputStream in = a.rest().open("/host/backup")) {
             Files.copy(in, ofAlpha);
         }
         newB = spare.start(TestAgents.agent("beta")).awaitReady();
@@ -79,7 +79,7 @@ class BackupSlowIT {
     }
 
     private static Rest.Answer restore(Agent agent, Path backup) throws IOException {
-        return agent.rest().send("PUT", "/restore", BodyPublishers.ofFile(backup));
+        return agent.rest().send("PUT", "/host/restore", BodyPublishers.ofFile(backup));
     }
 
     private static String id(Agent agent) throws IOException {

@@ -15,9 +15,9 @@ import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
 
-/** {@code GET /api/v1/backup} makes a backup of this host; {@code PUT /api/v1/restore} restores one here. */
+/** {@code GET /api/v1/host/backup} makes a backup of this host; {@code PUT /api/v1/host/restore} restores one here. */
 @Component(service = Servlet.class)
-@RestServlet(servlet_pattern = {"/backup", "/restore"})
+@RestServlet(servlet_pattern = {"/host/backup", "/host/restore"})
 public final class BackupServlet extends ApiServlet {
     private final Backups backups;
 
@@ -29,8 +29,8 @@ public final class BackupServlet extends ApiServlet {
     @Override
     public List<Route> routes() {
         return List.of(
-                Route.of("GET", "/backup", Role.ADMIN, this::backup),
-                Route.of("PUT", "/restore", Role.ADMIN, this::restore).withDryRun());
+                Route.of("GET", "/host/backup", Role.ADMIN, this::backup),
+                Route.of("PUT", "/host/restore", Role.ADMIN, this::restore).withDryRun());
     }
 
     private void backup(Exchange exchange) throws IOException {

@@ -21,8 +21,8 @@ import org.osgi.service.component.annotations.Component;
 public final class UnavailableServlet extends ApiServlet {
     /** The paths of all other servlets. */
     private static final Pattern KNOWN = Pattern.compile(
-            "/(alerts/test|backup|restore|diagnostics/state|events|health|metrics|openapi\\.yaml|setup|shell"
-                    + "|host/(reboot|poweroff)|certificate|session(/password)?|(sessions|users)(/.*)?"
+            "/(alerts/test|diagnostics/state|events|health|metrics|openapi\\.yaml|setup|shell"
+                    + "|host/(backup|restore|reboot|poweroff)|certificate|session(/password)?|(sessions|users)(/.*)?"
                     + "|(audit|cluster|config|content|group/aside|hosts|images|join-tokens|leader|link|logs|operations|registry|support-bundle|sync|tokens|updates|uploads)(/.*)?)");
 
     @Override
