@@ -12,9 +12,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Copies what the agent says to the standard streams until the exit code comes. */
 final class AgentOutput {
-    private static final int NO_AGENT = 7;
-    private static final int WRITE_FAILED = 1;
-
     private final AgentConnection wire;
     private final @Nullable StandardInput input;
     private final FileOutputStream out = new FileOutputStream(FileDescriptor.out);
@@ -39,13 +36,13 @@ final class AgentOutput {
                         "bowline: the agent ended the connection: it was killed, or it is being" + " replaced.\r");
                 System.err.println(
                         "What was ordered goes on; see whether it answers again: bin/bowline" + " op:list\r");
-                return NO_AGENT;
+                return ExitCode.NO_AGENT;
             }
             if (type == AgentConnection.EXIT) {
                 return ByteBuffer.wrap(bytes).getInt();
             }
             if (!pass(type, bytes)) {
-                return WRITE_FAILED;
+                return ExitCode.INTERNAL;
             }
         }
     }

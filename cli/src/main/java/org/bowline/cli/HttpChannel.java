@@ -76,8 +76,7 @@ final class HttpChannel implements ByteChannel {
         String title = field(problem, "title");
         String why = title.isEmpty() ? status : title + ": " + field(problem, "detail") + "\n" + field(problem, "fix");
         boolean denied = status.matches("HTTP/1.1 4(01|03|21).*");
-        return new RemoteException(
-                denied ? RemoteException.NOT_ALLOWED : RemoteException.NO_AGENT, url + " answers: " + why);
+        return new RemoteException(denied ? ExitCode.NOT_ALLOWED : ExitCode.NO_AGENT, url + " answers: " + why);
     }
 
     private static String field(String json, String name) {

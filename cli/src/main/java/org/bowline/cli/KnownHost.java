@@ -91,7 +91,7 @@ record KnownHost(Path file, URI url, String pin, String token) {
 
     private static RemoteException notAHost(String address, String why) {
         return new RemoteException(
-                RemoteException.USAGE,
+                ExitCode.USAGE,
                 address + " is not the name or address of a host" + why
                         + "\nWrite it like edge-3, 192.0.2.13 or https://[2001:db8::13]:5080.");
     }

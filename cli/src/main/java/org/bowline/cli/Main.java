@@ -1,5 +1,9 @@
 package org.bowline.cli;
 
+import static org.bowline.cli.ExitCode.NOT_ALLOWED;
+import static org.bowline.cli.ExitCode.NO_AGENT;
+import static org.bowline.cli.ExitCode.USAGE;
+
 import java.io.IOException;
 import java.net.SocketException;
 import java.net.UnixDomainSocketAddress;
@@ -19,10 +23,6 @@ import org.bowline.cli.release.Offline;
  * <p>No lambdas and no regular expressions on the way of one command: their first use costs more than the rest of it.
  */
 public final class Main {
-    private static final int USAGE = 2;
-    private static final int NOT_ALLOWED = 3;
-    private static final int NO_AGENT = 7;
-
     private Main() {}
 
     /** Ends the process with the exit code. */

@@ -34,7 +34,7 @@ final class RemoteClient {
         try {
             if (command.isEmpty()) {
                 throw new RemoteException(
-                        RemoteException.USAGE,
+                        ExitCode.USAGE,
                         "--host runs one command, and opens no session\nTry: bowline --host " + name + " help");
             }
             KnownHost host = KnownHost.named(name);
@@ -54,7 +54,7 @@ final class RemoteClient {
         if (words.isEmpty() || words.size() > 2 || words.get(0).startsWith("-")) {
             System.err.println(
                     "Usage: bowline login NAME [ADDRESS]\nAsks for an API token of an admin, and saves it for --host NAME.");
-            return words.contains("--help") ? 0 : RemoteException.USAGE;
+            return words.contains("--help") ? 0 : ExitCode.USAGE;
         }
         try {
             KnownHost saved = KnownHost.named(words.get(0));
@@ -84,17 +84,17 @@ final class RemoteClient {
         }
         if (cause instanceof FileSystemException) {
             System.err.println("bowline: the file about " + name + " cannot be read or written: " + cause);
-            return 1;
+            return ExitCode.INTERNAL;
         }
         System.err.println("bowline: no connection to " + name + ": " + cause);
         System.err.println("Check the address, and that its agent runs.");
-        return RemoteException.NO_AGENT;
+        return ExitCode.NO_AGENT;
     }
 
     private static HttpChannel open(KnownHost host, String token, boolean saveToken) throws IOException {
         if (!token.matches("[!-\\[\\]-~]+")) {
             throw new RemoteException(
-                    RemoteException.NOT_ALLOWED,
+                    ExitCode.NOT_ALLOWED,
                     "there is no API token for " + host.url().getHost()
                             + "\nOn that host, run: bowline user:token-add NAME --role admin"
                             + "\nHere, give it to bowline login, or set BOWLINE_TOKEN.");
@@ -123,7 +123,7 @@ final class RemoteClient {
             return connect(host.url(), (SSLSocketFactory) SSLSocketFactory.getDefault(), true);
         } catch (SSLException e) {
             throw new RemoteException(
-                    RemoteException.NOT_ALLOWED,
+                    ExitCode.NOT_ALLOWED,
                     host.url() + " has another certificate than before, so it did not get the token (" + e.getMessage()
                             + ")"
                             + "\nIts SHA-256 is " + seen

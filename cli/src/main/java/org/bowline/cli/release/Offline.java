@@ -3,12 +3,10 @@ package org.bowline.cli.release;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.util.List;
+import org.bowline.cli.ExitCode;
 
 /** The commands that need no agent. */
 public final class Offline {
-    private static final int INTERNAL = 1;
-    private static final int USAGE = 2;
-
     private Offline() {}
 
     /**
@@ -29,7 +27,7 @@ public final class Offline {
         };
         if (command == null) {
             err.println("bowline: no command \"" + name + "\" that needs no agent");
-            return USAGE;
+            return ExitCode.USAGE;
         }
         if (arguments.contains("--help") || arguments.contains("-h")) {
             out.print(command.help());
@@ -44,7 +42,7 @@ public final class Offline {
             return e.code();
         } catch (IOException e) {
             err.println("bowline: " + e);
-            return INTERNAL;
+            return ExitCode.INTERNAL;
         }
     }
 }

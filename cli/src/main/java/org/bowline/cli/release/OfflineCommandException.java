@@ -1,19 +1,11 @@
 package org.bowline.cli.release;
 
 import java.io.IOException;
+import org.bowline.cli.ExitCode;
 
 /** Why a command cannot be carried out, and what to do about it. */
 public final class OfflineCommandException extends IOException {
     private static final long serialVersionUID = 1;
-
-    /** Exit code: the command line, or a name or version on it, is not right. */
-    static final int USAGE = 2;
-
-    /** Exit code: a file is not there. */
-    static final int NOT_FOUND = 4;
-
-    /** Exit code: a file is there, but not what it should be. */
-    static final int PRECONDITION = 5;
 
     private final int code;
     private final String fix;
@@ -25,15 +17,15 @@ public final class OfflineCommandException extends IOException {
     }
 
     static OfflineCommandException usage(String message, String fix) {
-        return new OfflineCommandException(USAGE, message, fix);
+        return new OfflineCommandException(ExitCode.USAGE, message, fix);
     }
 
     static OfflineCommandException notFound(String message, String fix) {
-        return new OfflineCommandException(NOT_FOUND, message, fix);
+        return new OfflineCommandException(ExitCode.NOT_FOUND, message, fix);
     }
 
     static OfflineCommandException unfit(String message, String fix) {
-        return new OfflineCommandException(PRECONDITION, message, fix);
+        return new OfflineCommandException(ExitCode.PRECONDITION, message, fix);
     }
 
     /** The exit code of the command. */
