@@ -98,7 +98,7 @@ final class ThirdPartyFiles {
         List<String> license = license(purl);
         out.append(indent + purl + ": " + license.get(1) + "\n");
         if (license.size() > 2) {
-            String text = Files.readString(tables.resolve(license.get(1) + ".txt"));
+            String text = Files.readString(tables.resolve(license.get(1).split(" ")[0] + ".txt"));
             use(users, license.get(2) + "\n\n" + text.strip(), purl);
         }
     }
