@@ -6,6 +6,7 @@ _bowline() {
     local -A options=(
 @options@
         [login]=--help [keygen]=--help [bundle]=--help [sign]=--help [show]=--help
+        [deploy]="--first --help --key --max-failures --name --sequence --version --wait --yes -y"
     )
     [[ $prev != --base ]] || { _filedir -d; return; }
     for ((i = 1; i < cword; i++)); do

@@ -4,6 +4,7 @@ import java.io.EOFException;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -14,11 +15,15 @@ import org.jspecify.annotations.Nullable;
 final class AgentOutput {
     private final AgentConnection wire;
     private final @Nullable StandardInput input;
-    private final FileOutputStream out = new FileOutputStream(FileDescriptor.out);
+    private final OutputStream out;
     private final FileOutputStream error = new FileOutputStream(FileDescriptor.err);
 
-    /** @param input asked whenever the agent wants standard input; null if it never does */
-    AgentOutput(AgentConnection wire, @Nullable StandardInput input) {
+    /**
+     * @param input asked whenever the agent wants standard input; null if it never does
+     * @param out gets the command's standard output
+     */
+    AgentOutput(AgentConnection wire, @Nullable StandardInput input, OutputStream out) {
+        this.out = out;
         this.wire = wire;
         this.input = input;
     }

@@ -34,7 +34,7 @@ record Arguments(boolean help, boolean version, Path base, String host, List<Str
             diag:audit; each has --help.
 
             Without an agent: bowline keygen, bundle, sign, show make and show releases of its
-            code; each has --help.
+            code. bowline deploy bundles, signs, adds and applies one. Each has --help.
 
             Exit codes: 0 ok, 1 internal, 2 usage, 3 not allowed, 4 not found, 5 precondition,
             6 token bad or expired, 7 agent or peer unreachable, 8 timeout, 9 partly done,

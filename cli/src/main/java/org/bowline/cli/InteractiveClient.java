@@ -3,6 +3,7 @@ package org.bowline.cli;
 import java.io.FileDescriptor;
 import java.io.FileInputStream;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
@@ -20,7 +21,7 @@ final class InteractiveClient {
     }
 
     /** Returns the exit code once the session has ended; the terminal is as it was before. */
-    int run() throws IOException {
+    int run(OutputStream out) throws IOException {
         int[] size = terminal.size();
         Runtime.getRuntime().addShutdownHook(new Thread(terminal::restore, "bowline-restore"));
         terminal.raw();
@@ -30,7 +31,7 @@ final class InteractiveClient {
             Thread typing = new Thread(this::type, "bowline-typing");
             typing.setDaemon(true);
             typing.start();
-            return new AgentOutput(wire, null).run();
+            return new AgentOutput(wire, null, out).run();
         } finally {
             terminal.restore();
         }

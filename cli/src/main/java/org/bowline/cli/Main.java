@@ -4,7 +4,10 @@ import static org.bowline.cli.ExitCode.NOT_ALLOWED;
 import static org.bowline.cli.ExitCode.NO_AGENT;
 import static org.bowline.cli.ExitCode.USAGE;
 
+import java.io.FileDescriptor;
+import java.io.FileOutputStream;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.net.SocketException;
 import java.net.UnixDomainSocketAddress;
 import java.nio.channels.SocketChannel;
@@ -53,26 +56,29 @@ public final class Main {
             return RemoteClient.login(
                     arguments.command().subList(1, arguments.command().size()));
         }
-        if (!arguments.host().isEmpty() && !runsHere(arguments.command())) {
-            return RemoteClient.run(arguments.host(), arguments.command());
-        }
         return runsHere(arguments.command())
-                ? Offline.run(arguments.command(), System.out, System.err)
-                : connect(arguments);
+                ? Offline.run(arguments.command(), System.out, System.err, (words, out) -> send(arguments, words, out))
+                : send(arguments, arguments.command(), new FileOutputStream(FileDescriptor.out));
     }
 
-    /** Releases are made offline, where the publisher's key is. */
+    private static int send(Arguments arguments, List<String> command, OutputStream out) {
+        return arguments.host().isEmpty()
+                ? connect(arguments.base(), command, out)
+                : RemoteClient.run(arguments.host(), command, out);
+    }
+
+    /** Releases are made here, where the publisher's key is. */
     private static boolean runsHere(List<String> command) {
         return switch (command.isEmpty() ? "" : command.get(0)) {
-            case "keygen", "bundle", "sign", "show", "inspect" -> true;
+            case "keygen", "bundle", "sign", "deploy", "show", "inspect" -> true;
             default -> false;
         };
     }
 
-    private static int connect(Arguments arguments) {
-        Path socket = arguments.base().resolve("run").resolve("shell.sock");
+    private static int connect(Path base, List<String> command, OutputStream out) {
+        Path socket = base.resolve("run").resolve("shell.sock");
         try (SocketChannel channel = SocketChannel.open(UnixDomainSocketAddress.of(socket))) {
-            return talk(new AgentConnection(channel), arguments.command());
+            return talk(new AgentConnection(channel), command, out);
         } catch (AccessDeniedException e) {
             return refused(socket);
         } catch (SocketException e) {
@@ -82,7 +88,7 @@ public final class Main {
         }
     }
 
-    private static int talk(AgentConnection wire, List<String> wanted) throws IOException {
+    private static int talk(AgentConnection wire, List<String> wanted, OutputStream out) throws IOException {
         Terminal terminal = Terminal.ofProcess();
         List<String> command = wanted;
         if (command.isEmpty() && !terminal.both()) {
@@ -92,8 +98,8 @@ public final class Main {
             }
         }
         return command.isEmpty()
-                ? new InteractiveClient(wire, terminal).run()
-                : new SingleCommand(wire, terminal, command).run();
+                ? new InteractiveClient(wire, terminal).run(out)
+                : new SingleCommand(wire, terminal, command).run(out);
     }
 
     /** Without a terminal, standard input is what to run. */

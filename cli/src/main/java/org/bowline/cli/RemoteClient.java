@@ -4,6 +4,7 @@ import java.io.BufferedReader;
 import java.io.Console;
 import java.io.IOException;
 import java.io.InputStreamReader;
+import java.io.OutputStream;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.URI;
@@ -30,7 +31,7 @@ final class RemoteClient {
     private RemoteClient() {}
 
     /** Returns the exit code. */
-    static int run(String name, List<String> command) {
+    static int run(String name, List<String> command, OutputStream out) {
         try {
             if (command.isEmpty()) {
                 throw new RemoteException(
@@ -42,7 +43,7 @@ final class RemoteClient {
             try (HttpChannel channel = open(host, host.token().isEmpty() ? given : host.token(), false)) {
                 AgentConnection wire = new AgentConnection(channel);
                 keepAlive(wire);
-                return new SingleCommand(wire, Terminal.ofProcess(), command).run();
+                return new SingleCommand(wire, Terminal.ofProcess(), command).run(out);
             }
         } catch (IOException e) {
             return failed(name, e);

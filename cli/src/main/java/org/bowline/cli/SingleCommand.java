@@ -1,6 +1,7 @@
 package org.bowline.cli;
 
 import java.io.IOException;
+import java.io.OutputStream;
 import java.util.List;
 
 /** Runs one command in the agent. Ctrl-C ends this process, and the agent ends the command. */
@@ -15,20 +16,20 @@ final class SingleCommand {
         this.command = command;
     }
 
-    /** Runs it; returns its exit code. */
-    int run() throws IOException {
+    /** Runs it, and copies its standard output to {@code out}; returns its exit code. */
+    int run(OutputStream out) throws IOException {
         wire.hello(ClientHello.of(terminal, columns(), 0, command));
         StandardInput input = new StandardInput(wire, NamedFiles.of(command).keySet());
         Thread reader = new Thread(input, "bowline-input");
         reader.setDaemon(true);
         reader.start();
         if (!terminal.input() || !asksForSecret(command)) {
-            return new AgentOutput(wire, input).run();
+            return new AgentOutput(wire, input, out).run();
         }
         Thread restoring = new Thread(terminal::restore, "bowline-terminal");
         Runtime.getRuntime().addShutdownHook(restoring); // also after Ctrl-C
         terminal.quiet();
-        return new AgentOutput(wire, input).run();
+        return new AgentOutput(wire, input, out).run();
     }
 
     /**

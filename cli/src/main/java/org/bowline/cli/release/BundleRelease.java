@@ -6,6 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** {@code bowline bundle}. */
@@ -35,8 +36,8 @@ final class BundleRelease implements OfflineCommand {
     public String help() {
         return """
         Usage: bowline bundle --name NAME --version V --sequence N [OPTION...] -o FILE JAR...
-        Makes an unsigned release of OSGi bundles. Next: bowline sign, then upload it on a leader.
-        The same input makes the same bytes.
+        Makes an unsigned release of OSGi bundles. Next: bowline sign, then upload it on a leader;
+        bowline deploy does all of that. The same input makes the same bytes.
 
           --name NAME            the line of releases: bowline for Bowline itself. A plug-in needs
                                  a name of its own: hosts count by name, whoever signs
@@ -64,6 +65,12 @@ final class BundleRelease implements OfflineCommand {
         ReleaseDraft draft = new ReleaseDraft(
                 line.needed(name, "--name"), line.needed(version, "--version"), line.needed(sequence, "--sequence"));
         Path target = line.needed(file, "-o FILE");
+        fill(draft, line).write(target);
+        out.println(target + " is ready to be signed: " + Files.size(target) + " bytes");
+    }
+
+    /** Puts into the draft what the arguments have named. */
+    ReleaseDraft fill(ReleaseDraft draft, CommandLine line) throws IOException {
         if (replaces != null && parts.size() != 1) {
             throw line.wrong("--replaces is for one feature, there are " + parts.size());
         }
@@ -79,11 +86,25 @@ final class BundleRelease implements OfflineCommand {
         if (noWayBack) {
             draft.noWayBack();
         }
-        draft.write(target);
-        out.println(target + " is ready to be signed: " + Files.size(target) + " bytes");
+        return draft;
     }
 
-    private void take(String argument, CommandLine line) throws OfflineCommandException {
+    /** The first feature that the arguments have named; empty if they name no jar. */
+    Optional<FeatureRepository.Part> firstFeature(CommandLine line) throws IOException {
+        if (parts.isEmpty() || parts.get(0).jars.isEmpty()) {
+            return Optional.empty();
+        }
+        Part first = parts.get(0);
+        try {
+            return Optional.of(FeatureRepository.Part.of(
+                    first.name, first.version, "", List.of(BundleJar.read(first.jars.get(0)))));
+        } catch (IllegalArgumentException e) {
+            throw line.wrong(e.getMessage());
+        }
+    }
+
+    /** Reads one argument, with its value. */
+    void take(String argument, CommandLine line) throws OfflineCommandException {
         switch (argument) {
             case "--name" -> name = line.value(argument);
             case "--version" -> version = line.value(argument);
@@ -113,7 +134,7 @@ final class BundleRelease implements OfflineCommand {
         return parts.get(parts.size() - 1);
     }
 
-    private static long number(String text, CommandLine line) throws OfflineCommandException {
+    static long number(String text, CommandLine line) throws OfflineCommandException {
         if (!text.matches("[1-9][0-9]{0,17}")) {
             throw line.wrong("--sequence " + text + " is not a number from 1 on");
         }

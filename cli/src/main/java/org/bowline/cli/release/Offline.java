@@ -5,7 +5,7 @@ import java.io.PrintStream;
 import java.util.List;
 import org.bowline.cli.ExitCode;
 
-/** The commands that need no agent. */
+/** The commands that make releases. They run in the client, and only {@code deploy} needs an agent. */
 public final class Offline {
     private Offline() {}
 
@@ -13,15 +13,17 @@ public final class Offline {
      * Runs one.
      *
      * @param words its name and what follows it
+     * @param agent the one that {@code --base} or {@code --host} names
      * @return its exit code
      */
-    public static int run(List<String> words, PrintStream out, PrintStream err) {
+    public static int run(List<String> words, PrintStream out, PrintStream err, AgentCommands agent) {
         String name = words.isEmpty() ? "" : words.get(0);
         List<String> arguments = words.subList(Math.min(1, words.size()), words.size());
         OfflineCommand command = switch (name) {
             case "keygen" -> new Keygen();
             case "bundle" -> new BundleRelease();
             case "sign" -> new SignRelease();
+            case "deploy" -> new DeployRelease(agent);
             case "show", "inspect" -> new ShowRelease();
             default -> null;
         };

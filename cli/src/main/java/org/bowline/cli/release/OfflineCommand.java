@@ -3,7 +3,7 @@ package org.bowline.cli.release;
 import java.io.IOException;
 import java.io.PrintStream;
 
-/** One command that needs no agent. */
+/** One command that runs in the client. */
 interface OfflineCommand {
     /** What {@code --help} shows. */
     String help();

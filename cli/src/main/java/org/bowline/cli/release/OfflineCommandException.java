@@ -28,6 +28,11 @@ public final class OfflineCommandException extends IOException {
         return new OfflineCommandException(ExitCode.PRECONDITION, message, fix);
     }
 
+    /** A command of the agent has failed with that exit code, and has printed why. */
+    static OfflineCommandException ofAgent(int code, String message, String fix) {
+        return new OfflineCommandException(code, message, fix);
+    }
+
     /** The exit code of the command. */
     public int code() {
         return code;

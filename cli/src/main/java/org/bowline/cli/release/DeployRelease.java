@@ -1,0 +1,131 @@
+package org.bowline.cli.release;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.io.PrintStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.bowline.base.hash.Sha256;
+import org.jspecify.annotations.Nullable;
+
+/** {@code bowline deploy}: bundles and signs here, then runs {@code content:add} and {@code update:apply}. */
+final class DeployRelease implements OfflineCommand {
+    private static final String NOTHING = "Nothing was deployed";
+    private static final String AGAIN = "Mend what is said above, and deploy again";
+
+    private final AgentCommands agent;
+    private final BundleRelease contents = new BundleRelease();
+    private final List<String> applyOptions = new ArrayList<>();
+    private @Nullable Path keyFile;
+    private @Nullable String givenName;
+    private @Nullable String givenVersion;
+    private @Nullable Long givenSequence;
+    private String wait = "600"; // seconds
+
+    DeployRelease(AgentCommands agent) {
+        this.agent = agent;
+    }
+
+    @Override
+    public String help() {
+        return """
+        Usage: bowline [--base DIR | --host HOST] deploy --key FILE [OPTION...] JAR...
+        Bundles and signs a release here, adds it on the group's leader, rolls it out, and waits.
+        Only the signed release leaves this machine, never the key.
+
+          --key FILE             the private key (bowline keygen)
+          --name NAME            the line of releases (default: the first feature's name)
+          --version V            of this release (default: the first feature's version)
+          --sequence N           default: that of this version in update:list, else the next one
+          --wait SECONDS         for the end of the rollout (default: 600; 0 does not wait)
+          -y, --yes              does not ask
+
+        Also --first and --max-failures of update:apply, and the options of bundle except -o.
+        Exit codes: 0 on all hosts, 5 refused or rolled back, 8 still going on, 9 stopped or not
+        on all hosts; others as in bowline --help.
+        """;
+    }
+
+    @Override
+    public void run(CommandLine line, PrintStream out) throws IOException {
+        while (line.more()) {
+            take(line.next(), line);
+        }
+        SigningKey key = SigningKey.read(line.needed(keyFile, "--key FILE"));
+        Optional<FeatureRepository.Part> first = contents.firstFeature(line);
+        String name = givenName != null
+                ? givenName
+                : line.needed(first.map(FeatureRepository.Part::name).orElse(null), "JAR or --name");
+        String version = givenVersion != null
+                ? givenVersion
+                : line.needed(first.map(FeatureRepository.Part::version).orElse(null), "JAR or --version");
+        long sequence = givenSequence != null ? givenSequence : sequence(name, version);
+        ReleaseDraft draft = contents.fill(new ReleaseDraft(name, version, sequence), line);
+
+        String digest = add(draft, key, name + "-" + version + ".release", out);
+        List<String> apply = new ArrayList<>(List.of("update:apply", digest, "--wait", wait));
+        apply.addAll(applyOptions);
+        ask(apply, out, name + " " + version + " was added, but is not on all hosts", "Look at update:status");
+    }
+
+    private void take(String argument, CommandLine line) throws OfflineCommandException {
+        switch (argument) {
+            case "--key" -> keyFile = line.input(line.value(argument));
+            case "--name" -> givenName = line.value(argument);
+            case "--version" -> givenVersion = line.value(argument);
+            case "--sequence" -> givenSequence = BundleRelease.number(line.value(argument), line);
+            case "--wait" -> wait = line.value(argument);
+            case "-y", "--yes" -> applyOptions.add(argument);
+            case "--first", "--max-failures" -> applyOptions.addAll(List.of(argument, line.value(argument)));
+            case "-o", "--output" -> throw line.wrong("deploy writes no file; bundle does");
+            default -> contents.take(argument, line);
+        }
+    }
+
+    /**
+     * A version keeps its sequence, so a second try makes the same release, and an old jar is refused as old. Releases
+     * without a trusted signature do not count: whoever may upload could otherwise use up all numbers.
+     */
+    private long sequence(String name, String version) throws IOException {
+        ByteArrayOutputStream json = new ByteArrayOutputStream();
+        ask(List.of("update:list", "-o", "json"), json, NOTHING, AGAIN);
+        long highest = 0;
+        for (JsonNode release : new ObjectMapper().readTree(json.toByteArray()).path("items")) {
+            if (release.path("name").asText().equals(name) && release.hasNonNull("signedBy")) {
+                long sequence = release.path("sequence").asLong();
+                if (release.path("version").asText().equals(version)) {
+                    return sequence;
+                }
+                highest = Math.max(highest, sequence);
+            }
+        }
+        return highest + 1;
+    }
+
+    /** Returns the digest of the release, which names it even if another one has its name and version. */
+    private String add(ReleaseDraft draft, SigningKey key, String name, PrintStream out) throws IOException {
+        Path file = Files.createTempFile("bowline-", ".release");
+        try {
+            draft.write(file, key);
+            String digest = "sha256:" + Sha256.hex(file);
+            ask(List.of("content:add", file.toString(), "--name", name, "--digest", digest), out, NOTHING, AGAIN);
+            return digest;
+        } finally {
+            Files.deleteIfExists(file);
+        }
+    }
+
+    private void ask(List<String> command, OutputStream out, String otherwise, String fix)
+            throws OfflineCommandException {
+        int code = agent.run(command, out);
+        if (code != 0) {
+            throw OfflineCommandException.ofAgent(code, otherwise, fix);
+        }
+    }
+}
