@@ -4,7 +4,8 @@
     xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
   <modelVersion>4.0.0</modelVersion>
 
-  <!-- The one home of every version and every build rule. A bundle's pom holds its dependencies, no more. -->
+  <!-- The one home of every version and every build rule. A bundle's pom holds its dependencies, no more.
+    Only itests/plugin, which others copy, repeats versions; ArchitectureTest compares them. -->
   <groupId>org.bowline</groupId>
   <artifactId>bowline</artifactId>
   <version>0.1.0</version>

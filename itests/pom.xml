@@ -41,9 +41,9 @@
     </dependency>
     <!-- Delivered to agents by a test. Listed here so that they are built before. -->
     <dependency>
-      <groupId>org.bowline</groupId>
-      <artifactId>bowline-plugin-example</artifactId>
-      <version>${project.version}</version>
+      <groupId>com.example</groupId>
+      <artifactId>hello</artifactId>
+      <version>1.0.0</version>
       <scope>test</scope>
     </dependency>
     <dependency>
@@ -243,9 +243,8 @@
             <configuration>
               <artifactItems>
                 <artifactItem>
-                  <groupId>org.bowline</groupId>
-                  <artifactId>bowline-plugin-example</artifactId>
-                  <version>${project.version}</version>
+                  <groupId>com.example</groupId>
+                  <artifactId>hello</artifactId>
                   <outputDirectory>${project.build.directory}</outputDirectory>
                   <destFileName>plugin-example.jar</destFileName>
                 </artifactItem>

@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.nio.file.SimpleFileVisitor;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
@@ -212,6 +213,36 @@ class ArchitectureTest {
 
         assertThat(Files.readString(ROOT.resolve("docs/plugins.md")))
                 .contains(plugin.substring(plugin.indexOf("/** Says hello")));
+    }
+
+    /** The plug-in is copied by others, so it has no parent and must repeat versions. */
+    @Test
+    void thePluginNamesTheVersionsOfTheParent() throws IOException {
+        String plugin = Files.readString(ROOT.resolve("itests/plugin/pom.xml"));
+        Map<String, String> own = versions(plugin);
+        own.remove("hello");
+        Map<String, String> parent = versions(Files.readString(ROOT.resolve("pom.xml")));
+
+        assertThat(plugin).doesNotContain("<parent>");
+        assertThat(own).containsKey("bowline-api");
+        assertThat(parent).containsAllEntriesOf(own);
+        assertThat(ROOT.resolve("itests/plugin/README.md")).content().contains("-Dversion=" + parent.get("bowline"));
+    }
+
+    /** The versions in a pom by artifact or formatter, with the values of properties in their place. */
+    private static Map<String, String> versions(String pom) {
+        Map<String, String> versions = new HashMap<>();
+        Matcher named = Pattern.compile("([\\w.-]+)(?:</artifactId)?>\\s*<version>(?:\\$\\{(.+)}|(.+))</version>")
+                .matcher(pom);
+        while (named.find()) {
+            String version = named.group(3);
+            if (version == null) {
+                String tag = named.group(2).replace("project.", "");
+                version = pom.split("</?" + Pattern.quote(tag) + ">")[1];
+            }
+            versions.put(named.group(1), version);
+        }
+        return versions;
     }
 
     /** Otherwise a parallel build could package the agent before all modules are built. */

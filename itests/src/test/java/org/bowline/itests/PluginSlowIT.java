@@ -3,6 +3,7 @@ package org.bowline.itests;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.nio.file.Files;
@@ -74,17 +75,21 @@ class PluginSlowIT {
 
     @Test
     @Order(2)
-    void aPluginIsDeliveredByCommandsAndAnswersOnEveryHost() throws Exception {
+    void aPluginIsDeployedByOneCommandAndAnswersOnEveryHost() throws Exception {
         run("keygen", files.resolve("acme").toString());
         for (Agent agent : site.group()) {
             Path keys = agent.base().resolve("etc/publishers");
             Files.copy(files.resolve("acme.pem"), keys.resolve("acme.pem"));
         }
 
-        deliver("hello", JAR.toString());
+        addEarlier("hello");
 
-        assertThat(Rollouts.versions(a, NAME)).containsExactly("1.0.0");
-        assertThat(Rollouts.versions(b, NAME)).containsExactly("1.0.0");
+        deploy("--name", "hello", JAR.toString());
+
+        JsonNode release = a.rest().get("/updates").at("/releases/0");
+        assertThat(release.path("sequence").asInt()).isEqualTo(5);
+        assertThat(release.path("version").asText()).matches("1\\.0\\.0\\.\\d{14}");
+        assertThat(site.notEverywhere(NAME, release.path("version").asText())).isEmpty();
         awaitHello(a, "hello from beta");
         awaitHello(b, "hello from alpha");
         assertItsHealthCheckCounts();
@@ -145,7 +150,7 @@ class PluginSlowIT {
     @Test
     @Order(6)
     void aPluginReplacesTheTransportAndIsRolledBack() throws Exception {
-        deliver("tls", "--replaces", "bowline-transport-tls", TRANSPORT_JAR.toString());
+        deploy("--replaces", "bowline-transport-tls", TRANSPORT_JAR.toString());
 
         assertThat(site.notEverywhere(TRANSPORT, "1.0.0")).isEmpty();
         assertThat(site.notEverywhere(REPLACED, "")).isEmpty();
@@ -158,14 +163,19 @@ class PluginSlowIT {
         site.uploadReachesAll("without-it.bin");
     }
 
-    /** Packs, signs, uploads and orders 1.0.0 of it. */
-    private static void deliver(String name, String... bundle) throws Exception {
+    /** Adds an earlier release of that name by the single commands, without ordering it. */
+    private static void addEarlier(String name) throws Exception {
         String release = files.resolve(name + ".release").toString();
-        String pack = "bundle --name " + name + " --version 1.0.0 --sequence 1 -o " + release;
-        run(Stream.of(pack.split(" "), bundle).flatMap(Stream::of).toArray(String[]::new));
+        run("bundle", "--name", name, "--version", "0.9.0", "--sequence", "4", "-o", release, JAR.toString());
         run("sign", "--key", files.resolve("acme.key").toString(), release);
         run("content:add", release);
-        run(("update:apply " + name + " 1.0.0 --first beta --max-failures 1 --wait 600 -y").split(" "));
+        run("update:check", name, "0.9.0");
+    }
+
+    private static void deploy(String... what) throws Exception {
+        String key = files.resolve("acme.key").toString();
+        String[] command = {"deploy", "--key", key, "--first", "beta", "--max-failures", "1", "-y"};
+        run(Stream.of(command, what).flatMap(Stream::of).toArray(String[]::new));
     }
 
     /** On the leader, as docs/plugins.md says. */
