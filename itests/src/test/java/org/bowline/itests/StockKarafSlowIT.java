@@ -57,11 +57,13 @@ class StockKarafSlowIT {
     private static void assertKarafsCommandsDoNotThrow(Agent agent) throws IOException, InterruptedException {
         assertThat(Shell.run(agent, "", "help").output()).contains("link:hosts", "bundle:list");
         assertThat(Shell.run(agent, "", "help", "link:hosts").output()).contains("--columns");
-        for (String command : List.of("ls", "history", "scr:info")) {
+        for (String command : List.of("ls", "history", "scr:info", "break", "continue")) {
             Shell.Outcome refused = Shell.run(agent, "", command);
             assertThat(refused.exitCode()).as(command).isEqualTo(2);
             assertThat(refused.errors()).doesNotContain("Exception");
         }
+        assertThat(Shell.run(agent, "", "throw oh")).isEqualTo(new Shell.Outcome(1, "", "oh\n"));
+        assertThat(Shell.run(agent, "", "each [1 2] { echo $it; break }")).isEqualTo(new Shell.Outcome(0, "1\n", ""));
     }
 
     /** Other tests run beside it, so it gets free ports. Its only repository is that of the packed product. */

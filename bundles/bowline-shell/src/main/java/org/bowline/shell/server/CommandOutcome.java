@@ -2,11 +2,13 @@ package org.bowline.shell.server;
 
 import java.io.EOFException;
 import java.lang.reflect.InvocationTargetException;
+import java.util.Objects;
 import java.util.concurrent.CancellationException;
 import org.apache.karaf.shell.support.CommandException;
 import org.bowline.api.Refusal;
 import org.bowline.api.RefusedException;
 import org.bowline.shell.command.TerminalSanitizer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * How one command ended.
@@ -53,17 +55,27 @@ record CommandOutcome(int code, String message) {
         if (cause != null && (thrown instanceof InvocationTargetException || thrown instanceof EOFException)) {
             return of(cause); // as gogo wraps what its built-in commands and its parser throw
         }
+        if (isLoopControl(thrown)) {
+            return new CommandOutcome(USAGE, "break and continue work only inside a loop.");
+        }
         // gogo does not export its exceptions.
         return switch (thrown.getClass().getSimpleName()) {
             case "CommandNotFoundException" ->
                 new CommandOutcome(NOT_FOUND, thrown.getMessage() + "\nList the commands with: bin/bowline help");
             case "SyntaxError", "EOFError" ->
                 new CommandOutcome(USAGE, "The command cannot be read: " + thrown.getMessage());
+            case "Exception" -> // what the command throw makes
+                new CommandOutcome(1, TerminalSanitizer.text(Objects.toString(thrown.getMessage(), "")));
             default ->
                 new CommandOutcome(
                         1,
                         TerminalSanitizer.text(
                                 Refusal.INTERNAL.title() + ": " + thrown + "\n" + Refusal.INTERNAL.fix()));
         };
+    }
+
+    /** Whether it is what {@code break} and {@code continue} throw. */
+    static boolean isLoopControl(@Nullable Throwable thrown) {
+        return thrown != null && thrown.getClass().getSimpleName().matches("(Break|Continue)Exception");
     }
 }

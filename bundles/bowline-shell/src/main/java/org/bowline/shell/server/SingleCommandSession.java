@@ -130,7 +130,8 @@ final class SingleCommandSession implements ClientSession {
             // gogo's grep says 1 with -v and -c although it found what was asked for
             code = error == 1 && job.processes().size() > 1 ? 0 : error;
         } else if (within.processes().size() == 1) { // of a pipe's it could be any
-            within.processes().get(0).error(job.result().error());
+            boolean failed = !CommandOutcome.isLoopControl(job.result().exception());
+            within.processes().get(0).error(failed ? job.result().error() : 0);
         }
     }
 
