@@ -5,6 +5,7 @@ import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -103,7 +104,7 @@ public final class ContentAddCommand extends DetailCommand {
         }
         warn(out, unpacked.added());
         List<ContentItem> items = unpacked.items().stream().map(ContentItem::of).toList();
-        print(out, items, () -> out.line("Added %s, below %s/.", what, called));
+        print(out, Map.of("items", items), () -> out.line("Added %s, below %s/.", what, called));
         return OK;
     }
 

@@ -2,7 +2,7 @@ package org.bowline.shell.content;
 
 import java.util.Comparator;
 import java.util.List;
-import java.util.Optional;
+import java.util.OptionalLong;
 import org.apache.karaf.shell.api.action.Command;
 import org.apache.karaf.shell.api.action.Option;
 import org.apache.karaf.shell.api.action.lifecycle.Service;
@@ -26,16 +26,15 @@ public final class UploadsCommand extends ListingCommand {
     String drop;
 
     /** One upload, in the same form as in REST. */
-    private record Row(
-            String id, String name, long offset, @Nullable Long length, String by, boolean sending) {
+    private record Row(String id, String name, long offset, OptionalLong length, String by, OptionalLong sending) {
         static Row of(Upload upload) {
             return new Row(
                     upload.id(),
                     upload.name(),
-                    upload.offset() + upload.sending().orElse(0),
-                    upload.length().isPresent() ? upload.length().getAsLong() : null,
+                    upload.offset(),
+                    upload.length(),
                     upload.actor().name(),
-                    upload.sending().isPresent());
+                    upload.sending());
         }
     }
 
@@ -57,9 +56,15 @@ public final class UploadsCommand extends ListingCommand {
                 .column("id", row -> "%.8s".formatted(row.id()))
                 .column("name", Row::name)
                 .column("by", Row::by)
-                .column("received", row -> ByteSizeText.text(row.offset()))
-                .column("size", row -> Optional.ofNullable(row.length()).map(ByteSizeText::text))
-                .column("state", row -> row.sending() ? "sending" : "stopped");
+                .column(
+                        "received",
+                        row -> ByteSizeText.text(row.offset() + row.sending().orElse(0)))
+                .column(
+                        "size",
+                        row -> row.length().isPresent()
+                                ? ByteSizeText.text(row.length().getAsLong())
+                                : "")
+                .column("state", row -> row.sending().isPresent() ? "sending" : "stopped");
         print(out, table, rows, "No upload is under way.");
         return OK;
     }

@@ -39,7 +39,7 @@ public final class LinkStatusCommand extends DetailCommand {
         both.put("leader", leader);
         both.put("link", link);
         JsonNode tree = ApiJson.tree(both);
-        ((ObjectNode) tree.get("leader")).remove("token");
+        ((ObjectNode) tree.get("leader")).putNull("token");
         return tree;
     }
 

@@ -116,6 +116,7 @@ public final class SetAsideCommand extends ListingCommand {
         JsonNode tree = ApiJson.tree(Map.of("items", asides));
         for (int at = 0; at < asides.size(); at++) {
             List<SetAsideChanges.Item> items = asides.get(at).items();
+            ((ObjectNode) tree.at("/items/" + at)).put("count", items.size());
             for (int of = 0; of < items.size(); of++) {
                 byte[] value = items.get(of).value();
                 if (value != null && tree.at("/items/" + at + "/items/" + of) instanceof ObjectNode item) {

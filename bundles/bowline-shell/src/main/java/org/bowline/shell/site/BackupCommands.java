@@ -62,7 +62,12 @@ public final class BackupCommands {
                 }
             }
             if (plans.isEmpty()) {
-                show(out, new Plan(List.of(), List.of("All settings are as they were."), Optional.empty()));
+                show(
+                        out,
+                        new Plan(
+                                Map.of("items", List.of()),
+                                List.of("All settings are as they were."),
+                                Optional.empty()));
                 return OK;
             }
             return restore(out, settings, plans);
@@ -96,7 +101,7 @@ public final class BackupCommands {
 
         static Plan shown(Collection<SettingPlan> plans) {
             return new Plan(
-                    plans,
+                    Map.of("items", plans),
                     plans.stream()
                             .flatMap(plan -> SettingTexts.lines(plan).stream())
                             .toList(),

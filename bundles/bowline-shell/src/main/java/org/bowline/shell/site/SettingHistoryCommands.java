@@ -1,9 +1,11 @@
 package org.bowline.shell.site;
 
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.apache.karaf.shell.api.action.Argument;
@@ -27,34 +29,40 @@ public final class SettingHistoryCommands {
     @Service
     @Command(scope = "site", name = "history", description = "Lists the changes of settings, the newest first.")
     public static final class SettingHistoryCommand extends ListingCommand {
+        /**
+         * One change, in the same form as in REST.
+         *
+         * @param hosts how each stands with it; empty if the setting was changed again since
+         */
+        private record Row(@JsonUnwrapped SettingChange change, List<Setting.OnHost> hosts) {}
+
         @Override
         protected int run(CommandOutput out) throws Exception {
             Settings settings = service(Settings.class);
-            Map<String, String> states = new HashMap<>(); // by PID, until the newest change of it was found
-            settings.all().forEach(setting -> states.put(setting.pid(), states(setting)));
-            Map<String, String> hosts = new HashMap<>(); // by id of the change
-            List<SettingChange> journal = settings.journal(); // the newest first
-            journal.forEach(change -> hosts.put(
-                    change.id(),
-                    Optional.ofNullable(states.remove(change.pid())).orElse("changed again")));
-            Table<SettingChange> table = new Table<SettingChange>()
-                    .column("id", SettingChange::id)
-                    .column("time", SettingChange::time)
-                    .column("setting", SettingChange::pid)
-                    .column("change", SettingHistoryCommand::changes)
-                    .column("by", change -> change.actor().name())
-                    .column("on", SettingChange::hostName)
-                    .column("hosts", change -> hosts.get(change.id()))
-                    .wide("via", change -> change.actor().via())
-                    .wide("host", SettingChange::host)
-                    .wide("problem", SettingChange::cannotRevert);
-            print(out, table, journal, "No setting was changed yet.");
+            Map<String, List<Setting.OnHost>> hosts = new HashMap<>(); // by PID, until its newest change was found
+            settings.all().forEach(setting -> hosts.put(setting.pid(), setting.hosts()));
+            List<Row> rows = new ArrayList<>();
+            for (SettingChange change : settings.journal()) { // the newest first
+                rows.add(new Row(change, Objects.requireNonNullElse(hosts.remove(change.pid()), List.of())));
+            }
+            Table<Row> table = new Table<Row>()
+                    .column("id", row -> row.change().id())
+                    .column("time", row -> row.change().time())
+                    .column("setting", row -> row.change().pid())
+                    .column("change", row -> changes(row.change()))
+                    .column("by", row -> row.change().actor().name())
+                    .column("on", row -> row.change().hostName())
+                    .column("hosts", row -> row.hosts().isEmpty() ? "changed again" : states(row.hosts()))
+                    .wide("via", row -> row.change().actor().via())
+                    .wide("host", row -> row.change().host())
+                    .wide("problem", row -> row.change().cannotRevert());
+            print(out, table, rows, "No setting was changed yet.");
             return OK;
         }
 
         /** How many hosts have the setting in each state. */
-        private static String states(Setting setting) {
-            return setting.hosts().stream()
+        private static String states(List<Setting.OnHost> hosts) {
+            return hosts.stream()
                     .collect(Collectors.groupingBy(Setting.OnHost::state, TreeMap::new, Collectors.counting()))
                     .entrySet()
                     .stream()

@@ -63,7 +63,7 @@ public final class UpdateStatusCommand extends ListingCommand {
         int code = seconds == 0 ? OK : follow(out, updates, Duration.ofSeconds(seconds));
         UpdatesView view = service(Updates.class).view();
         if (isTree()) {
-            tree(out, tree(view));
+            tree(out, view);
             return code;
         }
         if (isForPeople()) {
@@ -83,18 +83,6 @@ public final class UpdateStatusCommand extends ListingCommand {
                 .rollout()
                 .orElseThrow(() -> new RefusedException(Refusal.NO_ROLLOUT, "There never was one."));
         return follower.follow(rollout.id(), Duration.ofNanos(Math.max(0, end - System.nanoTime())));
-    }
-
-    /** The part of REST's answer that is not in update:list and update:history. */
-    private static Map<String, Object> tree(UpdatesView view) {
-        Map<String, Object> all = new LinkedHashMap<>();
-        all.put("rollout", view.rollout());
-        all.put("frozen", view.frozen());
-        all.put("cannotOrder", view.cannotOrder());
-        all.put("wanted", view.wanted());
-        all.put("publishers", view.publishers());
-        all.put("hosts", view.hosts());
-        return all;
     }
 
     private static void head(CommandOutput out, UpdatesView view) {

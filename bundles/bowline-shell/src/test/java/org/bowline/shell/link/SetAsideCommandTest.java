@@ -74,6 +74,7 @@ class SetAsideCommandTest {
                 .at("/items/0");
 
         assertThat(first.get("successor").asText()).isEqualTo("g2");
+        assertThat(first.path("count").asInt()).isEqualTo(OLD.items().size());
         assertThat(first.at("/items/0/what").asText()).isEqualTo("put");
         assertThat(first.at("/items/0/value/a").asInt()).isEqualTo(1);
         assertThat(first.at("/items/0/actor/name").asText()).isEqualTo("ada");

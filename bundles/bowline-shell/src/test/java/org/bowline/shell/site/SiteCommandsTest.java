@@ -152,7 +152,7 @@ class SiteCommandsTest {
         assertThat(servers()).containsExactly("192.0.2.1");
         assertThat(shell.run("", "site:diff", backup.toString()).out()).isEqualTo("All settings are as they were.\n");
         assertThat(shell.run("", "site:diff", backup.toString(), "-o", "json").out())
-                .isEqualToIgnoringWhitespace("[]");
+                .isEqualToIgnoringWhitespace("{\"items\":[]}");
         Path other = Files.writeString(files.resolve("other"), "{}");
         assertThat(shell.run("", "site:restore", other.toString()).code()).isEqualTo(2);
     }
