@@ -1,58 +1,24 @@
 package org.bowline.rest;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import com.networknt.schema.JsonSchema;
-import com.networknt.schema.JsonSchemaFactory;
-import com.networknt.schema.SchemaLocation;
-import com.networknt.schema.SchemaValidatorsConfig;
-import com.networknt.schema.SpecVersion;
-import com.networknt.schema.ValidationMessage;
 import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
 import java.net.http.HttpResponse;
-import java.util.Map;
+import java.nio.file.Path;
 import java.util.Optional;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import org.bowline.rest.http.Problem;
 import org.bowline.rest.http.RestContext;
 import org.bowline.rest.http.RestJson;
-import org.yaml.snakeyaml.Yaml;
+import org.bowline.testkit.OpenApiSchemas;
 
 /**
  * Holds answers against {@code openapi.yaml}: path, verb, status, media type and body. A client may ignore what it does
  * not know, but here a field that is not written down is a fault.
  */
 final class Contract {
-    private static final String PLACE = "urn:bowline:openapi";
-    private static final JsonNode DOCUMENT = document();
-    private static final JsonSchemaFactory SCHEMAS = JsonSchemaFactory.getInstance(
-            SpecVersion.VersionFlag.V202012,
-            builder -> builder.schemaLoaders(loaders -> loaders.schemas(Map.of(PLACE, DOCUMENT.toString()))));
-    private static final Map<String, JsonSchema> KNOWN = new ConcurrentHashMap<>();
+    private static final OpenApiSchemas SCHEMAS = new OpenApiSchemas(Path.of("src/main/resources/openapi.yaml"));
+    private static final JsonNode DOCUMENT = SCHEMAS.document();
 
     private Contract() {}
-
-    private static JsonNode document() {
-        try (InputStream in = Contract.class.getResourceAsStream("/openapi.yaml")) {
-            JsonNode document = RestJson.mapper().valueToTree(new Yaml().load(in));
-            close(document);
-            return document;
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
-    }
-
-    /** Forbids fields that are not written down, in every object that names its own. */
-    private static void close(JsonNode node) {
-        node.forEach(Contract::close);
-        boolean named = node.path("type").asText().equals("object") && node.has("properties");
-        if (named && !node.has("additionalProperties")) {
-            ((ObjectNode) node).put("additionalProperties", false);
-        }
-    }
 
     /** Fails if the answer is none of those that the document names. */
     static void check(HttpResponse<String> answer) throws IOException {
@@ -110,20 +76,7 @@ final class Contract {
 
     /** Fails if that value does not fit the schema at that place of the document. */
     static void check(String at, JsonNode value, String told) {
-        Set<ValidationMessage> faults =
-                KNOWN.computeIfAbsent(at, Contract::schema).validate(value);
-        if (!faults.isEmpty()) {
-            throw new AssertionError(faults + " in " + told);
-        }
-    }
-
-    private static JsonSchema schema(String at) {
-        if (DOCUMENT.at(at).isMissingNode()) {
-            throw new AssertionError("openapi.yaml has no " + at);
-        }
-        SchemaValidatorsConfig config =
-                SchemaValidatorsConfig.builder().formatAssertionsEnabled(true).build();
-        return SCHEMAS.getSchema(SchemaLocation.of(PLACE + "#" + at), config);
+        SCHEMAS.check(at, value, told);
     }
 
     /** Fails if an event does not fit what is written of its subject. */
