@@ -161,6 +161,11 @@
       <artifactId>awaitility</artifactId>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>com.networknt</groupId>
+      <artifactId>json-schema-validator</artifactId>
+      <scope>test</scope>
+    </dependency>
     <!-- For the tests inside the packed Karaf: Pax Exam needs JUnit 4. -->
     <dependency>
       <groupId>org.ops4j.pax.exam</groupId>

@@ -15,6 +15,89 @@ servers:
 security:
   - token: []
   - session: []
+# What each command of the shell prints with `-o json`. A command that asks before a change prints its plan.
+x-bowline-commands:
+  cluster:add: {$ref: '#/components/schemas/ClusterPlan'}
+  cluster:create: {$ref: '#/components/schemas/ClusterPlan'}
+  cluster:delete: {$ref: '#/components/schemas/ClusterPlan'}
+  cluster:plan: {$ref: '#/components/schemas/ClusterPlan'}
+  cluster:remove: {$ref: '#/components/schemas/ClusterPlan'}
+  cluster:replace: {$ref: '#/components/schemas/ClusterPlan'}
+  cluster:restart: {$ref: '#/components/schemas/ClusterPlan'}
+  cluster:rollback: {$ref: '#/components/schemas/ClusterPlan'}
+  cluster:status: {$ref: '#/components/schemas/Cluster'}
+  cluster:upgrade: {$ref: '#/components/schemas/ClusterPlan'}
+  content:add: {oneOf: [{$ref: '#/components/schemas/ContentItem'}, {$ref: '#/components/schemas/Contents'}]}
+  content:info:
+    type: object
+    required: [item, hosts, sharing]
+    properties:
+      item: {$ref: '#/components/schemas/ContentItem'}
+      hosts: {type: array, items: {$ref: '#/components/schemas/SyncRow'}}
+      sharing: {$ref: '#/components/schemas/ImageSharings/properties/items'}
+  content:list: {$ref: '#/components/schemas/Contents'}
+  content:registry: {oneOf: [{$ref: '#/components/schemas/Registry'}, {$ref: '#/components/schemas/Mirror'}]}
+  content:sync: {$ref: '#/components/schemas/Sync'}
+  content:uploads: {$ref: '#/paths/~1uploads/get/responses/200/content/application~1json/schema'}
+  diag:audit: {$ref: '#/components/schemas/AuditPage'}
+  diag:audit-verify:
+    type: object
+    required: [items]
+    properties:
+      items:
+        type: array
+        items:
+          type: object
+          description: An AuditVerdict with two more fields.
+          required: [host, name, first, last, head, faults, unread]
+          properties:
+            host: {$ref: '#/components/schemas/HostId'}
+            name: {type: string}
+            first: {type: integer}
+            last: {type: integer}
+            head: {type: string}
+            faults: {type: array, items: {type: string}}
+            unread: {type: string, description: Why the log could not be read; empty if it was.}
+  diag:bundles: {$ref: '#/components/schemas/Inventory'}
+  diag:health: {type: object, required: [items], properties: {items: {$ref: '#/components/schemas/Health/properties/checks'}}}
+  diag:ping: {$ref: '#/components/schemas/HostCheck'}
+  diag:test-alert: {$ref: '#/paths/~1alerts~1test/post/responses/200/content/application~1json/schema'}
+  link:aside: {$ref: '#/paths/~1group~1aside/get/responses/200/content/application~1json/schema'}
+  link:follow: {$ref: '#/components/schemas/Plan'}
+  link:hosts: {type: object, required: [items], properties: {items: {type: array, items: {$ref: '#/components/schemas/HostRow'}}}}
+  link:join-token-create: {$ref: '#/paths/~1join-tokens/post/responses/201/content/application~1json/schema'}
+  link:join-tokens: {$ref: '#/paths/~1join-tokens/get/responses/200/content/application~1json/schema'}
+  link:new-identity: {$ref: '#/components/schemas/Plan'}
+  link:status:
+    type: object
+    description: The leader's token is always null here.
+    required: [leader, link]
+    properties: {leader: {$ref: '#/components/schemas/Leader'}, link: {$ref: '#/components/schemas/Link'}}
+  link:stop: {$ref: '#/components/schemas/Plan'}
+  link:takeover: {$ref: '#/components/schemas/Plan'}
+  link:token: {$ref: '#/components/schemas/Token'}
+  link:transport: {$ref: '#/components/schemas/Transports'}
+  link:unlink: {$ref: '#/components/schemas/Plan'}
+  op:list: {$ref: '#/paths/~1operations/get/responses/200/content/application~1json/schema'}
+  op:show: {$ref: '#/components/schemas/Operation'}
+  site:certificate: {$ref: '#/components/schemas/Certificate'}
+  site:config-get: {oneOf: [{$ref: '#/components/schemas/Config'}, {$ref: '#/components/schemas/Setting'}]}
+  site:config-set: {$ref: '#/components/schemas/SettingPlan'}
+  site:diff: {type: object, required: [items], properties: {items: {type: array, items: {$ref: '#/components/schemas/SettingPlan'}}}}
+  site:history: {$ref: '#/paths/~1config~1journal/get/responses/200/content/application~1json/schema'}
+  site:restore: {type: object, required: [items], properties: {items: {type: array, items: {$ref: '#/components/schemas/SettingPlan'}}}}
+  site:revert: {$ref: '#/components/schemas/SettingPlan'}
+  update:apply: {$ref: '#/components/schemas/UpdatePlan'}
+  update:check: {$ref: '#/components/schemas/UpdatePlan'}
+  update:history: {type: object, required: [items], properties: {items: {$ref: '#/components/schemas/Updates/properties/history'}}}
+  update:list: {type: object, required: [items], properties: {items: {type: array, items: {$ref: '#/components/schemas/Release'}}}}
+  update:remove: {$ref: '#/components/schemas/UpdatePlan'}
+  update:rollback: {$ref: '#/components/schemas/UpdatePlan'}
+  update:status: {$ref: '#/components/schemas/Updates'}
+  user:list: {$ref: '#/paths/~1users/get/responses/200/content/application~1json/schema'}
+  user:sessions: {$ref: '#/paths/~1sessions/get/responses/200/content/application~1json/schema'}
+  user:token-add: {$ref: '#/components/schemas/NewApiToken'}
+  user:tokens: {$ref: '#/paths/~1tokens/get/responses/200/content/application~1json/schema'}
 paths:
   /setup:
     get:

@@ -2,12 +2,21 @@ package org.bowline.itests;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpRequest.BodyPublishers;
+import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
+import java.util.Map;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
@@ -17,38 +26,43 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Two agents are used only through {@code bowline --host}, from a folder that has nothing but the client. */
+/**
+ * The whole tour on two agents, only through {@code bowline --host}, from a folder that has nothing but the client.
+ * Every exit code is checked, and all JSON is validated against {@code openapi.yaml}.
+ */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class RemoteShellSlowIT {
     @TempDir
-    private static Path laptop;
+    private static Path files;
 
     @AutoClose
     private static Site site;
 
+    private static Laptop laptop;
     private static Agent alpha;
     private static Agent beta;
 
     @BeforeAll
     static void twoHostsAndAClient() throws IOException {
-        site = TestAgents.started("remote-shell", "alpha", "beta");
-        alpha = site.agent("alpha");
-        beta = site.agent("beta");
-        for (String file : List.of("bin/bowline", "lib/bowline/bowline-cli.jar")) {
-            Files.createDirectories(laptop.resolve(file).getParent());
-            Files.copy(TestAgents.home().resolve(file), laptop.resolve(file), StandardCopyOption.COPY_ATTRIBUTES);
-        }
+        site = TestAgents.site("remote-shell");
+        // The provider web takes port 8080 on the address of each node.
+        alpha = site.start(AgentFiles.on("alpha", "127.0.19.1", ""));
+        beta = site.start(AgentFiles.on("beta", "127.0.19.2", ""));
+        site.awaitReady();
+        laptop = new Laptop(files);
     }
 
     @Test
     @Order(1)
     void loginSavesATokenThatWorksAndPinsTheCertificate() throws Exception {
-        assertThat(run(3, "", "--host", "alpha", "link:hosts").errors()).contains("bowline login");
-        assertThat(run(3, "wrong", "login", "alpha", alpha.url()).errors()).contains("Sign-in required");
+        assertThat(laptop.run(3, "", "--host", "alpha", "link:hosts").errors()).contains("bowline login");
+        assertThat(laptop.run(3, "wrong", "login", "alpha", alpha.url()).errors())
+                .contains("Sign-in required");
         assertThat(saved("alpha")).doesNotExist();
 
-        String told = run(0, alpha.token(), "login", "alpha", alpha.url()).errors();
-        run(0, beta.token(), "login", "beta", beta.url());
+        String told =
+                laptop.run(0, alpha.token(), "login", "alpha", alpha.url()).errors();
+        laptop.run(0, beta.token(), "login", "beta", beta.url());
 
         assertThat(told)
                 .contains(alpha.rest().get("/certificate").path("sha256").asText());
@@ -58,84 +72,227 @@ class RemoteShellSlowIT {
 
     @Test
     @Order(2)
-    void hostsAreLinkedAndShareAFileOfTheClient() throws Exception {
-        String text = "a line of the client's file\n".repeat(20_000);
-        Files.writeString(laptop.resolve("notes.txt"), text);
+    void hostsAreLinked() throws Exception {
+        String token = laptop.json(0, "alpha", "link:token").path("text").asText();
+        laptop.json(0, "alpha", "link:stop --dry-run");
 
-        run(0, on(0, "alpha", "link:token", "--no-format").output(), "--host", "beta", "link:join", "-y");
-        on(0, "alpha", "content:add", "notes.txt");
-        on(0, "alpha", "content:sync", "--wait", "300");
+        laptop.run(6, "no token", "--host", "beta", "link:join", "-y");
+        laptop.run(0, token, "--host", "beta", "link:join", "-y");
 
-        assertThat(on(0, "beta", "content:get", "notes.txt").output()).isEqualTo(text);
-        on(4, "beta", "content:info", "none.txt");
-        on(5, "beta", "content:remove", "notes.txt", "-y");
-        assertThat(alpha.rest().get("/audit").toString())
-                .contains("The API token script from 127.0.0.1 runs content:add");
+        assertThat(laptop.json(0, "beta", "link:hosts").findValuesAsText("name"))
+                .containsExactlyInAnyOrder("alpha", "beta");
+        assertThat(laptop.json(0, "beta", "link:status").at("/link/follower").asBoolean())
+                .isTrue();
+        assertThat(laptop.json(0, "alpha", "link:transport").path("hosts")).hasSize(1);
+        laptop.json(0, "alpha", "link:join-token-create rack-7");
+        assertThat(items("alpha", "link:join-tokens")).hasSize(1);
+        assertThat(items("beta", "link:aside")).isEmpty();
+        laptop.json(5, "beta", "link:takeover -y");
+        laptop.json(5, "alpha", "link:follow -y");
+        laptop.json(0, "beta", "link:new-identity --dry-run");
     }
 
     @Test
     @Order(3)
-    void settingsAreBackedUpAndRestored() throws Exception {
-        on(0, "alpha", "site:config-set", "bowline.tags", "tags=north", "-y");
-        Files.writeString(
-                laptop.resolve("site.json"), on(0, "alpha", "site:backup").output());
-        on(0, "alpha", "site:config-set", "bowline.tags", "tags=south", "-y");
+    void aFileOfTheClientIsSharedAndRemoved() throws Exception {
+        String text = "a line of the client's file\n".repeat(20_000);
+        Files.writeString(files.resolve("notes.txt"), text);
 
-        on(0, "alpha", "site:restore", "site.json", "-y");
+        laptop.json(0, "alpha", "content:add notes.txt");
+        assertThat(items("alpha", "content:sync --wait 300")).hasSize(2);
 
-        assertThat(on(0, "alpha", "site:config-get", "bowline.tags").output()).contains("north");
+        assertThat(items("beta", "content:list")).hasSize(1);
+        assertThat(laptop.json(0, "beta", "content:info notes.txt").path("hosts"))
+                .hasSize(2);
+        assertThat(laptop.on(0, "beta", "content:get", "notes.txt").output()).isEqualTo(text);
+        laptop.json(0, "beta", "content:registry");
+        beginAnUpload();
+        assertThat(items("alpha", "content:uploads")).hasSize(1);
+        laptop.on(5, "beta", "content:remove", "notes.txt", "-y");
+        laptop.on(0, "alpha", "content:remove", "notes.txt", "-y");
+        laptop.on(4, "alpha", "content:info", "notes.txt");
     }
 
     @Test
     @Order(4)
-    void neitherKarafsLanguageNorTheHostsFilesCanBeReached() throws Exception {
-        Path written = alpha.base().resolve("written");
-        on(2, "alpha", "link:hosts > " + written);
-        on(2, "alpha", "shell:cat", alpha.base().resolve("etc/bowline.yaml").toString());
-        on(2, "alpha", "content:get", "notes.txt", "-o", written.toString());
-        on(2, "alpha", "content:add", alpha.base().resolve("etc").toString());
-        String attack = "\\'; echo a > " + written + "; echo '$(echo b > " + written + ")\\";
+    void settingsAreChangedRevertedAndRestored() throws Exception {
+        laptop.json(0, "alpha", "site:config-set bowline.tags tags=north -y");
+        Files.writeString(
+                files.resolve("site.json"), laptop.on(0, "alpha", "site:backup").output());
+        laptop.json(0, "alpha", "site:config-set bowline.tags tags=south -y");
+        assertThat(items("alpha", "site:diff site.json")).hasSize(1);
 
-        on(0, "alpha", "update:freeze", attack);
+        laptop.json(0, "alpha", "site:restore site.json -y --wait 300");
 
-        assertThat(alpha.rest().get("/updates").at("/frozen/reason").asText()).isEqualTo(attack);
-        on(0, "alpha", "update:freeze", "//", "\necho c > " + written + " #");
-        assertThat(written).doesNotExist();
+        assertThat(laptop.json(0, "alpha", "site:config-get bowline.tags")
+                        .at("/values/tags/0")
+                        .asText())
+                .isEqualTo("north");
+        laptop.json(
+                0,
+                "alpha",
+                "site:revert " + items("alpha", "site:history").at("/0/id").asText() + " -y");
+        assertThat(items("alpha", "site:config-get").findValues("tags").toString())
+                .contains("south");
+        laptop.json(0, "alpha", "site:certificate");
     }
 
     @Test
     @Order(5)
-    void aViewerAndAnotherCertificateAreRefused() throws Exception {
-        String viewer =
-                on(0, "alpha", "user:token-add", "look", "--role", "viewer").output();
-        assertThat(run(3, viewer, "login", "alpha").errors()).contains("This needs admin");
+    void usersAreAddedAndRemoved() throws Exception {
+        String password = "a password of the tour";
+        laptop.run(0, password, "--host", "alpha", "user:add", "ann", "--role", "admin", "--group");
+        laptop.run(0, password, "--host", "alpha", "user:add", "bob");
+        new Rest(alpha.url(), "").post("/session", Map.of("name", "bob", "password", password));
 
+        assertThat(items("alpha", "user:sessions")).hasSize(1);
+        laptop.on(0, "alpha", "user:remove", "bob", "-y");
+        assertThat(items("alpha", "user:list").findValuesAsText("name")).containsExactly("ann");
+        String viewer = laptop.json(0, "alpha", "user:token-add look --role viewer")
+                .path("token")
+                .asText();
+        assertThat(items("alpha", "user:tokens").findValuesAsText("name")).contains("look");
+        assertThat(laptop.run(3, viewer, "login", "alpha").errors()).contains("This needs admin");
+    }
+
+    @Test
+    @Order(6)
+    void aClusterIsCreatedChangedAndDeleted() throws Exception {
+        ProviderFile.write(files.resolve("web.tar"), Path.of("../providers/web"));
+        laptop.json(0, "alpha", "content:add web.tar");
+        laptop.json(0, "alpha", "content:sync --wait 300");
+        laptop.json(5, "alpha", "cluster:plan tour --provider web.tar --control-plane alpha,beta");
+
+        laptop.json(
+                0, "alpha", "cluster:create tour --provider web.tar --control-plane alpha --worker beta --wait 300 -y");
+
+        assertThat(laptop.json(0, "alpha", "cluster:status").findValuesAsText("page"))
+                .containsExactlyInAnyOrder("http://127.0.19.1:8080/", "http://127.0.19.2:8080/");
+        laptop.json(
+                0, "alpha", "op:show " + items("alpha", "op:list").at("/0/id").asText());
+        laptop.json(0, "alpha", "cluster:restart beta --dry-run");
+        laptop.json(0, "alpha", "cluster:remove beta --dry-run");
+        laptop.json(5, "alpha", "cluster:add --worker beta -y");
+        laptop.json(5, "alpha", "cluster:replace alpha --by beta -y");
+        laptop.json(5, "alpha", "cluster:upgrade web.tar -y");
+        laptop.json(5, "alpha", "cluster:rollback -y");
+        laptop.json(0, "alpha", "cluster:delete --wait 300 -y");
+    }
+
+    @Test
+    @Order(7)
+    void hostsAreDiagnosed() throws Exception {
+        laptop.json(0, "alpha", "diag:ping beta");
+        assertThat(items("beta", "diag:health --tags damaged-files")).hasSize(1);
+        assertThat(laptop.json(0, "alpha", "diag:bundles beta").path("bundles")).isNotEmpty();
+        assertThat(items("alpha", "diag:audit --most 500").toString())
+                .containsPattern("The API token script from [0-9.]+ runs content:add");
+        assertThat(items("alpha", "diag:audit-verify --all")).hasSize(2);
+        laptop.json(0, "alpha", "site:config-set bowline.alerts webhook=http://127.0.19.1:1/ -y --wait 300");
+        assertThat(laptop.json(9, "alpha", "diag:test-alert").path("items")).hasSize(1);
+    }
+
+    @Test
+    @Order(8)
+    void aHostIsUnlinked() throws Exception {
+        laptop.on(2, "alpha", "link:unlink", "beta");
+
+        laptop.json(0, "alpha", "link:unlink beta -y");
+
+        assertThat(items("alpha", "link:hosts")).hasSize(1);
+    }
+
+    @Test
+    @Order(9)
+    void aPluginIsDeployedWithAKeyOfTheClient() throws Exception {
+        laptop.install("system/com/fasterxml/jackson/core");
+        laptop.run(0, "", "keygen", "acme");
+        String[] deploy = {"deploy", "--key", "acme.key", "-y", System.getProperty("bowline.plugin")};
+        assertThat(laptop.on(5, "alpha", deploy).errors()).contains("publisher");
+        Path publishers = Files.createDirectories(alpha.base().resolve("etc/publishers"));
+        Files.copy(files.resolve("acme.pem"), publishers.resolve("acme.pem"));
+
+        laptop.on(0, "alpha", deploy);
+
+        assertThat(laptop.json(0, "alpha", "update:status").at("/rollout/state").asText())
+                .isEqualTo("done");
+        assertThat(items("alpha", "update:list")).hasSize(1);
+        assertThat(items("alpha", "update:history")).hasSize(1);
+        laptop.json(0, "alpha", "update:check com.example.hello");
+        laptop.json(0, "alpha", "update:apply com.example.hello --dry-run");
+        laptop.json(0, "alpha", "update:remove com.example.hello --dry-run");
+        laptop.json(0, "alpha", "update:rollback --dry-run");
+    }
+
+    @Test
+    @Order(10)
+    void theTourHasValidatedEveryCommandThatPrintsJson() throws Exception {
+        List<String> all = Pattern.compile("(?m)^(cluster|content|diag|link|op|site|update|user):[a-z-]+")
+                .matcher(laptop.on(0, "alpha", "help").output())
+                .results()
+                .map(MatchResult::group)
+                .toList();
+        // One script on the host itself, since a call for each command would take a minute.
+        String script = all.stream().map(command -> command + " --help").collect(Collectors.joining("\n"));
+        List<String> printing = Stream.of(Shell.run(alpha, script).output().split("DESCRIPTION"))
+                .filter(Pattern.compile("--output\\s[^-]*json").asPredicate())
+                .map(help -> help.strip().split("\\s")[0])
+                .toList();
+
+        assertThat(laptop.described())
+                .as("x-bowline-commands in openapi.yaml")
+                .containsExactlyInAnyOrderElementsOf(printing);
+        assertThat(laptop.validated()).as("commands of the tour").containsExactlyInAnyOrderElementsOf(printing);
+    }
+
+    @Test
+    @Order(11)
+    void neitherKarafsLanguageNorTheHostsFilesCanBeReached() throws Exception {
+        Path written = alpha.base().resolve("written");
+        laptop.on(2, "alpha", "link:hosts > " + written);
+        laptop.on(
+                2,
+                "alpha",
+                "shell:cat",
+                alpha.base().resolve("etc/bowline.yaml").toString());
+        laptop.on(2, "alpha", "content:get", "web.tar", "-o", written.toString());
+        laptop.on(2, "alpha", "content:add", alpha.base().resolve("etc").toString());
+        String attack = "\\'; echo a > " + written + "; echo '$(echo b > " + written + ")\\";
+
+        laptop.on(0, "alpha", "update:freeze", attack);
+
+        assertThat(alpha.rest().get("/updates").at("/frozen/reason").asText()).isEqualTo(attack);
+        laptop.on(0, "alpha", "update:freeze", "//", "\necho c > " + written + " #");
+        assertThat(written).doesNotExist();
+    }
+
+    @Test
+    @Order(12)
+    void anotherCertificateAndAStoppedAgentAreNamed() throws Exception {
         Files.writeString(saved("alpha"), Files.readString(saved("alpha")).replace(alpha.url(), beta.url()));
 
-        assertThat(on(3, "alpha", "link:hosts").errors()).contains("another certificate", "did not get the token");
+        assertThat(laptop.on(3, "alpha", "link:hosts").errors())
+                .contains("another certificate", "did not get the token");
         beta.stop();
-        on(7, "beta", "link:hosts");
+        laptop.on(7, "beta", "link:hosts");
+    }
+
+    /** No command leaves an upload unfinished. */
+    private static void beginAnUpload() throws Exception {
+        HttpRequest request = HttpRequest.newBuilder(URI.create(alpha.url() + "/api/v1/uploads"))
+                .headers("Authorization", "Bearer " + alpha.token(), "Tus-Resumable", "1.0.0", "Upload-Length", "9")
+                .header("Upload-Metadata", "filename YmVndW4=") // begun
+                .POST(BodyPublishers.noBody())
+                .build();
+        HttpClient client = HttpClient.newBuilder().sslContext(Rest.trusting()).build();
+        assertThat(client.send(request, BodyHandlers.discarding()).statusCode()).isEqualTo(201);
+    }
+
+    private static JsonNode items(String host, String line) throws Exception {
+        return laptop.json(0, host, line).path("items");
     }
 
     private static Path saved(String name) {
-        return laptop.resolve("bowline/hosts").resolve(name);
-    }
-
-    private static Shell.Outcome on(int exitCode, String host, String... command) throws Exception {
-        return run(
-                exitCode,
-                "",
-                Stream.concat(Stream.of("--host", host), Stream.of(command)).toArray(String[]::new));
-    }
-
-    private static Shell.Outcome run(int exitCode, String input, String... words) throws Exception {
-        ProcessBuilder client = new ProcessBuilder(laptop.resolve("bin/bowline").toString()).directory(laptop.toFile());
-        client.command().addAll(List.of(words));
-        client.environment().put("XDG_CONFIG_HOME", laptop.toString());
-        Shell.Outcome outcome = Shell.run(client, input);
-        assertThat(outcome.exitCode())
-                .as("%s: %s", List.of(words), outcome.errors())
-                .isEqualTo(exitCode);
-        return outcome;
+        return files.resolve("bowline/hosts").resolve(name);
     }
 }

@@ -1,0 +1,91 @@
+package org.bowline.itests;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.bowline.testkit.OpenApiSchemas;
+
+/** A folder that has only the client, and runs it as a script would. Each call checks the exit code. */
+final class Laptop {
+    private static final ObjectMapper JSON = new ObjectMapper().enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS);
+    private static final String COMMANDS = "/x-bowline-commands";
+
+    private final OpenApiSchemas schemas =
+            new OpenApiSchemas(Path.of("../bundles/bowline-rest/src/main/resources/openapi.yaml"));
+    private final Set<String> validated = new HashSet<>();
+    private final Path folder;
+
+    Laptop(Path folder) throws IOException {
+        this.folder = folder;
+        install("bin/bowline");
+        install("lib/bowline/bowline-cli.jar");
+    }
+
+    /** Copies a file or a folder of the product. */
+    void install(String part) throws IOException {
+        try (Stream<Path> all = Files.walk(TestAgents.home().resolve(part))) {
+            for (Path file : all.filter(Files::isRegularFile).toList()) {
+                Path copy = folder.resolve(TestAgents.home().relativize(file));
+                Files.createDirectories(copy.getParent());
+                Files.copy(file, copy, StandardCopyOption.COPY_ATTRIBUTES);
+            }
+        }
+    }
+
+    /** Runs the client with that standard input. */
+    Shell.Outcome run(int exitCode, String input, String... words) throws Exception {
+        ProcessBuilder client = new ProcessBuilder(folder.resolve("bin/bowline").toString()).directory(folder.toFile());
+        client.command().addAll(List.of(words));
+        client.environment().put("XDG_CONFIG_HOME", folder.toString());
+        Shell.Outcome outcome = Shell.run(client, input);
+        assertThat(outcome.exitCode()).as("%s: %s", List.of(words), outcome).isEqualTo(exitCode);
+        return outcome;
+    }
+
+    /** Runs a command on that host. */
+    Shell.Outcome on(int exitCode, String host, String... command) throws Exception {
+        return run(
+                exitCode,
+                "",
+                Stream.concat(Stream.of("--host", host), Stream.of(command)).toArray(String[]::new));
+    }
+
+    /**
+     * Runs a command on that host with {@code -o json}, and validates what it prints against its schema.
+     *
+     * @param line the command's words, separated by blanks
+     */
+    JsonNode json(int exitCode, String host, String line) throws Exception {
+        String[] command = (line + " -o json").split(" ");
+        String output = on(exitCode, host, command).output();
+        JsonNode printed = JSON.readTree(output);
+        schemas.check(COMMANDS + "/" + command[0], printed, line + ": " + output);
+        validated.add(command[0]);
+        return printed;
+    }
+
+    /** The commands whose JSON was validated so far. */
+    Set<String> validated() {
+        return Set.copyOf(validated);
+    }
+
+    /** The commands that have a schema. */
+    List<String> described() {
+        return schemas.document()
+                .at(COMMANDS)
+                .propertyStream()
+                .map(Map.Entry::getKey)
+                .toList();
+    }
+}
