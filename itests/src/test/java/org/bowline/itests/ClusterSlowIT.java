@@ -80,8 +80,25 @@ class ClusterSlowIT {
         assertThat(Site.row(e, "delta").path("role").asText()).isEqualTo("worker");
         assertThat(Site.row(e, "delta").path("status").asText()).isEqualTo("in-use");
         assertThat(Site.row(a, "epsilon").path("status").asText()).isEqualTo("ready");
-        f = site.start(TestAgents.agent("zeta")).awaitReady();
-        Site.link(f, Site.token(b), Site.SOON);
+        assertAllLeadersShareJoinTokensAndUsers();
+    }
+
+    /** Links zeta. */
+    private static void assertAllLeadersShareJoinTokensAndUsers() throws IOException {
+        String join = GroupAccess.joinLines(GroupAccess.joinToken(a, "rack-7"), b);
+        GroupAccess.addAdmin(c, "ann");
+
+        f = site.start(TestAgents.agent("zeta").with(join)).awaitReady();
+
+        Site.awaitHosts(c, 6, Site::synced, "six Synced hosts", Site.SOON);
+        assertThat(GroupAccess.usesLeft(c)).isEqualTo(1);
+        c.rest().delete("/join-tokens/rack-7");
+        Site.await(
+                "the join token revoked on beta",
+                Site.SOON,
+                () -> b.rest().get("/join-tokens").path("items").isEmpty());
+        GroupAccess.signIn(b, "ann");
+        GroupAccess.signIn(f, "ann");
     }
 
     @Test

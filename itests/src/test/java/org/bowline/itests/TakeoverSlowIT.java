@@ -29,6 +29,7 @@ class TakeoverSlowIT {
     private static Agent a;
     private static Agent b;
     private static Agent c;
+    private static String joinToken;
 
     @BeforeAll
     static void threeLinkedHostsWithContent() throws Exception {
@@ -36,8 +37,11 @@ class TakeoverSlowIT {
         a = site.agent("alpha");
         b = site.agent("beta");
         c = site.agent("gamma");
+        GroupAccess.addAdmin(a, "ann");
+        joinToken = GroupAccess.joinToken(a, "rack-7");
         upload(a, "before.bin");
         site.awaitSynced();
+        Site.awaitSame(a, b);
     }
 
     @Test
@@ -84,6 +88,9 @@ class TakeoverSlowIT {
                 "gamma has what beta took in",
                 SOON,
                 () -> names(c).contains("after.bin") && health(c, "beta").equals("healthy"));
+        GroupAccess.addAdmin(b, "bob");
+        GroupAccess.signIn(c, "bob");
+        GroupAccess.signIn(c, "ann");
     }
 
     @Test
@@ -157,6 +164,20 @@ class TakeoverSlowIT {
 
     @Test
     @Order(7)
+    void theNewLeaderHonoursAndRevokesAJoinTokenOfTheOldOne() throws Exception {
+        Agent d = site.start(TestAgents.agent("delta").with(GroupAccess.joinLines(joinToken, b)))
+                .awaitReady();
+
+        Site.awaitHosts(b, 4, Site::synced, "four Synced hosts", SOON);
+
+        GroupAccess.signIn(d, "ann");
+        assertThat(GroupAccess.usesLeft(b)).isEqualTo(1);
+        b.rest().delete("/join-tokens/rack-7");
+        assertThat(b.rest().get("/join-tokens").path("items")).isEmpty();
+    }
+
+    @Test
+    @Order(8)
     void theAuditLogHasEveryActionAndIsComplete() throws Exception {
         assertThat(auditedActions(b)).contains("leader.takeover", "link.forget", "link.admit");
         assertThat(auditedActions(a)).contains("leader.yield", "leader.challenged");

@@ -1,0 +1,43 @@
+package org.bowline.itests;
+
+import java.io.IOException;
+import java.util.Map;
+
+/** Makes users and join tokens of a group on one host, and uses them on another. */
+final class GroupAccess {
+    private static final String PASSWORD = "a password of the group";
+
+    private GroupAccess() {}
+
+    static void addAdmin(Agent leader, String name) throws IOException {
+        leader.rest().post("/users", Map.of("name", name, "role", "admin", "scope", "group", "password", PASSWORD));
+    }
+
+    /** Waits until that host has the user, and then signs in once. */
+    static void signIn(Agent host, String name) throws IOException {
+        Site.await(
+                name + " on " + host.name(),
+                Site.SOON,
+                () -> host.rest().get("/users").findValuesAsText("name").contains(name));
+        new Rest(host.url(), "").post("/session", Map.of("name", name, "password", PASSWORD));
+    }
+
+    /** Returns a join token for two hosts, with its secret. */
+    static String joinToken(Agent leader, String name) throws IOException {
+        return leader.rest()
+                .post("/join-tokens", Map.of("name", name, "hours", 1, "uses", 2))
+                .path("yaml")
+                .asText()
+                .replaceAll("(?s).*token: (\\S+).*", "$1");
+    }
+
+    /** The lines of {@code bowline.yaml} with which a new host brings a join token to that leader, and to no other. */
+    static String joinLines(String token, Agent leader) throws IOException {
+        return "join: {token: %s, leaders: [{address: \"%s\", port: %d, pin: %s}]}\n"
+                .formatted(token, leader.files().ip(), leader.files().tls(), ClusterCalls.id(leader, leader));
+    }
+
+    static int usesLeft(Agent leader) throws IOException {
+        return leader.rest().get("/join-tokens").at("/items/0/usesLeft").asInt();
+    }
+}
