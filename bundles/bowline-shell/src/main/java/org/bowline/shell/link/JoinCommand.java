@@ -1,5 +1,6 @@
 package org.bowline.shell.link;
 
+import java.io.IOException;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
@@ -93,13 +94,19 @@ public final class JoinCommand extends BowlineCommand {
             try {
                 return new Checked(pasted, pairing.preview(pasted));
             } catch (RefusedException e) {
-                String more = INCOMPLETE.contains(e.refusal()) ? out.ask(MORE) : "";
+                String more = INCOMPLETE.contains(e.refusal()) ? more(out) : "";
                 if (more.isEmpty()) {
                     throw e;
                 }
                 pasted += "\n" + more;
             }
         }
+    }
+
+    /** A person ends with an empty line. In a pipe one comes before the token, as {@code link:token} prints it. */
+    private static String more(CommandOutput out) throws IOException {
+        String line = out.ask(MORE);
+        return line.isEmpty() && !out.answers() ? out.ask(MORE) : line;
     }
 
     private static void describe(CommandOutput out, LinkPreview preview) {
