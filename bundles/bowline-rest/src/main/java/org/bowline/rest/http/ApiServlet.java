@@ -4,6 +4,7 @@ import jakarta.servlet.ServletException;
 import jakarta.servlet.http.HttpServlet;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
+import jakarta.servlet.http.HttpServletResponseWrapper;
 import java.io.IOException;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -24,6 +25,9 @@ import org.slf4j.LoggerFactory;
  */
 public abstract class ApiServlet extends HttpServlet {
     private static final Logger LOG = LoggerFactory.getLogger(ApiServlet.class);
+
+    /** The status for which Jetty drops the connection. */
+    private static final int ABORT = -1;
 
     private volatile @Nullable List<Route> known;
 
@@ -53,11 +57,23 @@ public abstract class ApiServlet extends HttpServlet {
             LOG.debug("{} {}: the body broke off", request.getMethod(), path(request), cause);
             tellIfStillThere(Problem.of(Refusal.UPLOAD_TRUNCATED, "The body broke off"), response);
         } else if (response.isCommitted() && cause instanceof IOException) {
-            // The client went away. What was sent is shorter than announced, so Jetty closes.
             LOG.debug("{} {}: the answer broke off", request.getMethod(), path(request), cause);
+            abort(response);
+        } else if (response.isCommitted()) {
+            LOG.error("{} {} failed half-way", request.getMethod(), path(request), cause);
+            abort(response);
         } else {
             LOG.error("{} {} failed", request.getMethod(), path(request), cause);
             Problem.of(Refusal.INTERNAL, "The cause is in the agent's log").send(response);
+        }
+    }
+
+    /** Drops the connection. Else an answer without a length would end as if it were whole. */
+    private static void abort(HttpServletResponse response) throws IOException {
+        if (response instanceof HttpServletResponseWrapper felix) { // which would try to reset it
+            abort((HttpServletResponse) felix.getResponse());
+        } else {
+            response.sendError(ABORT);
         }
     }
 
