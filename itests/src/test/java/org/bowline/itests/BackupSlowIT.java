@@ -1,6 +1,7 @@
 package org.bowline.itests;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
@@ -102,6 +103,19 @@ class BackupSlowIT {
         assertThat(beside.errors()).contains("still runs", "beta answers at");
         assertThat(restore(c, ofBeta).refusal()).isEqualTo("has-followers");
         assertThat(id(newB)).isEqualTo(before);
+    }
+
+    @Test
+    @Order(1)
+    void aBackupThatFailsHalfWayIsNoSuccess() throws Exception {
+        Path folder = Files.createDirectories(a.base().resolve("data/store/chunks/ff"));
+        Path loop = Files.createSymbolicLink(folder.resolve("f".repeat(64)), Path.of("f".repeat(64)));
+
+        try (InputStream in = a.rest().open("/host/backup")) {
+            assertThatThrownBy(in::readAllBytes).isInstanceOf(IOException.class);
+        } finally {
+            Files.delete(loop);
+        }
     }
 
     @Test

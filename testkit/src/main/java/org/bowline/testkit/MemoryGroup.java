@@ -338,6 +338,11 @@ public final class MemoryGroup implements Group {
         now.watchers.forEach(Runnable::run);
     }
 
+    @Override
+    public boolean isRestoring() {
+        return false;
+    }
+
     /** One file, {@code current}, with the group's id. */
     @Override
     public Map<String, byte[]> backup() {

@@ -23,12 +23,20 @@ final class BackupPaths {
     /** Tells the module of clusters that the data of this host's role is gone. */
     static final String ROLE_RESTORED = "data/cluster/restored";
 
-    /** What a backup must have. */
-    static final List<String> REQUIRED = List.of("data/identity/host.key", "data/group/current");
+    /** The host's certificate, and behind it its private key. */
+    static final String KEY = "data/identity/host.key";
 
-    private static final Pattern ALLOWED = Pattern.compile(
-            "(backup\\.json|data/(%s|group|store/(chunks|objects|refs))|etc/(%s))(/(?!\\.\\.?(/|$))[^/\\p{Cntrl}]+){0,8}"
-                    .formatted(String.join("|", STATE), String.join("|", OPERATOR)));
+    /** What a backup must have. */
+    static final List<String> REQUIRED = List.of(KEY, "data/group/current");
+
+    private static final String NAME = "/(?!\\.\\.?(/|$))[^/\\p{Cntrl}]+";
+    private static final Pattern ALLOWED = Pattern.compile(String.join(
+            "|",
+            "backup\\.json",
+            "etc/bowline\\.yaml",
+            "etc/(publishers|tls)" + NAME,
+            "data/store/(chunks/\\p{XDigit}{2}|objects|refs)/\\p{XDigit}{1,64}",
+            "data/(group|%s)(%s){1,8}".formatted(String.join("|", STATE), NAME)));
 
     private BackupPaths() {}
 
@@ -39,6 +47,9 @@ final class BackupPaths {
 
     /** Whether that file of the state belongs into a backup. */
     static boolean isState(String path) {
+        if (path.equals(KEY + ".copy")) {
+            return true; // the key is never written again, so nobody would make another copy
+        }
         return Stream.of(".copy", ".tmp", StateFile.DAMAGED).noneMatch(path::endsWith)
                 && !path.equals("data/cluster/role") // the restored host runs nothing yet
                 && !path.equals("data/ui/setup-code")

@@ -11,11 +11,14 @@ import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.security.cert.CertificateException;
+import java.security.cert.CertificateFactory;
 import java.util.stream.Stream;
 import java.util.zip.GZIPInputStream;
 import java.util.zip.ZipException;
 import org.bowline.api.Refusal;
 import org.bowline.api.RefusedException;
+import org.bowline.api.identity.HostId;
 import org.bowline.base.archive.TarReader;
 import org.bowline.base.file.AtomicFiles;
 import org.bowline.base.json.Json;
@@ -72,7 +75,7 @@ final class BackupReader implements Closeable {
     }
 
     /** Unpacks the other files into an empty folder. They are on the disk when this returns. */
-    void unpack(Path folder) throws IOException {
+    void unpack(Path folder, HostId host) throws IOException {
         for (var next = reading(tar::next); next.isPresent(); next = reading(tar::next)) {
             if (!next.get().folder()) {
                 unpack(next.get().path(), folder);
@@ -83,10 +86,23 @@ final class BackupReader implements Closeable {
                 throw invalid("It has no " + path);
             }
         }
+        requireKey(folder.resolve(BackupPaths.KEY), host);
         try (Stream<Path> all = Files.walk(folder)) {
             for (Path path : (Iterable<Path>) all::iterator) {
                 AtomicFiles.force(path);
             }
+        }
+    }
+
+    private static void requireKey(Path file, HostId host) throws IOException {
+        try (InputStream in = Files.newInputStream(file)) {
+            if (!host.equals(HostId.of(CertificateFactory.getInstance("X.509")
+                    .generateCertificate(in)
+                    .getPublicKey()))) {
+                throw invalid("It has the key of another host");
+            }
+        } catch (CertificateException e) {
+            throw new RefusedException(Refusal.BACKUP_INVALID, "The host's key in it is damaged", e);
         }
     }
 

@@ -63,7 +63,7 @@ final class BackupWriter implements Closeable {
     void addAll(String path, Path source, Predicate<String> chosen) throws IOException {
         try {
             if (!Files.readAttributes(source, BasicFileAttributes.class).isDirectory()) {
-                if (chosen.test(path)) {
+                if (BackupPaths.isAllowed(path) && chosen.test(path)) {
                     addFile(path, source);
                 }
                 return;
@@ -86,9 +86,6 @@ final class BackupWriter implements Closeable {
 
     /** Modules replace their files whole or append to them, so what is open stays right up to its size. */
     private void addFile(String path, Path file) throws IOException {
-        if (!BackupPaths.isAllowed(path)) {
-            throw new IOException(file + " has a name that a backup cannot take; rename it");
-        }
         try (FileChannel in = FileChannel.open(file)) {
             long size = in.size();
             out.write(header(path, size));

@@ -218,7 +218,7 @@ public final class HostBackups implements Backups {
             RestorePlan plan = planner.plan(manifest);
             RefusedException.throwIf(plan.refused());
             AtomicFiles.deleteTree(folder);
-            reader.unpack(folder.resolve("files"));
+            reader.unpack(folder.resolve("files"), manifest.host());
             RefusedException.throwIf(planner.refusal(manifest)); // that may have taken an hour
             AtomicFiles.force(host.data());
             AtomicFiles.replace(folder.resolve("ready"), Json.bytes(AuditEvent.done(actor, RESTORE, "", detail(plan))));

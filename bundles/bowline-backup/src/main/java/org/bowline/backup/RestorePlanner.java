@@ -47,7 +47,8 @@ final class RestorePlanner {
     Optional<Reason> refusal(BackupManifest backup) {
         GroupView view = group.view();
         if (!canRestart) {
-            return reason(Refusal.RESTORE_FAILED, "Only an agent that bin/bowline-agent has started can restore");
+            return reason(
+                    Refusal.RESTORE_FAILED, "In a Karaf of your own, unpack the backup by hand as docs/backup.md says");
         }
         if (!view.alone()) {
             Refusal linked = view.voter() ? Refusal.HAS_FOLLOWERS : Refusal.ALREADY_FOLLOWER;
@@ -82,8 +83,10 @@ final class RestorePlanner {
         List<String> effects = new ArrayList<>();
         effects.add("The agent restarts with the key, the users, the settings and the audit log of " + backup.name()
                 + ". Those of this machine are deleted.");
-        effects.add("This machine keeps its content and its bowline.yaml. The file of the backup is saved beside it,"
-                + " as bowline.yaml.restored.");
+        effects.add(
+                "Passwords, API tokens and keys of publishers that were valid at the time of the backup are valid again.");
+        effects.add("This machine keeps its content, and shares it once it leads. It also keeps its bowline.yaml;"
+                + " the backup's is saved as bowline.yaml.restored.");
         effects.add(inGroup(backup));
         if (!backup.content()) {
             effects.add("The backup has no content. The host fetches it from other hosts, if one has it.");
@@ -100,7 +103,7 @@ final class RestorePlanner {
 
     private static String inGroup(BackupManifest backup) {
         if (backup.others() == 0) {
-            return "The host was on its own, and will be again. Hosts that were linked to it later are unlinked.";
+            return "The host was on its own, and will be again. It does not know hosts that were linked later.";
         }
         return backup.onlyLeader()
                 ? "The host was the only leader. Unless another host has taken over, somebody has to take over afterwards."

@@ -93,12 +93,12 @@ class HostBackupsTest {
     }
 
     @BeforeEach
-    void start() throws IOException {
+    void start() throws Exception {
         old = new Machine("old");
         fresh = new Machine("fresh");
         for (String path : List.of(
-                "data/identity/host.key",
                 "data/identity/host.key.copy",
+                "data/identity/members.json.copy",
                 "data/group/abc/raft/log",
                 "data/cluster/role",
                 "data/process/data/db",
@@ -109,6 +109,8 @@ class HostBackupsTest {
                 "etc/config.properties")) {
             old.write(path, path);
         }
+        Files.write(
+                old.base.resolve(BackupPaths.KEY), old.identity.certificate().getEncoded());
     }
 
     private byte[] backup(boolean content) throws IOException {
@@ -145,6 +147,7 @@ class HostBackupsTest {
         assertThat(unpacked())
                 .containsExactlyInAnyOrder(
                         "data/identity/host.key",
+                        "data/identity/host.key.copy",
                         "data/group/current",
                         "data/cluster/restored",
                         "data/store/chunks/ab/abcd",
@@ -186,21 +189,42 @@ class HostBackupsTest {
     }
 
     @Test
-    void aBackupCannotWriteElsewhere() throws IOException {
-        byte[] manifest = Json.bytes(new BackupManifest(
-                1, new TestIdentity().id(), "x", Instant.EPOCH, "0.1.0", List.of(), 0, true, false, false));
-        for (String path :
-                List.of("../x", "/tmp/x", "data/ui/../../x", "data/ui/..", "data/releases/next", "etc/x.cfg")) {
-            ByteArrayOutputStream out = new ByteArrayOutputStream();
-            try (BackupWriter writer = new BackupWriter(out)) {
-                writer.add(BackupManifest.FILE, manifest);
-                for (String file : BackupPaths.REQUIRED) {
-                    writer.add(file, manifest);
-                }
-                writer.add(path, manifest);
-                writer.finish();
-            }
-            assertRefused(out.toByteArray(), Refusal.BACKUP_INVALID);
+    void aBackupWithADamagedKeyIsRefused() throws IOException {
+        old.write(BackupPaths.KEY, "");
+        byte[] backup = backup(false);
+        old.close();
+
+        assertRefused(backup, Refusal.BACKUP_INVALID);
+    }
+
+    @Test
+    void aBackupCannotWriteElsewhere() throws Exception {
+        for (String path : List.of(
+                "../x",
+                "/tmp/x",
+                "data/ui/../../x",
+                "data/ui/..",
+                "data/releases/next",
+                "etc/x.cfg",
+                "etc/bowline.yaml/x")) {
+            assertRefused(with(path), Refusal.BACKUP_INVALID);
         }
+        fresh.backups.restore(new ByteArrayInputStream(with("data/ui/x")), ADMIN);
+    }
+
+    /** A backup that is made by hand, with one more file. */
+    private byte[] with(String path) throws Exception {
+        ByteArrayOutputStream out = new ByteArrayOutputStream();
+        try (BackupWriter writer = new BackupWriter(out)) {
+            writer.add(
+                    BackupManifest.FILE,
+                    Json.bytes(new BackupManifest(
+                            1, old.identity.id(), "x", Instant.EPOCH, "0.1.0", List.of(), 0, true, false, false)));
+            writer.add(BackupPaths.KEY, old.identity.certificate().getEncoded());
+            writer.add("data/group/current", new byte[1]);
+            writer.add(path, new byte[1]);
+            writer.finish();
+        }
+        return out.toByteArray();
     }
 }

@@ -107,7 +107,7 @@ final class Membership implements Closeable {
                         current.generation(),
                         current.link(),
                         dependencies.peers(),
-                        this::voters),
+                        () -> dependencies.restored().feedSources(this)),
                 feedStorage,
                 replicated,
                 dependencies.changed());

@@ -11,4 +11,10 @@ import org.bowline.api.peers.Peers;
  * @param changed called when anything changed; must not block
  */
 record MembershipDependencies(
-        HostId self, VoterSlice voters, GroupStorage storage, Peers peers, Duration election, Runnable changed) {}
+        HostId self,
+        VoterSlice voters,
+        RestoredHosts restored,
+        GroupStorage storage,
+        Peers peers,
+        Duration election,
+        Runnable changed) {}

@@ -96,7 +96,7 @@ public final class ReplicatedGroup implements Group, Closeable {
         this.voterReconciler = new VoterReconciler(self.id(), voterSlice, committer, restored);
         this.memberships = new MembershipHolder(
                 new MembershipDependencies(
-                        self.id(), voterSlice, storage, copyCheck, timeouts.election(), changes::wake),
+                        self.id(), voterSlice, restored, storage, copyCheck, timeouts.election(), changes::wake),
                 self,
                 changes,
                 connections,
@@ -228,7 +228,9 @@ public final class ReplicatedGroup implements Group, Closeable {
         CurrentGroup now = membership.current();
         GroupState state = membership.state();
         if (!now.group().equals(groupId)) {
-            return now.hasRetired(groupId)
+            // A host that was restored alone must not make those leave that were linked after its backup.
+            boolean unknown = state.members().size() == 1 && state.removed().get(host.value()) == null;
+            return now.hasRetired(groupId) && !unknown
                     ? new MembershipStatus(State.RETIRED, now.group(), now.generation(), 0, now.origin())
                     : new MembershipStatus(State.OTHER_GROUP, now.group(), now.generation(), 0, null);
         }
@@ -330,6 +332,11 @@ public final class ReplicatedGroup implements Group, Closeable {
             throw new RefusedException(Refusal.STARTING, "This host has not received the state of its group yet");
         }
         return GroupStorage.backup(now.current().as(false, now.voters()), state);
+    }
+
+    @Override
+    public boolean isRestoring() {
+        return restored.isWaiting();
     }
 
     @Override

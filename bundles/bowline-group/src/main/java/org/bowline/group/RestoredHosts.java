@@ -3,8 +3,12 @@ package org.bowline.group;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.bowline.api.group.Member;
 import org.bowline.api.identity.HostId;
 import org.bowline.api.peers.Presence;
 import org.bowline.base.file.StateFile;
@@ -31,11 +35,13 @@ final class RestoredHosts {
 
     private static final Logger LOG = LoggerFactory.getLogger(RestoredHosts.class);
 
+    private static final Duration ASK_ALL = Duration.ofSeconds(5); // well before anybody may take over
+
     private final HostId self;
     private final Presence presence;
     private final VoterSlice voters;
     private final Path file;
-    private boolean waiting; // the rounds' alone
+    private volatile boolean waiting; // written by the rounds
 
     /** @param directory {@code group/} */
     RestoredHosts(HostId self, Presence presence, VoterSlice voters, Path directory) {
@@ -44,6 +50,21 @@ final class RestoredHosts {
         this.voters = voters;
         this.file = directory.resolve(NAME);
         this.waiting = !Files.notExists(file); // what cannot be seen may be there
+    }
+
+    /** Whether this host was restored, and its group has not taken it back yet. By any thread. */
+    boolean isWaiting() {
+        return waiting;
+    }
+
+    /**
+     * Whom this follower asks for the feed. The voters of a backup may all be gone, or be this host itself, so a
+     * restored host that finds none of them asks all members. By any thread.
+     */
+    Set<HostId> feedSources(Membership now) {
+        boolean asksAll = waiting
+                && now.leaderLost().filter(lost -> lost.compareTo(ASK_ALL) > 0).isPresent();
+        return asksAll ? now.state().memberList().stream().map(Member::id).collect(Collectors.toSet()) : now.voters();
     }
 
     /** Whether this host was restored, and may not start a voter yet. By the thread of the rounds. */

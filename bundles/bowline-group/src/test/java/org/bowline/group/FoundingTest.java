@@ -45,19 +45,19 @@ class FoundingTest {
         peers = new LoopbackPeers(network.join(at, identity, trust), trust);
         VoterSlice voterSlice = new VoterSlice();
         committer = new EntryCommitter(self.id(), changes);
-        voterReconciler = new VoterReconciler(
-                self.id(),
-                voterSlice,
-                committer,
-                new RestoredHosts(
-                        self.id(),
-                        new MemoryPresence(new MemoryPresence.Board(), self.id(), "boot"),
-                        voterSlice,
-                        data));
+        var restored = new RestoredHosts(
+                self.id(), new MemoryPresence(new MemoryPresence.Board(), self.id(), "boot"), voterSlice, data);
+        voterReconciler = new VoterReconciler(self.id(), voterSlice, committer, restored);
         CurrentGroup current = CurrentGroup.founded(self);
         membership = Membership.open(
                 new MembershipDependencies(
-                        self.id(), voterSlice, new GroupStorage(data), peers, Duration.ofMillis(800), changes::wake),
+                        self.id(),
+                        voterSlice,
+                        restored,
+                        new GroupStorage(data),
+                        peers,
+                        Duration.ofMillis(800),
+                        changes::wake),
                 current,
                 current.seed());
     }

@@ -10,7 +10,9 @@ import java.time.Instant;
 import java.util.Map;
 import org.bowline.api.Reason;
 import org.bowline.api.Refusal;
+import org.bowline.api.group.MembershipStatus;
 import org.bowline.api.group.Takeover;
+import org.bowline.testkit.TestIdentity;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -86,10 +88,28 @@ class RestoredHostsTest {
     }
 
     @Test
+    void aFormerOnlyLeaderFindsThoseThatLeadSinceItsBackup() throws IOException {
+        try (TestGroup hosts = new TestGroup(data, "b", "c")) {
+            GroupHost a = hosts.get("a");
+            GroupHost b = hosts.get("b");
+            Map<String, byte[]> backup = a.group().backup();
+            a.letVote(a, b, hosts.get("c"));
+            a.stop();
+            b.writeAtLast("three");
+
+            a.restore(backup);
+
+            TestGroup.awaitSame(a, b);
+            assertThat(a.group().isRestoring()).isTrue();
+        }
+    }
+
+    @Test
     void aHostThatWasOnItsOwnGoesOnByItself() throws IOException {
         try (TestGroup hosts = new TestGroup(data)) {
             GroupHost a = hosts.get("a");
             Map<String, byte[]> backup = a.group().backup();
+            String group = a.view().id();
             a.write("lost");
             a.stop();
 
@@ -98,6 +118,9 @@ class RestoredHostsTest {
             a.writeAtLast("three");
             assertThat(a.view().generation()).isEqualTo(2);
             assertThat(a.texts()).containsExactlyInAnyOrder("one", "two", "three");
+            assertThat(a.group().standing(new TestIdentity().id(), group).state())
+                    .as("what a host hears that was linked after the backup")
+                    .isEqualTo(MembershipStatus.State.OTHER_GROUP);
         }
     }
 }

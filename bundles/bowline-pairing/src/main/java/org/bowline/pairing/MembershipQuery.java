@@ -128,10 +128,13 @@ final class MembershipQuery {
         }
     }
 
-    /** An "out" counts if it is about this group, and newer than this host's link. */
+    /**
+     * An "out" counts if it is about this group, and newer than this host's link. So does a newer link, of which a host
+     * knows nothing if it was restored from an older backup.
+     */
     private static boolean isOut(GroupView view, MembershipStatus status) {
         long link = view.member(view.self()).map(Member::link).orElse(0L);
-        return status.state() == MembershipStatus.State.OUT
+        return (status.state() == MembershipStatus.State.OUT || status.state() == MembershipStatus.State.MEMBER)
                 && view.id().equals(status.groupId())
                 && status.revision() > link;
     }

@@ -139,6 +139,14 @@ public interface Group {
     Map<String, byte[]> backup() throws IOException;
 
     /**
+     * Whether this host was restored from a backup, and its group has not taken it back yet. Until then the slices may
+     * be as old as the backup.
+     *
+     * @since 1.3
+     */
+    boolean isRestoring();
+
+    /**
      * Calls back after something changed: an entry, a member, the leader, the feed, the group itself. Wake-ups may be
      * folded into one; read the newest state. The callback runs on a thread of the group and must not block.
      */

@@ -99,8 +99,9 @@ public final class RoleReconciler {
 
     /** One round; answers the time until the next is due. */
     public Duration round() {
+        boolean outdated = slices.isRestoring(); // asked first: the snapshot is no older
         Snapshot snapshot = slices.snapshot();
-        if (!snapshot.view().known()) {
+        if (outdated || !snapshot.view().known()) {
             return WHILE_RUNNING;
         }
         try {

@@ -41,6 +41,11 @@ public final class ClusterSlices {
         this.contents = group.slice("content", JsonNode.class);
     }
 
+    /** As {@link Group#isRestoring}. */
+    public boolean isRestoring() {
+        return group.isRestoring();
+    }
+
     /**
      * All of it, as of one moment.
      *
