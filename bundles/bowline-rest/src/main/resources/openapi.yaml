@@ -62,6 +62,9 @@ x-bowline-commands:
   diag:health: {type: object, required: [items], properties: {items: {$ref: '#/components/schemas/Health/properties/checks'}}}
   diag:ping: {$ref: '#/components/schemas/HostCheck'}
   diag:test-alert: {$ref: '#/paths/~1alerts~1test/post/responses/200/content/application~1json/schema'}
+  host:poweroff: {$ref: '#/components/schemas/PowerPlan'}
+  host:reboot: {$ref: '#/components/schemas/PowerPlan'}
+  host:restore: {$ref: '#/components/schemas/RestorePlan'}
   link:aside: {$ref: '#/paths/~1group~1aside/get/responses/200/content/application~1json/schema'}
   link:follow: {$ref: '#/components/schemas/Plan'}
   link:hosts: {type: object, required: [items], properties: {items: {type: array, items: {$ref: '#/components/schemas/HostRow'}}}}

@@ -45,11 +45,15 @@ final class Laptop {
 
     /** Runs the client with that standard input. */
     Shell.Outcome run(int exitCode, String input, String... words) throws Exception {
-        ProcessBuilder client = new ProcessBuilder(folder.resolve("bin/bowline").toString()).directory(folder.toFile());
+        ProcessBuilder client = new ProcessBuilder(folder.resolve("bin/bowline").toString());
         client.command().addAll(List.of(words));
-        client.environment().put("XDG_CONFIG_HOME", folder.toString());
+        return run(exitCode, input, client);
+    }
+
+    private Shell.Outcome run(int exitCode, String input, ProcessBuilder client) throws Exception {
+        client.directory(folder.toFile()).environment().put("XDG_CONFIG_HOME", folder.toString());
         Shell.Outcome outcome = Shell.run(client, input);
-        assertThat(outcome.exitCode()).as("%s: %s", List.of(words), outcome).isEqualTo(exitCode);
+        assertThat(outcome.exitCode()).as("%s: %s", client.command(), outcome).isEqualTo(exitCode);
         return outcome;
     }
 
@@ -59,6 +63,12 @@ final class Laptop {
                 exitCode,
                 "",
                 Stream.concat(Stream.of("--host", host), Stream.of(command)).toArray(String[]::new));
+    }
+
+    /** Runs a command on that host, and lets the shell write its output into a file. */
+    void save(String file, String host, String command) throws Exception {
+        String line = "bin/bowline --host %s %s >%s".formatted(host, command, file);
+        run(0, "", new ProcessBuilder("sh", "-c", line));
     }
 
     /**

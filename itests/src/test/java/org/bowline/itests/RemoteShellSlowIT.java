@@ -202,8 +202,21 @@ class RemoteShellSlowIT {
         assertThat(items("alpha", "link:hosts")).hasSize(1);
     }
 
+    /** The agents have no {@code system.apply}, so they refuse to take the machine down. */
     @Test
     @Order(9)
+    void aRebootAndARestoreArePlanned() throws Exception {
+        laptop.json(5, "beta", "host:reboot --dry-run");
+        laptop.json(5, "beta", "host:poweroff --dry-run");
+        laptop.save("alpha.backup", "alpha", "host:backup");
+        assertThat(laptop.json(0, "alpha", "host:restore alpha.backup --dry-run")
+                        .path("name")
+                        .asText())
+                .isEqualTo("alpha");
+    }
+
+    @Test
+    @Order(10)
     void aPluginIsDeployedWithAKeyOfTheClient() throws Exception {
         laptop.install("system/com/fasterxml/jackson/core");
         laptop.run(0, "", "keygen", "acme");
@@ -225,9 +238,10 @@ class RemoteShellSlowIT {
     }
 
     @Test
-    @Order(10)
+    @Order(11)
     void theTourHasValidatedEveryCommandThatPrintsJson() throws Exception {
-        List<String> all = Pattern.compile("(?m)^(cluster|content|diag|link|op|site|update|user):[a-z-]+")
+        // All but Karaf's own scopes, so that a new scope counts too.
+        List<String> all = Pattern.compile("(?m)^(?!(bundle|cm|event|log|scr|shell):)[a-z]+:[a-z-]+")
                 .matcher(laptop.on(0, "alpha", "help").output())
                 .results()
                 .map(MatchResult::group)
@@ -246,7 +260,7 @@ class RemoteShellSlowIT {
     }
 
     @Test
-    @Order(11)
+    @Order(12)
     void neitherKarafsLanguageNorTheHostsFilesCanBeReached() throws Exception {
         Path written = alpha.base().resolve("written");
         laptop.on(2, "alpha", "link:hosts > " + written);
@@ -267,7 +281,7 @@ class RemoteShellSlowIT {
     }
 
     @Test
-    @Order(12)
+    @Order(13)
     void anotherCertificateAndAStoppedAgentAreNamed() throws Exception {
         Files.writeString(saved("alpha"), Files.readString(saved("alpha")).replace(alpha.url(), beta.url()));
 
