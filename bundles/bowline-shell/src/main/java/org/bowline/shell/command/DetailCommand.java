@@ -26,7 +26,8 @@ public abstract class DetailCommand extends BowlineCommand {
         }
     }
 
-    final boolean isForPeople() {
+    /** Whether sentences may be printed: no program reads the output. */
+    protected final boolean isForPeople() {
         return "table".equals(format);
     }
 

@@ -92,7 +92,9 @@ public final class ContentAddCommand extends DetailCommand {
         String what = "%d %s, %s".formatted(count, count == 1 ? "file" : "files", ByteSizeText.text(folder.size()));
         if (dry) {
             check(out, called, folder.size());
-            out.line("%s, would be added below %s/.", what, called);
+            if (isForPeople()) {
+                out.line("%s, would be added below %s/.", what, called);
+            }
             return OK;
         }
         ProgressBar progress = new ProgressBar(out);
@@ -121,7 +123,9 @@ public final class ContentAddCommand extends DetailCommand {
         Uploads.Announced file = new Uploads.Announced(called, OptionalLong.of(size), expected());
         if (dry) {
             check(out, called, size);
-            out.line("%s would be added as %s.", ByteSizeText.text(size), called);
+            if (isForPeople()) {
+                out.line("%s would be added as %s.", ByteSizeText.text(size), called);
+            }
             return OK;
         }
         CatalogItem item = upload(out, service(Uploads.class), open, file);

@@ -45,7 +45,9 @@ public final class UploadsCommand extends ListingCommand {
             Upload upload = one(uploads, drop);
             uploads.cancel(upload.id());
             record(AuditEvent.done(out.actor(), "content.cancel", "", upload.name()));
-            out.line("The upload of %s is dropped.", upload.name());
+            if (isForPeople()) {
+                out.line("The upload of %s is dropped.", upload.name());
+            }
             return OK;
         }
         List<Row> rows = uploads.all().stream()
