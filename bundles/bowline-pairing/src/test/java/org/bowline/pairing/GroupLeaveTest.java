@@ -134,6 +134,22 @@ class GroupLeaveTest extends TwoHosts {
         assertThat(b.pairing().link().follower()).isFalse();
     }
 
+    /** As one that was restored from a backup from before it was linked again. */
+    @Test
+    void aFollowerLeavesIfItsLeaderKnowsANewerLinkOfIt() throws IOException {
+        String group = b.group.view().id();
+        long link = b.group.view().member(b.id()).orElseThrow().link();
+        MembershipStatus same = new MembershipStatus(MembershipStatus.State.MEMBER, group, 1, link, null);
+        a.host(standing(same, new AtomicBoolean()));
+        a.pairing().unlink(b.id(), TestAgent.OPERATOR);
+
+        isTold(same);
+        assertThat(b.pairing().link().follower()).isTrue();
+
+        isTold(new MembershipStatus(MembershipStatus.State.MEMBER, group, 1, link + 1, null));
+        assertThat(b.pairing().link().follower()).isFalse();
+    }
+
     @Test
     void unlinkHasItsPlaces() throws IOException {
         TestAgent c = lan.host("c");
