@@ -1,8 +1,7 @@
-import { useEffect, useState } from 'preact/hooks';
-import { askAgain } from '../../again';
-import type { Items, JoinToken, NewJoinToken, Problem } from '../../api';
+import { useState } from 'preact/hooks';
+import type { Items, JoinToken, NewJoinToken } from '../../api';
 import { dateTime, many } from '../../format';
-import { call, post, remove } from '../../http';
+import { post, remove } from '../../http';
 import { Button } from '../../parts/Button';
 import { Chip, type Tone } from '../../parts/Chip';
 import { Copy } from '../../parts/Copy';
@@ -11,6 +10,7 @@ import { Field } from '../../parts/Field';
 import { Notice, ProblemNotice } from '../../parts/Notice';
 import { TableHead } from '../../parts/TableHead';
 import { useStore } from '../../store';
+import { usePolled } from '../access/parts';
 
 const STATES: Record<JoinToken['state'], [Tone, string]> = {
   valid: ['good', 'Valid'],
@@ -39,23 +39,17 @@ export function JoinTokensButton() {
 }
 
 function JoinTokensDialog({ onClose }: { onClose: () => void }) {
-  const [found, show] = useState<Items<JoinToken> | { failed: Problem } | null>(null);
+  const [found, failed, read] = usePolled<Items<JoinToken>>('/join-tokens');
   const [created, setCreated] = useState<NewJoinToken | null>(null);
   const [revoking, setRevoking] = useState<string | null>(null);
-  useEffect(
-    () =>
-      askAgain(
-        (more) => call<Items<JoinToken>>('GET', '/join-tokens', undefined, more),
-        (answer) => {
-          show(answer);
-          return true;
-        },
-      ),
-    [created, revoking],
-  );
+  const show = (token: NewJoinToken) => {
+    setCreated(token);
+    void read();
+  };
   const revoke = async () => {
     await remove(`/join-tokens/${revoking}`);
     if (created?.name === revoking) setCreated(null);
+    await read();
   };
   return (
     <>
@@ -69,9 +63,9 @@ function JoinTokensDialog({ onClose }: { onClose: () => void }) {
           A new host with a join token in its <code>bowline.yaml</code> links itself when it starts.
           Whoever has the token can add a host to this group.
         </p>
-        {found && 'failed' in found && <ProblemNotice problem={found.failed} />}
-        {found && 'items' in found && <TokenTable tokens={found.items} onRevoke={setRevoking} />}
-        {created ? <Created token={created} /> : <CreateForm onCreated={setCreated} />}
+        <ProblemNotice problem={failed} />
+        {found && <TokenTable tokens={found.items} onRevoke={setRevoking} />}
+        {created ? <Created token={created} /> : <CreateForm onCreated={show} />}
       </Dialog>
       {revoking && (
         <Confirm
