@@ -25,10 +25,12 @@ export function Dialog({ title, onClose, children, actions, wide, busy: begun }:
   useEffect(() => {
     const dialog = box.current;
     const before = document.activeElement;
+    const table = before?.closest('.scroll');
     dialog?.showModal();
     return () => {
       dialog?.close();
       if (before instanceof HTMLElement) before.focus();
+      setTimeout(() => keepFocus(table), 0); // what opened it may go in the same rendering
     };
   }, []);
   return (
@@ -62,6 +64,15 @@ export function Dialog({ title, onClose, children, actions, wide, busy: begun }:
       {actions && <footer role="none">{actions}</footer>}
     </dialog>
   );
+}
+
+/** Where the action has removed the button that began it, the keyboard goes on from its table or from the heading. */
+function keepFocus(table: Element | null | undefined) {
+  if (document.activeElement !== document.body || document.querySelector('dialog[open]')) return;
+  const next = table?.isConnected ? table : document.querySelector('h1');
+  if (!(next instanceof HTMLElement)) return;
+  if (next !== table) next.tabIndex = -1;
+  next.focus({ preventScroll: next === table });
 }
 
 interface BackProps {
