@@ -31,10 +31,12 @@ class RenderDocs {
         }
     }
 
-    /** A link to another document leads to its page in the Local UI. */
+    /** A link to another document leads to its page. Code may scroll, so the keyboard must reach it. */
     private static void setAttributes(Node node, String tag, Map<String, String> attributes) {
         if (node instanceof Link link && link.getDestination().matches("[a-z]+\\.md(#.*)?")) {
             attributes.put("href", "/docs/" + link.getDestination().replaceFirst("\\.md.*", ""));
+        } else if (tag.equals("pre")) {
+            attributes.put("tabindex", "0");
         }
     }
 }
