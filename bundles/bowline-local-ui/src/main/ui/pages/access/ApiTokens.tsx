@@ -36,9 +36,9 @@ export function ApiTokens() {
         rows={(tokens?.items ?? []).map((token) => (
           <tr key={token.id}>
             <th scope="row">{token.name}</th>
-            <td>{token.role}</td>
-            <td>{token.expiresAt ? dateTime(token.expiresAt) : 'Never'}</td>
-            <td>
+            <td data-label="Role">{token.role}</td>
+            <td data-label="Expires">{token.expiresAt ? dateTime(token.expiresAt) : 'Never'}</td>
+            <td data-label="Id">
               <code>{token.id}</code>
             </td>
             <td>

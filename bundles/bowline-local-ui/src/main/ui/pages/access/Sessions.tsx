@@ -22,9 +22,9 @@ export function Sessions() {
         rows={(sessions?.items ?? []).map((session) => (
           <tr key={session.id}>
             <th scope="row">{session.user}</th>
-            <td>{session.source}</td>
-            <td>{since(session.signedInAt)}</td>
-            <td>{ago(session.usedAt)}</td>
+            <td data-label="From">{session.source}</td>
+            <td data-label="Signed in">{since(session.signedInAt)}</td>
+            <td data-label="Last used">{ago(session.usedAt)}</td>
             <td>
               {session.id === own ? (
                 <span class="hint">This browser</span>

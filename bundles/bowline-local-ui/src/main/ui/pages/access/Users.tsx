@@ -57,8 +57,8 @@ export function Users() {
         rows={(users?.items ?? []).map((user) => (
           <tr key={user.name}>
             <th scope="row">{user.name}</th>
-            <td>{user.role}</td>
-            <td>
+            <td data-label="Role">{user.role}</td>
+            <td data-label="Signs in on">
               {SCOPES[user.scope]}
               {user.hidesGroupUser && <p class="hint">The group’s user of this name cannot sign in here.</p>}
             </td>

@@ -55,7 +55,7 @@ export function TableCard({ title, hint, button, failed, columns, rows }: TableP
       <ProblemNotice problem={failed} />
       {rows.length > 0 && (
         <div class="scroll" tabIndex={0} role="group" aria-labelledby={id}>
-          <table aria-labelledby={id}>
+          <table class="stacked" aria-labelledby={id}>
             <TableHead columns={columns} actions />
             <tbody>{rows}</tbody>
           </table>

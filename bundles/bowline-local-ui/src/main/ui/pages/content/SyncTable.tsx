@@ -1,5 +1,6 @@
 import { useMemo, useState } from 'preact/hooks';
 import type { ContentItem, HostRow } from '../../api';
+import { many } from '../../format';
 import { isWhole, runs } from '../../holdings';
 import { Chip } from '../../parts/Chip';
 import { TableHead } from '../../parts/TableHead';
@@ -18,7 +19,7 @@ export function SyncTable({ content }: { content: ContentItem[] }) {
   const [asked, ask] = useState<Asked>(null);
   const table = useMemo(
     () => (
-      <table aria-label="Bundles on hosts">
+      <table class="stacked" aria-label="Bundles on hosts">
         <TableHead columns={['Name'].concat(hosts.map((host) => host.name))} />
         <tbody>
           {content.map((item) => (
@@ -28,12 +29,12 @@ export function SyncTable({ content }: { content: ContentItem[] }) {
               </th>
               {runs(holdings, item.digest, hosts).flatMap(({ hosts: those, holding }) =>
                 isWhole(holding) && hosts.length > MANY ? (
-                  <td colSpan={those.length} class="whole">
+                  <td colSpan={those.length} class="whole" data-label={many(those.length, 'host')}>
                     <Chip tone="good" icon="check" text="Synced" />
                   </td>
                 ) : (
                   those.map((host) => (
-                    <td>
+                    <td data-label={host.name}>
                       <button
                         type="button"
                         class="cell-button"

@@ -10,7 +10,7 @@ const COLUMNS = ['Id', 'Bundle', 'Version', 'State', 'Components'];
 export function BundleTable({ bundles }: { bundles: BundleRow[] }) {
   return (
     <div class="scroll" tabIndex={0} role="group" aria-label="Bundles">
-      <table class="stacked" aria-label="Bundles">
+      <table class="stacked osgi" aria-label="Bundles">
         <TableHead columns={COLUMNS} />
         <tbody>
           {bundles.map((bundle) => (
