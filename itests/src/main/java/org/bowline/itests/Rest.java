@@ -11,9 +11,11 @@ import java.net.http.HttpRequest.BodyPublisher;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.time.Duration;
+import java.util.Base64;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManager;
 import org.bowline.base.connection.AcceptAnyCertificate;
@@ -137,6 +139,25 @@ public final class Rest {
                 .build();
         HttpResponse<byte[]> response = exchange(request, BodyHandlers.ofByteArray());
         return new Answer(response.statusCode(), read(response.body()), response.headers());
+    }
+
+    /** Announces a resumable upload of so many bytes, and sends none of them. */
+    public void beginUpload(String name, long length) throws IOException {
+        String encoded = Base64.getEncoder().encodeToString(name.getBytes(StandardCharsets.UTF_8));
+        HttpRequest request = HttpRequest.newBuilder(
+                        request("POST", "/uploads", BodyPublishers.noBody()), (header, value) -> true)
+                .headers(
+                        "Tus-Resumable",
+                        "1.0.0",
+                        "Upload-Length",
+                        "" + length,
+                        "Upload-Metadata",
+                        "filename " + encoded)
+                .build();
+        HttpResponse<String> response = exchange(request, BodyHandlers.ofString());
+        if (response.statusCode() != 201) {
+            throw new IOException("the upload did not begin: " + response.body());
+        }
     }
 
     /** A body of JSON. */

@@ -120,6 +120,13 @@ public final class Releases {
         return write(draft(version, sequence).feature("", "", "", List.of(jars)), version, sequence);
     }
 
+    /** The first release of a plug-in of one jar. */
+    public Path plugin(String name, Path jar) throws IOException {
+        Path file = Files.createDirectories(folder).resolve(name + ".release");
+        new ReleaseDraft(name, "1.0.0", 1).feature(jar).write(file, key);
+        return file;
+    }
+
     /** A whole agent, to be started from a home of its own. */
     public Path agent(ProductCopy product, String version, long sequence) throws IOException {
         return write(draft(version, sequence).home(product.home()), version, sequence);

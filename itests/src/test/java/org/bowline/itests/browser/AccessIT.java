@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.Map;
 import org.bowline.itests.Agent;
 import org.bowline.itests.AgentFiles;
+import org.bowline.itests.FakeSystemd;
 import org.bowline.itests.Rest;
 import org.bowline.itests.Shell;
 import org.bowline.itests.Site;
@@ -18,13 +19,18 @@ import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.api.io.TempDir;
 
-/** An admin manages users, sessions, API tokens and the certificate on the page Access. */
+/** An admin manages users, sessions, API tokens and the certificate on the page Access, and reboots the host. */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class AccessIT {
     private static final String PASSWORD = "correct horse battery";
     private static final String OTHER = "another long password";
+    private static final String HOST_NAME = "Type the name of this host to confirm";
     private static final Path PEM = Path.of("../bundles/bowline-rest/src/test/resources/certificates");
+
+    @TempDir
+    private static Path system;
 
     @AutoClose
     private static Site site;
@@ -38,7 +44,9 @@ class AccessIT {
     @BeforeAll
     static void start() throws Exception {
         site = TestAgents.site("browser-access");
-        alpha = site.start(TestAgents.agent("alpha", AgentFiles.hash(PASSWORD)));
+        alpha = site.start(TestAgents.agent("alpha", AgentFiles.hash(PASSWORD))
+                .with("transports: [tls, ssh]")
+                .with("system: {apply: true, root: " + system + "}"));
         chromium = new Chromium();
         ui = chromium.signedIn(alpha.awaitReady(), "/access", PASSWORD);
     }
@@ -61,26 +69,26 @@ class AccessIT {
         typeTwice("short");
         ui.key("Enter");
         ui.see("The password is too weak");
-        ui.lookStrictly("access-add-user");
+        ui.look("access-add-user");
         typeTwice(PASSWORD);
         ui.press("Add");
         ui.seeRow("bob", "viewer", "This host");
 
         ui.choose("bob", "Change role");
         ui.pick("Role", "operator: also links hosts and uploads content");
-        ui.lookStrictly("access-role");
+        ui.look("access-role");
         ui.press("Change");
         ui.seeRow("bob", "operator");
 
         ui.choose("bob", "Reset password");
         typeTwice(OTHER);
-        ui.lookStrictly("access-reset");
+        ui.look("access-reset");
         ui.press("Reset");
         ui.seeNo("Reset the password of bob");
         assertThat(signIn("bob", OTHER).status()).isEqualTo(200);
 
         ui.go("/access").press("End the session of bob");
-        ui.lookStrictly("access-end-session");
+        ui.look("access-end-session");
         ui.press("Confirm");
         ui.seeNo("End the session of bob?");
         assertThat(alpha.rest().get("/sessions").findValuesAsText("user")).containsExactly("admin");
@@ -91,38 +99,86 @@ class AccessIT {
     void aTokenIsShownOnceAndACertificateIsInstalled() throws IOException {
         ui.press("Make token");
         ui.type("Name", "backup");
-        ui.lookStrictly("access-make-token");
+        ui.look("access-make-token");
         ui.press("Make");
         ui.see("It is not shown again", "bowline_");
-        ui.lookStrictly("access-token");
+        ui.look("access-token");
         ui.press("Done");
         ui.seeNo("bowline_");
 
         ui.press("Install certificate");
         ui.type("Certificate, then those that signed it", Files.readString(PEM.resolve("edge.crt")));
         ui.type("Private key", Files.readString(PEM.resolve("edge.key")));
-        ui.lookStrictly("access-certificate");
+        ui.look("access-certificate");
         ui.press("Install");
         ui.see("*.hosts.site.test");
         ui.seeNo("Install a certificate");
-        ui.lookStrictly("access");
+        ui.look("access");
+        ui.lookNarrow("access");
+        ui.press("Remove certificate");
+        ui.lookAndLeave("access-remove-certificate", "browsers warn");
 
         ui.press("Revoke backup");
+        ui.look("access-revoke");
         ui.press("Confirm");
         ui.seeNoRow("backup");
         ui.choose("bob", "Remove");
+        ui.look("access-remove-user");
         ui.press("Confirm");
         ui.seeNoRow("bob");
     }
 
     @Test
     @Order(3)
+    void aRebootWantsTheNameOfTheHost() throws IOException {
+        FakeSystemd systemd = new FakeSystemd(system);
+        ui.menu("Diagnostics");
+        ui.press("Shut down");
+        ui.lookAndLeave("power-off", "Shut down alpha?", "stays off");
+
+        ui.press("Reboot");
+        ui.see("Reboot alpha?");
+        ui.type(HOST_NAME, "beta");
+        assertThat(ui.button("Confirm").isEnabled()).isFalse();
+        ui.type(HOST_NAME, "alpha");
+        systemd.refuse("Access denied");
+        ui.press("Confirm");
+        ui.see("Access denied", "runs as root");
+        ui.look("reboot-refused");
+
+        systemd.accept();
+        ui.press("Confirm");
+        ui.see("alpha goes down in 5 seconds");
+        ui.look("reboot");
+        assertThat(systemd.calls()).singleElement().asString().endsWith("systemctl reboot");
+    }
+
+    @Test
+    @Order(4)
+    void theOtherPagesPassTheChecksToo() {
+        ui.press("Prefer SSH");
+        ui.lookAndLeave("transport", "Prefer SSH?");
+        ui.go("/docs/configuration").see("The file of a host");
+        ui.look("docs");
+        ui.go("/docs/none").see("Main Menu");
+        ui.look("not-found");
+        ui.go("/none.txt").see("no page or file of that name");
+        ui.look("no-file");
+        ui.withoutRest(() -> {
+            ui.go("/").see("Waiting for this host");
+            ui.look("away");
+        });
+        ui.see("Standalone");
+    }
+
+    @Test
+    @Order(5)
     void whoChangesTheirPasswordStaysSignedInUntilItIsReset() throws Exception {
         ui.press("User admin");
         ui.entry("Change password").click();
         ui.type("Old password", PASSWORD);
         typeTwice(OTHER);
-        ui.lookStrictly("access-own-password");
+        ui.look("access-own-password");
         ui.press("Change");
         ui.seeNo("Change your password");
         assertThat(signIn("admin", OTHER).status()).isEqualTo(200);

@@ -25,6 +25,7 @@ final class Chromium implements AutoCloseable {
                     .setArgs(List.of("--no-sandbox", "--disable-gpu")));
     private final BrowserContext context = browser.newContext(new Browser.NewContextOptions()
             .setIgnoreHTTPSErrors(true)
+            .setPermissions(List.of("clipboard-read", "clipboard-write"))
             .setReducedMotion(ReducedMotion.REDUCE)
             .setViewportSize(WIDTH, HEIGHT));
 

@@ -1,7 +1,13 @@
 package org.bowline.itests.browser;
 
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Locale;
 import org.bowline.itests.Agent;
 import org.bowline.itests.AgentFiles;
+import org.bowline.itests.ClusterCalls;
+import org.bowline.itests.ProviderFile;
 import org.bowline.itests.Site;
 import org.bowline.itests.TestAgents;
 import org.junit.jupiter.api.AutoClose;
@@ -10,11 +16,19 @@ import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.api.io.TempDir;
 
 /** A person makes a cluster of two hosts, sets something for both, and deletes the cluster. */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class ClusterUiIT {
     private static final String PASSWORD = "correct horse battery";
+    private static final String PROVIDER = """
+            name: idle
+            version: 1.0.0
+            every-node:
+              start: echo a secret >"${data}/admin.conf"; exec sleep 600
+              credentials: {kubeconfig: admin.conf}
+            """;
 
     @AutoClose
     private static Site site;
@@ -22,13 +36,14 @@ class ClusterUiIT {
     @AutoClose
     private static Chromium chromium;
 
+    private static Agent alpha;
     private static LocalUi a;
     private static LocalUi b;
 
     @BeforeAll
     static void start() throws Exception {
         site = TestAgents.site("browser-cluster");
-        Agent alpha = site.start(TestAgents.agent("alpha", AgentFiles.hash(PASSWORD)));
+        alpha = site.start(TestAgents.agent("alpha", AgentFiles.hash(PASSWORD)));
         Agent beta = site.start(TestAgents.agent("beta", AgentFiles.hash(PASSWORD)));
         alpha.awaitReady();
         beta.awaitReady();
@@ -80,7 +95,13 @@ class ClusterUiIT {
         a.see("Applied on all 2 hosts");
         a.look("configuration");
         a.lookNarrow("configuration");
+        for (String form : List.of("Content as files", "Proxy", "CA certificates", "Transfer limit", "Log")) {
+            a.press("Change " + form); // between them they have every kind of field
+            a.lookAndLeave("setting-" + form.toLowerCase(Locale.ROOT).replace(' ', '-'), form);
+        }
         a.press("Journal");
+        a.see("harbour");
+        a.look("setting-journal");
         a.press("Revert Tags");
         a.look("setting-revert");
         a.press("Confirm");
@@ -101,5 +122,40 @@ class ClusterUiIT {
         b.menu("Linked Edge Hosts");
         b.seeRow("alpha", "Leader", "Ready");
         b.seeRow("beta", "Follower", "Ready");
+    }
+
+    @Test
+    @Order(4)
+    void aNodeThatRunsAProgramHasMoreInItsMenu(@TempDir Path folder) throws Exception {
+        Path source = Files.createDirectory(folder.resolve("source"));
+        Files.writeString(source.resolve("provider.yaml"), PROVIDER);
+        String provider = alpha.rest()
+                .upload(ProviderFile.write(folder.resolve("idle.provider"), source), "idle.provider")
+                .findValue("digest")
+                .asText();
+        site.awaitSynced();
+        ClusterCalls.create(alpha, provider, List.of(alpha), List.of());
+        a.seeRow("alpha", "Running");
+
+        a.choose("alpha", "Credentials");
+        a.unfold("kubeconfig");
+        a.lookAndLeave("node-credentials", "a secret");
+        a.choose("alpha", "Restart");
+        a.lookAndLeave("node-restart", "What changes");
+        a.choose("alpha", "Replace");
+        a.pick("Replace it by", "beta");
+        a.lookAndLeave("node-replace", "What changes");
+        a.press("Add nodes");
+        a.pick("Role of beta", "Worker");
+        a.see("What changes");
+        a.look("node-add");
+        a.press("Confirm");
+        a.seeRow("beta", "Running");
+        a.choose("beta", "Remove");
+        a.lookAndLeave("node-remove", "What changes");
+
+        a.press("Delete"); // the programs would outlive their agents
+        a.press("Confirm");
+        a.see("No cluster yet");
     }
 }

@@ -96,6 +96,7 @@ class ContainerTourIT {
         ui.see("The upgrade to hello 3 has stopped");
         ui.look("containers-stopped");
         ui.press("Roll back");
+        ui.look("containers-roll-back");
         ui.press("Confirm");
         ui.seeRow("alpha", "Running");
     }

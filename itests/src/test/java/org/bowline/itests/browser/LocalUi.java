@@ -3,18 +3,14 @@ package org.bowline.itests.browser;
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.deque.html.axecore.playwright.AxeBuilder;
-import com.deque.html.axecore.results.Rule;
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
+import com.microsoft.playwright.Route;
 import com.microsoft.playwright.TimeoutError;
 import com.microsoft.playwright.assertions.LocatorAssertions;
 import com.microsoft.playwright.assertions.PlaywrightAssertions;
 import com.microsoft.playwright.options.AriaRole;
-import com.microsoft.playwright.options.ColorScheme;
-import com.microsoft.playwright.options.ScreenshotAnimations;
 import com.microsoft.playwright.options.SelectOption;
-import com.microsoft.playwright.options.ViewportSize;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,21 +18,15 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
-import java.util.Locale;
-import java.util.Set;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
 /** One tab with the Local UI of one host, spoken of as a person sees it. */
 final class LocalUi {
     private static final int PATIENCE = 90_000; // ms
     private static final int ANSWERED = 6_000; // ms: a page of the audit takes 5 s at most
-    private static final int NARROW = 420; // pixels
-    private static final Path SHOTS = Path.of("target", "screenshots");
     private static final Locator.FilterOptions SHOWN = new Locator.FilterOptions().setVisible(true);
     private static final String DISABLED = "aria-disabled";
-    private static final Set<String> SERIOUS = Set.of("serious", "critical");
 
     private final Page page;
     private final String url;
@@ -164,23 +154,28 @@ final class LocalUi {
 
     /** An entry of the menu that is open; its reason, where it is disabled, is part of its name. */
     Locator entry(String name) {
-        return page.getByRole(
-                        AriaRole.MENUITEM, new Page.GetByRoleOptions().setName(Pattern.compile("^" + name + "\\b")))
-                .last();
+        return named(AriaRole.MENUITEM, Pattern.compile("^" + name + "\\b"));
     }
 
-    private Locator named(AriaRole role, String name) {
+    Locator named(AriaRole role, Pattern name) {
+        return page.getByRole(role, new Page.GetByRoleOptions().setName(name)).last();
+    }
+
+    Locator named(AriaRole role, String name) {
         return page.getByRole(role, new Page.GetByRoleOptions().setName(name).setExact(true))
                 .last(); // what is on top was drawn last
     }
 
     void type(String label, String text) {
-        page.getByRole(
+        field(label).fill(text);
+    }
+
+    Locator field(String label) {
+        return page.getByRole(
                         AriaRole.TEXTBOX,
                         new Page.GetByRoleOptions().setName(label).setExact(true))
                 .or(page.getByLabel(label, new Page.GetByLabelOptions().setExact(true)))
-                .last() // a dialog may have the same name
-                .fill(text);
+                .last(); // a dialog may have the same name
     }
 
     /** The token that is shown, once that has a minute left for what is looked at on the way. */
@@ -235,12 +230,19 @@ final class LocalUi {
         page.getByLabel(label).check();
     }
 
-    void focus(String name) {
-        button(name).focus();
+    Keyboard keys() {
+        return new Keyboard(page);
     }
 
     void key(String key) {
         page.keyboard().press(key);
+    }
+
+    /** Meanwhile the page gets its files, but no answer from REST, as while the agent starts. */
+    void withoutRest(Runnable meanwhile) {
+        page.route("**/api/**", Route::abort);
+        meanwhile.run();
+        page.unrouteAll();
     }
 
     /** What the page names as its script. */
@@ -265,40 +267,25 @@ final class LocalUi {
         assertThat(row(host)).hasCount(0, new LocatorAssertions.HasCountOptions().setTimeout(PATIENCE));
     }
 
-    /** Takes a picture by day and by night, and lets axe look at both. */
+    /** Takes a picture by day and by night, lets axe look at both, and tries narrow windows. */
     void look(String name) {
-        look(name, new Page.ScreenshotOptions(), SERIOUS::contains);
-    }
-
-    /** The same, and axe may find nothing at all. */
-    void lookStrictly(String name) {
-        look(name, new Page.ScreenshotOptions(), impact -> true);
-    }
-
-    private void look(String name, Page.ScreenshotOptions how, Predicate<String> counts) {
-        for (ColorScheme scheme : List.of(ColorScheme.DARK, ColorScheme.LIGHT)) {
-            page.emulateMedia(new Page.EmulateMediaOptions().setColorScheme(scheme));
-            String file = name + "-" + scheme.name().toLowerCase(Locale.ROOT);
-            page.screenshot(how.setAnimations(ScreenshotAnimations.DISABLED).setPath(SHOTS.resolve(file + ".png")));
-            List<String> found = new AxeBuilder(page)
-                    .analyze().getViolations().stream()
-                            .filter(rule -> counts.test(rule.getImpact()))
-                            .map(LocalUi::told)
-                            .toList();
-            assertThat(found).as("what axe finds on %s", file).isEmpty();
-        }
+        new PageCheck(page).allWidths(name);
         assertThat(errors).as("errors of scripts and of the content policy").isEmpty();
     }
 
-    /** The same on a screen as narrow as a telephone's, from the top of the page to its end. */
+    /** Pictures and axe on a screen as narrow as a telephone's. */
     void lookNarrow(String name) {
-        ViewportSize wide = page.viewportSize();
-        page.setViewportSize(NARROW, wide.height);
-        look(name + "-narrow", new Page.ScreenshotOptions().setFullPage(true), SERIOUS::contains);
-        page.setViewportSize(wide.width, wide.height);
+        new PageCheck(page).telephone(name);
     }
 
-    private static String told(Rule rule) {
-        return rule.getId() + ": " + rule.getHelp() + " " + rule.getNodes();
+    /** Looks at the dialog that has just been opened, once it shows these texts, and leaves it by Escape. */
+    void lookAndLeave(String name, String... texts) {
+        Locator dialog = page.getByRole(AriaRole.DIALOG);
+        for (String text : texts) {
+            assertThat(dialog).containsText(text);
+        }
+        look(name);
+        key("Escape");
+        assertThat(dialog).hasCount(0);
     }
 }

@@ -3,8 +3,10 @@ package org.bowline.itests.browser;
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.microsoft.playwright.options.AriaRole;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Random;
 import org.bowline.itests.Agent;
 import org.bowline.itests.AgentFiles;
@@ -19,10 +21,14 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Two packed agents and a person in front of both: from the first run to the last unlink. */
+/**
+ * Two packed agents and a person in front of both: from the first run to the last unlink. Signing in, linking and the
+ * first unlink are done by keyboard alone.
+ */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class LocalUiIT {
     private static final String PASSWORD = "correct horse battery";
+    private static final String LINK = "Link this device to another";
     private static final String IP = "127.0.0.1";
 
     @TempDir
@@ -78,14 +84,14 @@ class LocalUiIT {
         b.see("Sign in", "beta", "Key fingerprint");
         b.look("sign-in");
 
-        b.type("Name", AgentFiles.ADMIN);
-        b.type("Password", "wrong horse battery");
-        b.press("Sign in");
+        b.keys().type(b.field("Name"), AgentFiles.ADMIN);
+        b.keys().type(b.field("Password"), "wrong horse battery");
+        b.key("Enter");
         b.see("Wrong name or password");
         b.look("sign-in-wrong");
 
-        b.type("Password", PASSWORD);
-        b.press("Sign in");
+        b.keys().type(b.field("Password"), PASSWORD);
+        b.keys().press(b.button("Sign in"));
         b.see("Lead a group", "Join a group");
         b.look("hosts-standalone");
 
@@ -98,8 +104,8 @@ class LocalUiIT {
     @Test
     @Order(3)
     void generateTokenShowsATokenThatWorksOnce() {
-        a.menu("Linked Edge Hosts");
-        a.press("Generate token");
+        a.keys().press(a.named(AriaRole.LINK, "Linked Edge Hosts"));
+        a.keys().press(a.button("Generate token"));
 
         a.see("works once", "holds 127.0.0.1 and a one-time password", "Stop token generation");
         assertThat(a.token()).startsWith("eyJ").hasSizeLessThanOrEqualTo(400);
@@ -116,6 +122,7 @@ class LocalUiIT {
         a.see("token: rack-7.", "40 of 40");
         a.look("join-token-created");
         a.press("Revoke rack-7");
+        a.look("join-token-revoke");
         a.press("Confirm");
         a.seeNo("40 of 40");
         a.press("Close");
@@ -124,11 +131,15 @@ class LocalUiIT {
     @Test
     @Order(4)
     void aPastedTokenShowsWhatIsJoinedAndConfirmLinks() {
-        b.press("Link this device to another");
-        b.type("Token", "not a token");
+        b.keys().press(b.button(LINK));
+        b.keys().seeFocusOn(b.field("Token"));
+        b.key("Escape");
+        b.keys().seeFocusOn(b.button(LINK));
+        b.key("Enter");
+        b.keys().type(b.field("Token"), "not a token");
         b.see("This is not a token");
         assertThat(b.button("Confirm")).hasAttribute("aria-disabled", "true");
-        b.type("Token", a.token());
+        copyAndPaste();
         b.see("Checks", "Same deployment mode");
         assertThat(b.button("Confirm")).not().hasAttribute("aria-disabled", "true");
         b.look("link-preview");
@@ -137,20 +148,30 @@ class LocalUiIT {
 
         b.see("Linked to alpha", "First sync");
         b.look("link-done");
-        b.press("Done");
+        b.keys().press(b.button("Done"));
+        b.keys().seeFocusOn(b.named(AriaRole.HEADING, "Linked Edge Hosts")); // its button is gone
     }
 
     /** With the token that is there now: looking takes a good part of the life of one. */
     private static void link() {
-        b.type("Token", a.token());
-        b.press("Confirm");
+        copyAndPaste();
+        b.keys().press(b.button("Confirm"));
         if (!b.seeEither("Linked to alpha", "The leader cannot reach this host back")) {
-            b.press("Close"); // it has three seconds for that, and a busy machine may need more
-            b.press("Link this device to another");
-            b.type("Token", a.token());
-            b.press("Confirm");
+            b.key("Escape"); // it has three seconds for that, and a busy machine may need more
+            b.keys().press(b.button(LINK));
+            copyAndPaste();
+            b.keys().press(b.button("Confirm"));
             b.see("Linked to alpha");
         }
+    }
+
+    private static void copyAndPaste() {
+        String token = a.token();
+        a.seeNo("Copied");
+        a.keys().press(a.button("Copy"));
+        a.see("Copied");
+        b.keys().paste(b.field("Token"));
+        assertThat(b.field("Token")).hasValue(token);
     }
 
     @Test
@@ -163,6 +184,12 @@ class LocalUiIT {
         a.look("hosts-leader");
         b.look("hosts-follower");
         b.lookNarrow("hosts-follower");
+        b.keys().press(b.button("Actions for alpha"));
+        assertThat(b.entry("Open its Local UI")).isFocused();
+        b.key("ArrowDown");
+        b.key("Enter");
+        b.lookAndLeave("host-details", "alpha");
+        b.keys().seeFocusOn(b.button("Actions for alpha"));
     }
 
     @Test
@@ -186,6 +213,8 @@ class LocalUiIT {
         a.press("Table");
         a.seeRow("site-maps.bin", "Synced");
         a.look("content-table");
+        a.press("site-maps.bin on beta: details");
+        a.lookAndLeave("content-holding", "site-maps.bin on beta");
     }
 
     @Test
@@ -209,14 +238,17 @@ class LocalUiIT {
         assertThat(a.button("Stop token generation")).hasAttribute("aria-disabled", "true");
         a.press("Actions for beta");
         a.look("hosts-menu");
-        a.press("Actions for beta");
-        a.choose("beta", "Unlink");
+        assertThat(a.entry("Unlink")).hasCount(0);
+        a.keys().press(a.button("Actions for beta"));
+        assertThat(a.entry("Open its Local UI")).isFocused();
+        List.of("End", "ArrowUp", "Enter").forEach(a::key);
         a.see("Unlink beta?", "It keeps the content it holds");
         a.look("unlink");
 
-        a.press("Confirm");
+        a.keys().press(a.button("Confirm"));
 
         a.seeNoRow("beta");
+        a.keys().seeFocusOn(a.named(AriaRole.GROUP, "Hosts")); // its row is gone
         b.menu("Linked Edge Hosts");
         b.see("Lead a group", "Link this device to another");
         b.seeRow("beta", "Standalone", "Ready");
@@ -264,6 +296,14 @@ class LocalUiIT {
         b.seeRow("maps/north/1.txt", "2 of 2 hosts");
         a.seeRow("maps/overview.txt", "2 of 2 hosts");
         a.look("content-folder");
+        a.choose("maps/overview.txt", "Remove folder");
+        a.lookAndLeave("content-remove-folder", "Remove folder maps/?");
+
+        alpha.rest().beginUpload("half.bin", 1000);
+        a.press("Drop half.bin");
+        a.look("content-drop-upload");
+        a.press("Confirm");
+        a.seeNo("Uploads from elsewhere");
     }
 
     @Test

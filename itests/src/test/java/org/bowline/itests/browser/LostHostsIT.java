@@ -2,6 +2,7 @@ package org.bowline.itests.browser;
 
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
 
+import java.net.http.HttpRequest.BodyPublishers;
 import java.time.Duration;
 import org.bowline.itests.Agent;
 import org.bowline.itests.AgentFiles;
@@ -130,7 +131,13 @@ class LostHostsIT {
     @Test
     @Order(6)
     void aFollowerWhoseLeaderIsLostTakesOver() throws Exception {
+        Site.link(gamma, Site.token(alpha), LINK); // a member that follows nobody, so that alpha will have to ask
+        b.seeRow("gamma", "Follower");
+        gamma.kill();
         alpha.kill();
+        a.press("User admin");
+        a.entry("Sign out").click();
+        a.lookAndLeave("still-signed-in", "You are still signed in");
         b.see("Linked to alpha", "alpha has not answered for");
         b.look("leader-lost");
 
@@ -148,15 +155,30 @@ class LostHostsIT {
 
     @Test
     @Order(7)
-    void theOldLeaderReturnsAsAFollower() throws Exception {
+    void theOldLeaderAsksAndSetsAsideWhatItAloneAccepted() throws Exception {
+        beta.kill();
         alpha.start().awaitReady();
-        a.go("/hosts");
-        a.signInAgain(PASSWORD);
+        alpha.rest().send("PUT", "/uploads/alone.txt", BodyPublishers.ofString("only on alpha"));
+        beta.start().awaitReady();
+        b.go("/hosts").signInAgain(PASSWORD);
+        a.go("/hosts").signInAgain(PASSWORD);
+
+        a.see("beta has taken over this group");
+        a.look("challenged");
+        a.press("Take over");
+        a.lookAndLeave("challenged-take-over", "What changes");
+        a.press("Follow beta");
+        a.see("What changes");
+        a.look("challenged-follow");
+        a.press("Confirm");
 
         a.see("Linked to beta");
         a.seeRow("beta", "Leader", "Healthy");
         b.seeRow("alpha", "Follower", "Healthy");
+        a.see("Set aside", "alone.txt");
         a.look("old-leader");
+        a.press("Delete");
+        a.lookAndLeave("aside-delete", "What changes");
     }
 
     @Test

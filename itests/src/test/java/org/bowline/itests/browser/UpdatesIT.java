@@ -3,11 +3,13 @@ package org.bowline.itests.browser;
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.microsoft.playwright.options.AriaRole;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 import org.assertj.core.api.Assertions;
@@ -20,6 +22,7 @@ import org.bowline.itests.release.JarCopy;
 import org.bowline.itests.release.ProductFeatures;
 import org.bowline.itests.release.ReleaseSite;
 import org.bowline.itests.release.Releases;
+import org.bowline.itests.release.Rollouts;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
@@ -101,8 +104,7 @@ class UpdatesIT {
     @Test
     @Order(3)
     void thePlanIsReadAndConfirmedByKeyboardAlone() {
-        a.focus("Roll out bowline 0.1.1");
-        a.key("Enter");
+        a.keys().press(a.button("Roll out bowline 0.1.1"));
         a.see("Roll out bowline 0.1.1?", "Canary", "Wave 1", "What stays");
         a.look("updates-plan");
         a.lookNarrow("updates-plan");
@@ -111,8 +113,7 @@ class UpdatesIT {
 
         a.key("Enter");
         a.awaitOpen("Confirm", SOON);
-        a.focus("Confirm");
-        a.key("Enter");
+        a.keys().press(a.button("Confirm"));
 
         a.see("Ordered by admin", "Canary", "Updating:");
     }
@@ -127,6 +128,10 @@ class UpdatesIT {
         b.see("Paused", "1 of 2 hosts done");
         a.look("updates-paused");
         a.lookNarrow("updates-paused");
+        a.menu("Activity");
+        a.named(AriaRole.BUTTON, Pattern.compile("^Cancel ")).click();
+        a.lookAndLeave("activity-cancel", "Cancel ");
+        a.menu("Updates");
 
         a.press("Resume");
 
@@ -241,6 +246,7 @@ class UpdatesIT {
 
         a.press("Unfreeze");
         a.see("Unfreeze updates?");
+        a.look("updates-unfreeze");
         a.press("Confirm");
         b.seeNo("Updates are frozen");
     }
@@ -296,5 +302,22 @@ class UpdatesIT {
 
         a.see("The command did not take the test", "system.apply is off");
         a.look("diagnostics-alerts");
+    }
+
+    @Test
+    @Order(14)
+    void aRebootSaysWhatItCostsAndWhyItIsRefused() {
+        a.press("Reboot");
+        a.lookAndLeave("reboot-off", "the only leader", "Set system.apply: true");
+    }
+
+    @Test
+    @Order(15)
+    void theRemovalOfAPluginShowsItsPlan() throws Exception {
+        new Rollouts(alpha, ROLLOUT).all(releases.plugin("hello", Path.of(System.getProperty("bowline.plugin"))));
+
+        a.menu("Updates");
+        a.press("Remove hello");
+        a.lookAndLeave("updates-remove-plugin", "Remove hello?", "What stays");
     }
 }

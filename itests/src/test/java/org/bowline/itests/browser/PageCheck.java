@@ -1,0 +1,79 @@
+package org.bowline.itests.browser;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.deque.html.axecore.playwright.AxeBuilder;
+import com.microsoft.playwright.Page;
+import com.microsoft.playwright.options.ColorScheme;
+import com.microsoft.playwright.options.ScreenshotAnimations;
+import com.microsoft.playwright.options.ViewportSize;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Locale;
+
+/** What every page and dialog must pass: axe finds nothing, and nothing is cut off in a narrow window. */
+final class PageCheck {
+    private static final int TELEPHONE = 360; // pixels
+    private static final List<Integer> NARROW = List.of(1024, 768, TELEPHONE);
+    private static final Path SHOTS = Path.of("target", "screenshots");
+
+    /**
+     * Lists the boxes whose content is wider than they are, and that hide it or scroll. Typed and preformatted text may
+     * scroll, and so may the picture of content on hosts, whose table says the same.
+     */
+    private static final String CUT_OFF = """
+            () => [...document.querySelectorAll('html, body *:not(pre, input, textarea, select, .matrix)')]
+              .filter((box) => {
+                const { overflowX, textOverflow, clipPath } = getComputedStyle(box);
+                const clips = box === document.documentElement || overflowX !== 'visible';
+                const shown = clipPath === 'none'; // else it is only for screen readers
+                return clips && shown && textOverflow !== 'ellipsis' && box.scrollWidth > box.clientWidth + 1;
+              })
+              .map((box) => `${box.localName}.${box.className} lacks ${box.scrollWidth - box.clientWidth} px: `
+                + box.textContent.slice(0, 40))
+              .join('\\n')
+            """;
+
+    private final Page page;
+
+    PageCheck(Page page) {
+        this.page = page;
+    }
+
+    /** Checks the window as it is, and then narrower ones. That closes a menu that is open. */
+    void allWidths(String name) {
+        bothThemes(name, new Page.ScreenshotOptions());
+        ViewportSize wide = page.viewportSize();
+        try {
+            for (int width : NARROW) {
+                page.setViewportSize(width, wide.height);
+                assertThat((String) page.evaluate(CUT_OFF))
+                        .as("what is cut off on %s at %d px", name, width)
+                        .isEmpty();
+            }
+        } finally {
+            page.setViewportSize(wide.width, wide.height);
+        }
+    }
+
+    /** Pictures and axe on a telephone, from the top of the page to its end. */
+    void telephone(String name) {
+        ViewportSize wide = page.viewportSize();
+        page.setViewportSize(TELEPHONE, wide.height);
+        bothThemes(name + "-narrow", new Page.ScreenshotOptions().setFullPage(true));
+        page.setViewportSize(wide.width, wide.height);
+    }
+
+    private void bothThemes(String name, Page.ScreenshotOptions how) {
+        for (ColorScheme scheme : List.of(ColorScheme.DARK, ColorScheme.LIGHT)) {
+            page.emulateMedia(new Page.EmulateMediaOptions().setColorScheme(scheme));
+            String file = name + "-" + scheme.name().toLowerCase(Locale.ROOT);
+            page.screenshot(how.setAnimations(ScreenshotAnimations.DISABLED).setPath(SHOTS.resolve(file + ".png")));
+            List<String> found = new AxeBuilder(page)
+                    .analyze().getViolations().stream()
+                            .map(rule -> rule.getId() + ": " + rule.getHelp() + " " + rule.getNodes())
+                            .toList();
+            assertThat(found).as("what axe finds on %s", file).isEmpty();
+        }
+    }
+}
