@@ -21,7 +21,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
-/** An admin manages users, sessions, API tokens and the certificate on the page Access, and reboots the host. */
+/**
+ * An admin manages users, sessions, API tokens and the certificate on the page Access, reboots the host, and restores
+ * it.
+ */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class AccessIT {
     private static final String PASSWORD = "correct horse battery";
@@ -187,5 +190,30 @@ class AccessIT {
         assertThat(Shell.run(alpha, PASSWORD, "user:reset").exitCode()).isZero();
 
         ui.see("Key fingerprint");
+    }
+
+    @Test
+    @Order(6)
+    void aBackupIsDownloadedAndRestored() throws IOException {
+        ui.go("/diagnostics").signInAgain(PASSWORD);
+        ui.press("Back up");
+        Path backup = Files.copy(ui.download("Download"), system.resolve("alpha.backup.tar.gz"));
+        ui.lookAndLeave("backup", "Back up alpha", "private key");
+        alpha.rest().post("/users", Map.of("name", "later", "role", "viewer", "password", PASSWORD));
+        long pid = alpha.pid();
+
+        ui.upload(PEM.resolve("edge.crt"));
+        ui.lookAndLeave("restore-refused", "not a whole backup");
+        ui.upload(backup);
+        ui.see("Restore alpha here?", "on its own");
+        ui.look("restore");
+        ui.press("Confirm");
+
+        ui.see("The agent restarts as alpha");
+        Site.await("the agent restarts", Site.SOON, () -> ProcessHandle.of(pid).isEmpty());
+        alpha.awaitReady();
+        assertThat(signIn("later", PASSWORD).status()).isEqualTo(401);
+        ui.go("/hosts").signInAgain(PASSWORD);
+        ui.see("This host knows no other host yet");
     }
 }
