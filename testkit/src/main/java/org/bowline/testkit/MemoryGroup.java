@@ -72,6 +72,7 @@ public final class MemoryGroup implements Group {
     private final Runnable wake = this::changed;
     private final Trust trust;
     private volatile MemoryReplicatedState state;
+    private volatile boolean restoring;
     private volatile Optional<Duration> leaderLost = Optional.empty();
     private volatile boolean heedsClaims = true;
     private volatile Optional<Takeover> challenge = Optional.empty();
@@ -340,7 +341,12 @@ public final class MemoryGroup implements Group {
 
     @Override
     public boolean isRestoring() {
-        return false;
+        return restoring;
+    }
+
+    /** From now on this host says that it was restored from a backup, and is not back in its group yet. */
+    public void restoring() {
+        restoring = true;
     }
 
     /** One file, {@code current}, with the group's id. */

@@ -129,12 +129,14 @@ final class MembershipQuery {
     }
 
     /**
-     * An "out" counts if it is about this group, and newer than this host's link. So does a newer link, of which a host
-     * knows nothing if it was restored from an older backup.
+     * An "out" counts if it is about this group, and newer than this host's link. So does a newer link if this host was
+     * restored from a backup. Any other host may just not have received its own link yet.
      */
-    private static boolean isOut(GroupView view, MembershipStatus status) {
+    private boolean isOut(GroupView view, MembershipStatus status) {
         long link = view.member(view.self()).map(Member::link).orElse(0L);
-        return (status.state() == MembershipStatus.State.OUT || status.state() == MembershipStatus.State.MEMBER)
+        boolean restored = status.state() == MembershipStatus.State.MEMBER
+                && services.group().isRestoring();
+        return (status.state() == MembershipStatus.State.OUT || restored)
                 && view.id().equals(status.groupId())
                 && status.revision() > link;
     }

@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.bowline.api.Reason;
 import org.bowline.api.Refusal;
@@ -134,19 +135,23 @@ class GroupLeaveTest extends TwoHosts {
         assertThat(b.pairing().link().follower()).isFalse();
     }
 
-    /** As one that was restored from a backup from before it was linked again. */
     @Test
-    void aFollowerLeavesIfItsLeaderKnowsANewerLinkOfIt() throws IOException {
+    void onlyARestoredFollowerLeavesIfItsLeaderKnowsANewerLinkOfIt() throws IOException {
         String group = b.group.view().id();
         long link = b.group.view().member(b.id()).orElseThrow().link();
         MembershipStatus same = new MembershipStatus(MembershipStatus.State.MEMBER, group, 1, link, null);
-        a.host(standing(same, new AtomicBoolean()));
-        a.pairing().unlink(b.id(), TestAgent.OPERATOR);
+        MembershipStatus newer = new MembershipStatus(MembershipStatus.State.MEMBER, group, 1, link + 1, null);
+        b.group.loseLeader(Optional.of(Duration.ofSeconds(1)));
 
+        isTold(newer);
+        assertThat(b.pairing().link().follower()).isTrue();
+
+        isTold(same);
+        b.group.restoring();
         isTold(same);
         assertThat(b.pairing().link().follower()).isTrue();
 
-        isTold(new MembershipStatus(MembershipStatus.State.MEMBER, group, 1, link + 1, null));
+        isTold(newer);
         assertThat(b.pairing().link().follower()).isFalse();
     }
 
