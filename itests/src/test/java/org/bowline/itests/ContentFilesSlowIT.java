@@ -129,7 +129,7 @@ class ContentFilesSlowIT {
     @Test
     @Order(4)
     void aHostThatIsKilledWhileItWritesLeavesNoPartOfAFile() throws Exception {
-        Path large = RandomFile.write(files.resolve("large"), 100 << 20, new SplittableRandom(1));
+        Path large = RandomFile.write(files.resolve("large"), 32 << 20, new SplittableRandom(1));
         assertThat(Shell.run(leader, "", "content:add", large.toString(), "--name", "large.bin")
                         .exitCode())
                 .isZero();

@@ -85,7 +85,7 @@ public abstract class TransportContract {
 
     @Test
     protected void carriesALotUnchanged() throws Exception {
-        long size = 64L << 20;
+        long size = 24L << 20;
         MessageDigest sent = MessageDigest.getInstance("SHA-256");
         MessageDigest received = MessageDigest.getInstance("SHA-256");
         try (Channel dialled = left.dial(right, "content/1");

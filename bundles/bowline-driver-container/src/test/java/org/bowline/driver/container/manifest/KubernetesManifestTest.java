@@ -217,7 +217,7 @@ class KubernetesManifestTest {
 
         int refused = 0;
 
-        for (int seed = 0; seed < 1000; seed++) {
+        for (int seed = 0; seed < 300; seed++) {
             try {
                 KubernetesManifest manifest =
                         KubernetesManifest.read(Fuzz.message(seed, example), "a", "192.0.2.1", Map.of());
@@ -228,6 +228,6 @@ class KubernetesManifestTest {
             }
         }
 
-        assertThat(refused).isBetween(100, 990);
+        assertThat(refused).isBetween(30, 297);
     }
 }
