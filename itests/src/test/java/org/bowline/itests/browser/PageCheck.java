@@ -34,6 +34,17 @@ final class PageCheck {
               .join('\\n')
             """;
 
+    /** Lists what axe finds, by all rules or by those about colours. */
+    private static final String VIOLATIONS = """
+            async (all) => {
+              const only = all ? {} : { runOnly: ['color-contrast', 'link-in-text-block'] };
+              const { violations } = await axe.run({ ...only, resultTypes: ['violations'] });
+              return violations
+                .flatMap((rule) => rule.nodes.map((node) => `${rule.id}: ${node.html} ${node.failureSummary}`))
+                .join('\\n');
+            }
+            """;
+
     private final Page page;
 
     PageCheck(Page page) {
@@ -64,16 +75,19 @@ final class PageCheck {
         page.setViewportSize(wide.width, wide.height);
     }
 
+    /** Loads axe once for each document: {@link AxeBuilder#analyze} would load it twice, and open a tab, each time. */
     private void bothThemes(String name, Page.ScreenshotOptions how) {
+        if (!(Boolean) page.evaluate("'axe' in window")) {
+            page.evaluate(AxeBuilder.getAxeScript());
+        }
         for (ColorScheme scheme : List.of(ColorScheme.DARK, ColorScheme.LIGHT)) {
             page.emulateMedia(new Page.EmulateMediaOptions().setColorScheme(scheme));
             String file = name + "-" + scheme.name().toLowerCase(Locale.ROOT);
             page.screenshot(how.setAnimations(ScreenshotAnimations.DISABLED).setPath(SHOTS.resolve(file + ".png")));
-            List<String> found = new AxeBuilder(page)
-                    .analyze().getViolations().stream()
-                            .map(rule -> rule.getId() + ": " + rule.getHelp() + " " + rule.getNodes())
-                            .toList();
-            assertThat(found).as("what axe finds on %s", file).isEmpty();
+            boolean allRules = scheme == ColorScheme.LIGHT; // the themes differ only in their colours
+            assertThat((String) page.evaluate(VIOLATIONS, allRules))
+                    .as("what axe finds on %s", file)
+                    .isEmpty();
         }
     }
 }
