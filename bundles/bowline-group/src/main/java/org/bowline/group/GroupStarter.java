@@ -5,6 +5,7 @@ import java.nio.file.AccessDeniedException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Dictionary;
 import java.util.Hashtable;
 import java.util.List;
 import java.util.Map;
@@ -93,9 +94,13 @@ public final class GroupStarter {
     @Activate
     void start() {
         Supplier<String> problem = () -> trouble;
-        offered.add(context.registerService(
-                Supplier.class, problem, new Hashtable<>(Map.of(StartupProblem.OF_MODULE, "group"))));
+        offered.add(context.registerService(Supplier.class, problem, properties(true)));
         thread.start();
+    }
+
+    /** The installer does not say that the agent has started while a module is still starting. */
+    private static Dictionary<String, Object> properties(boolean starting) {
+        return new Hashtable<>(Map.of(StartupProblem.OF_MODULE, "group", "bowline.starting", starting));
     }
 
     private void open() {
@@ -168,7 +173,8 @@ public final class GroupStarter {
         for (ProtocolHandler handler : group.handlers()) {
             offered.add(context.registerService(ProtocolHandler.class, handler, null));
         }
-        offered.add(context.registerService(Group.class, group, null));
+        offered.add(context.registerService(Group.class, group, null)); // starts the modules that need it
+        offered.get(0).setProperties(properties(false));
     }
 
     @Deactivate

@@ -19,11 +19,12 @@ import org.slf4j.LoggerFactory;
  * Publishes why the agent does not work: to the other modules by a service, a {@link Supplier} of a map with the
  * property {@code bowline.installer=hindrance}, and to {@code bin/bowline}, for which no shell may be open yet, by the
  * file {@code run/trouble}. A module that starts on a thread of its own says what is in its way by a supplier of text
- * with the property {@code bowline.hindrance}.
+ * with the property {@code bowline.hindrance}. That has {@code bowline.starting=true} until the module has started.
  */
 final class StartupProblems {
     private static final Logger LOG = LoggerFactory.getLogger(StartupProblems.class);
     private static final String MODULES = "(bowline.hindrance=*)";
+    private static final String STARTING = "(bowline.starting=true)";
 
     private final BundleContext context;
     private final Path base;
@@ -64,9 +65,12 @@ final class StartupProblems {
         }
     }
 
-    /** Tells scripts by the file {@code run/started} that all bundles have started. The launcher deletes it. */
+    /**
+     * All bundles have started. Once their modules have too, or one of them cannot, it tells scripts so by the file
+     * {@code run/started}. The launcher deletes that.
+     */
     void started() {
-        if (!started) {
+        if (!started && (any() || suppliers(STARTING).isEmpty())) {
             started = true;
             try {
                 Files.writeString(base.resolve("run/started"), "");
@@ -83,20 +87,22 @@ final class StartupProblems {
 
     private List<String> ofModules() {
         List<String> reasons = new ArrayList<>();
-        try {
-            @SuppressWarnings("rawtypes")
-            Collection<ServiceReference<Supplier>> services = context.getServiceReferences(Supplier.class, MODULES);
-            for (ServiceReference<?> service : services) {
-                if (context.getService(service) instanceof Supplier<?> supplier) {
-                    reasons.add(String.valueOf(supplier.get()));
-                    context.ungetService(service);
-                }
+        for (ServiceReference<?> service : suppliers(MODULES)) {
+            if (context.getService(service) instanceof Supplier<?> supplier) {
+                reasons.add(String.valueOf(supplier.get()));
+                context.ungetService(service);
             }
-        } catch (InvalidSyntaxException e) {
-            throw new IllegalStateException(MODULES, e);
         }
         reasons.removeIf(String::isEmpty);
         return reasons;
+    }
+
+    private Collection<? extends ServiceReference<?>> suppliers(String filter) {
+        try {
+            return context.getServiceReferences(Supplier.class, filter);
+        } catch (InvalidSyntaxException e) {
+            throw new IllegalStateException(filter, e);
+        }
     }
 
     private void write(String trouble) {
