@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 final class SlowSourceDetector {
     private static final Duration START =
             Duration.ofMillis(1500); // for the first byte: the source may have begun later
-    private static final Duration INTERVAL = Duration.ofMillis(750);
+    private static final Duration INTERVAL = Duration.ofMillis(500);
     private static final int FASTER = 2; // times
     private static final int WINS = 2; // in a row
     private static final long TRICKLE = 16 << 10; // bytes; fewer are no progress, unless they complete a chunk
@@ -44,6 +44,7 @@ final class SlowSourceDetector {
     private final long began = System.nanoTime();
     private Sample since;
     private Sample lastProgress;
+    private @Nullable HostId compared;
     private @Nullable Probe probe;
     private int wins;
 
@@ -78,6 +79,12 @@ final class SlowSourceDetector {
      */
     Optional<HostId> check(HostId alternative) {
         Sample now = sample();
+        if (compared != null && !compared.equals(alternative)) { // the source has moved, and has another rate now
+            since = now;
+            probe = null;
+            wins = 0;
+        }
+        compared = alternative;
         Probe running = probe;
         if (running != null) {
             return running.rate().isDone() ? compare(running, now) : Optional.empty();
