@@ -82,12 +82,8 @@ final class PageCheck {
         }
         for (ColorScheme scheme : List.of(ColorScheme.DARK, ColorScheme.LIGHT)) {
             page.emulateMedia(new Page.EmulateMediaOptions().setColorScheme(scheme));
-            String theme = scheme.name().toLowerCase(Locale.ROOT);
-            page.locator("html[data-theme=" + theme + "]").waitFor();
-            String file = name + "-" + theme;
-            if (!Boolean.getBoolean("screenshots.skip")) {
-                page.screenshot(how.setAnimations(ScreenshotAnimations.DISABLED).setPath(SHOTS.resolve(file + ".png")));
-            }
+            String file = name + "-" + scheme.name().toLowerCase(Locale.ROOT);
+            page.screenshot(how.setAnimations(ScreenshotAnimations.DISABLED).setPath(SHOTS.resolve(file + ".png")));
             boolean allRules = scheme == ColorScheme.LIGHT; // the themes differ only in their colours
             assertThat((String) page.evaluate(VIOLATIONS, allRules))
                     .as("what axe finds on %s", file)
