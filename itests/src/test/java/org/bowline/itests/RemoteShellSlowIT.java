@@ -4,11 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpRequest.BodyPublishers;
-import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -106,7 +101,7 @@ class RemoteShellSlowIT {
                 .hasSize(2);
         assertThat(laptop.on(0, "beta", "content:get", "notes.txt").output()).isEqualTo(text);
         laptop.json(0, "beta", "content:registry");
-        beginAnUpload();
+        alpha.rest().beginUpload("begun", 9); // no command leaves an upload unfinished
         assertThat(items("alpha", "content:uploads")).hasSize(1);
         laptop.on(5, "beta", "content:remove", "notes.txt", "-y");
         laptop.on(0, "alpha", "content:remove", "notes.txt", "-y");
@@ -289,17 +284,6 @@ class RemoteShellSlowIT {
                 .contains("another certificate", "did not get the token");
         beta.stop();
         laptop.on(7, "beta", "link:hosts");
-    }
-
-    /** No command leaves an upload unfinished. */
-    private static void beginAnUpload() throws Exception {
-        HttpRequest request = HttpRequest.newBuilder(URI.create(alpha.url() + "/api/v1/uploads"))
-                .headers("Authorization", "Bearer " + alpha.token(), "Tus-Resumable", "1.0.0", "Upload-Length", "9")
-                .header("Upload-Metadata", "filename YmVndW4=") // begun
-                .POST(BodyPublishers.noBody())
-                .build();
-        HttpClient client = HttpClient.newBuilder().sslContext(Rest.trusting()).build();
-        assertThat(client.send(request, BodyHandlers.discarding()).statusCode()).isEqualTo(201);
     }
 
     private static JsonNode items(String host, String line) throws Exception {
