@@ -43,6 +43,11 @@ final class ClusterHistory {
         return all;
     }
 
+    /** Whether there is an operation that a later update may change. */
+    synchronized boolean hasCurrent() {
+        return current.isPresent();
+    }
+
     private void add(String now, ClusterView view) {
         boolean moved = !now.equals(group);
         group = now;

@@ -172,7 +172,7 @@ public final class GroupClusters implements Clusters, Operations, ProtocolHandle
 
     @Activate
     void start() {
-        watches = List.of(group.watch(this::changed), presence.watch(this::heard), catalog.watch(this::changed));
+        watches = List.of(group.watch(this::changed), presence.watch(this::heard), catalog.watchItems(this::changed));
         hostRounds.start();
         leaderRounds.start();
     }
@@ -188,7 +188,9 @@ public final class GroupClusters implements Clusters, Operations, ProtocolHandle
         Optional<RoleState> before = hostRole.state();
         Duration pause = hostRole.round();
         boolean otherChoices = choices.refresh();
-        operations();
+        if (history.hasCurrent() || slices.snapshot().cluster().isPresent()) {
+            operations();
+        }
         if (otherChoices || !before.equals(hostRole.state())) {
             listeners.wake();
         }
@@ -201,6 +203,9 @@ public final class GroupClusters implements Clusters, Operations, ProtocolHandle
     }
 
     private void heard() {
+        if (history.hasCurrent()) {
+            hostRounds.wake(); // it notes when each node is done
+        }
         leaderRounds.wake();
         listeners.wake();
     }

@@ -124,4 +124,9 @@ public final class GroupCatalog implements Catalog {
     public Subscription watch(Runnable changed) {
         return sync.watch(changed);
     }
+
+    @Override
+    public Subscription watchItems(Runnable changed) {
+        return sync.watchItems(changed);
+    }
 }

@@ -190,7 +190,7 @@ public final class GroupUpdates implements Updates, HealthCheck {
 
     @Activate
     void start() {
-        watches = List.of(group.watch(this::changed), presence.watch(this::heard), catalog.watch(this::changed));
+        watches = List.of(group.watch(this::changed), presence.watch(this::heard), catalog.watchItems(this::changed));
         hostRounds.start();
         leadRounds.start();
         verifyRounds.start();

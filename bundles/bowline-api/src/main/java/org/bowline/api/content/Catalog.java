@@ -57,6 +57,16 @@ public interface Catalog {
     Subscription watch(Runnable changed);
 
     /**
+     * As {@link #watch}, but only if the {@link #items} may have changed, or which of them this host holds. The
+     * progress of a sync calls nobody back.
+     *
+     * @since 3.2
+     */
+    default Subscription watchItems(Runnable changed) {
+        return watch(changed);
+    }
+
+    /**
      * A host on which something does not fit.
      *
      * @param name what people call it

@@ -51,6 +51,7 @@ public final class ContentSync {
     private final HostContentReports reports;
     private final ContentReporter reporter;
     private final ChangeListeners listeners = new ChangeListeners();
+    private final ChangeListeners itemListeners = new ChangeListeners();
     private final ReconcileLoop loop = new ReconcileLoop("bowline-content-sync", this::round);
     private final ExecutorService threads = Executors.newCachedThreadPool(new NamedThreads("bowline-content-fetch"));
     private List<Subscription> watches = List.of();
@@ -58,6 +59,7 @@ public final class ContentSync {
     private volatile boolean changed = true; // since the listeners were called last
     private volatile boolean stale = true; // whether the group or the store changed since they were compared
     // Used only by the loop's thread.
+    private boolean itemsChanged = true; // since their listeners were called last
     private long comparedAt; // nano time
     private long calledBack = System.nanoTime() - BETWEEN_CALLBACKS.toNanos();
 
@@ -134,7 +136,10 @@ public final class ContentSync {
 
     /** Answers false if it has to be tried again; that keeps nothing from being fetched. */
     private boolean reconcile() {
-        if (!stale && !reconciler.hasAlarm() && System.nanoTime() - comparedAt < BETWEEN_COMPARES.toNanos()) {
+        if (stale || reconciler.hasAlarm()) {
+            itemsChanged = true;
+            changed = true;
+        } else if (System.nanoTime() - comparedAt < BETWEEN_COMPARES.toNanos()) {
             return true;
         }
         stale = false;
@@ -166,6 +171,10 @@ public final class ContentSync {
             changed = false;
             calledBack = now;
             listeners.wake();
+            if (itemsChanged) {
+                itemsChanged = false;
+                itemListeners.wake();
+            }
         }
     }
 
@@ -178,6 +187,11 @@ public final class ContentSync {
     /** Calls back after something changed, at most 20 times a second. */
     public Subscription watch(Runnable callback) {
         return listeners.watch(callback);
+    }
+
+    /** As {@link #watch}, but only after the group or this host's store changed. */
+    public Subscription watchItems(Runnable callback) {
+        return itemListeners.watch(callback);
     }
 
     /** What the hosts of the group report about their content. */

@@ -101,7 +101,7 @@ public final class ContentFileDriver implements SystemDriver {
             loop.wake();
         }
         if (watch.isEmpty() && !stopped) {
-            watch = Optional.of(catalog.watch(loop::wake));
+            watch = Optional.of(catalog.watchItems(loop::wake));
             loop.start();
         }
         if (!now.values().equals(values)) {
