@@ -80,6 +80,15 @@ final class BulkScheduler {
         return jobs.peek() == job;
     }
 
+    /** The new job takes the place of the old one, and has the turn if that had it. */
+    synchronized void replace(Job old, Job job) {
+        add(job);
+        if (running == old) {
+            running = job;
+        }
+        remove(old);
+    }
+
     synchronized void remove(Job job) {
         jobs.removeIf(other -> other == job);
         if (running == job) {

@@ -28,13 +28,13 @@ final class ChunkQueue implements Closeable {
     private static final int LOOK_AHEAD = 16; // chunks
 
     private final DiskContentStore store;
-    private final FetchProgress progress;
 
     // Guarded by this.
     private final Deque<ChunkList> lists = new ArrayDeque<>();
-    private final EarlierVersion earlier;
     private final Map<Digest, MissingChunk> fetching = new LinkedHashMap<>(); // in the order of the content
     private final NavigableMap<Long, MissingChunk> again = new TreeMap<>(); // in the order of failures
+    private FetchProgress progress;
+    private EarlierVersion earlier;
     private long failures;
     private boolean complete;
 
@@ -44,10 +44,28 @@ final class ChunkQueue implements Closeable {
         this.earlier = new EarlierVersion(store, progress.size());
     }
 
-    /** The next chunks of the content; this queue closes the list. */
-    synchronized void add(ChunkList list) {
-        lists.add(list);
-        notifyAll();
+    /** The next chunks of the content; this queue closes the list. Has no effect once the queue is complete. */
+    synchronized void add(ChunkList list) throws IOException {
+        if (complete) {
+            list.close();
+        } else {
+            lists.add(list);
+            notifyAll();
+        }
+    }
+
+    /**
+     * The upload has become a content: its manifest takes the place of all chunks that were not looked at yet.
+     *
+     * @param listed counts the chunks from now on
+     */
+    synchronized void completeWith(ChunkList manifest, FetchProgress listed) throws IOException {
+        close();
+        lists.clear();
+        lists.add(manifest);
+        progress = listed;
+        earlier = new EarlierVersion(store, listed.size());
+        complete();
     }
 
     /** No more chunks will be added. */

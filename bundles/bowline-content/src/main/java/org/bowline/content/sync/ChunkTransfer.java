@@ -44,36 +44,41 @@ final class ChunkTransfer {
      *
      * @param missing about how many bytes
      * @param holders the hosts that have all of it now
+     * @param stopped whether nobody wants it any more
      */
-    record Content(BulkScheduler.Job job, long missing, Supplier<Set<HostId>> holders, FetchProgress progress) {}
+    record Content(
+            BulkScheduler.Job job,
+            long missing,
+            Supplier<Set<HostId>> holders,
+            FetchProgress progress,
+            BooleanSupplier stopped) {}
 
-    private final Content content;
     private final ChunkQueue queue;
     private final DiskContentStore store;
     private final ContentSources sources;
     private final Executor threads;
-    private final BooleanSupplier stopped;
     private final boolean chained;
     private final Set<HostId> passedOver = new HashSet<>(); // in the chain
     private final Set<HostId> lacking = new HashSet<>();
+    private volatile Content content;
+    private BulkScheduler.Job job; // as the scheduler and other hosts know it
     private @Nullable HostId next; // the source that the last download ended for
     private int silentSources; // that were left without proof of a faster one
     private Duration waited = Duration.ZERO; // in vain, in the downloads before
 
-    ChunkTransfer(
-            Content content,
-            ChunkQueue queue,
-            DiskContentStore store,
-            ContentSources sources,
-            Executor threads,
-            BooleanSupplier stopped) {
+    ChunkTransfer(Content content, ChunkQueue queue, DiskContentStore store, ContentSources sources, Executor threads) {
         this.content = content;
+        this.job = content.job();
         this.queue = queue;
         this.store = store;
         this.sources = sources;
         this.threads = threads;
-        this.stopped = stopped;
         this.chained = content.missing() > TINY;
+    }
+
+    /** From now on it is the transfer of that content, from the same source. Any thread may call this. */
+    void continueAs(Content listed) {
+        content = listed;
     }
 
     /**
@@ -84,13 +89,13 @@ final class ChunkTransfer {
     void run() throws IOException {
         try (ChunkBatch batch = store.batch()) {
             if (chained) {
-                sources.scheduler().add(content.job());
+                sources.scheduler().add(job);
             }
             try {
                 downloadAll(batch);
             } finally {
-                sources.reports().fetchesNoMore(content.job().key());
-                sources.scheduler().remove(content.job());
+                sources.reports().fetchesNoMore(job.key());
+                sources.scheduler().remove(job);
             }
             force(batch, 0);
         } catch (InterruptedException e) {
@@ -100,8 +105,9 @@ final class ChunkTransfer {
     }
 
     private void downloadAll(ChunkBatch batch) throws IOException, InterruptedException {
-        while (!stopped.getAsBoolean() && !queue.isDrained()) {
-            if (chained && !sources.scheduler().awaitTurn(content.job(), TICK)) {
+        while (!content.stopped().getAsBoolean() && !queue.isDrained()) {
+            updateJob();
+            if (chained && !sources.scheduler().awaitTurn(job, TICK)) {
                 next = null; // the chain will be another by then
                 continue;
             }
@@ -115,14 +121,25 @@ final class ChunkTransfer {
             }
             next = null;
             if (inChain.isPresent()) {
-                sources.reports().fetchesFrom(content.job().key(), host.get());
+                sources.reports().fetchesFrom(job.key(), host.get());
             }
             download(host.get(), inChain.isPresent() && !holders.contains(host.get()), batch);
         }
     }
 
+    /** Answers whether the job has changed. */
+    private boolean updateJob() {
+        BulkScheduler.Job before = job;
+        job = content.job();
+        if (job != before) {
+            sources.scheduler().replace(before, job);
+            sources.reports().fetchesNoMore(before.key());
+        }
+        return job != before;
+    }
+
     private Optional<Chain> chain(Set<HostId> holders) {
-        return chained ? Optional.of(sources.chain(content.job().key(), holders, passedOver)) : Optional.empty();
+        return chained ? Optional.of(sources.chain(job.key(), holders, passedOver)) : Optional.empty();
     }
 
     private void download(HostId host, boolean relayed, ChunkBatch batch) throws IOException, InterruptedException {
@@ -173,9 +190,13 @@ final class ChunkTransfer {
             throws IOException, InterruptedException {
         long began = System.nanoTime();
         long lastFirst = began; // when no other transfer was more urgent
-        while (!download.await(TICK) && !stopped.getAsBoolean()) {
+        while (!download.await(TICK) && !content.stopped().getAsBoolean()) {
+            if (updateJob()) {
+                sources.reports().fetchesFrom(job.key(), download.host());
+                content.progress().from(sources.name(download.host()));
+            }
             long now = System.nanoTime();
-            if (!chained || sources.scheduler().isFirst(content.job())) {
+            if (!chained || sources.scheduler().isFirst(job)) {
                 lastFirst = now;
             } else {
                 download.finish();

@@ -33,6 +33,7 @@ final class ContentFetch {
     private final WantedContent wanted;
     private final DiskContentStore store;
     private final ContentSources sources;
+    private final UploadPrefetcher prefetcher;
     private final ExecutorService threads;
     private final List<ItemFetch> all;
     private final CatalogItem last; // a host that reports it as Synced very likely has the others too
@@ -63,12 +64,14 @@ final class ContentFetch {
             List<ItemFetch> items,
             DiskContentStore store,
             ContentSources sources,
+            UploadPrefetcher prefetcher,
             ExecutorService threads) {
         this.wanted = wanted;
         this.all = items;
         this.last = items.get(items.size() - 1).item();
         this.store = store;
         this.sources = sources;
+        this.prefetcher = prefetcher;
         this.threads = threads;
     }
 
@@ -179,13 +182,16 @@ final class ContentFetch {
                 BulkScheduler.Urgency.of(last, wanted.view().voters()),
                 last.size(),
                 last.digest().hex().substring(0, KEY));
-        var content = new ChunkTransfer.Content(job, missing, () -> sources.holders(last), progress);
+        var content = new ChunkTransfer.Content(job, missing, () -> sources.holders(last), progress, this::isStopped);
+        if (prefetcher.finish(last, content)) {
+            return;
+        }
         try (ChunkQueue queue = new ChunkQueue(store, progress)) {
             for (ItemFetch one : items) {
                 queue.add(store.manifests().open(one.item().manifest()).chunks());
             }
             queue.complete();
-            new ChunkTransfer(content, queue, store, sources, threads, this::isStopped).run();
+            new ChunkTransfer(content, queue, store, sources, threads).run();
         }
     }
 

@@ -78,8 +78,8 @@ public final class ContentSync {
         reconciler = new HeldContentReconciler(store, listing);
         reports = new HostContentReports(presence, listing);
         ContentSources sources = new ContentSources(group, peers, reports, audit, rate);
-        fetches = new FetchQueue(store, sources, threads, this::wake);
         prefetcher = new UploadPrefetcher(store, sources, threads);
+        fetches = new FetchQueue(store, sources, prefetcher, threads, this::wake);
         store.uploadIndex().onChange(loop::wake);
         reporter = new ContentReporter(
                 presence, fetches::status, () -> store.space().free(), System::nanoTime);

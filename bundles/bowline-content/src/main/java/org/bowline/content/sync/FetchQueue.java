@@ -34,6 +34,7 @@ final class FetchQueue {
 
     private final DiskContentStore store;
     private final ContentSources sources;
+    private final UploadPrefetcher prefetcher;
     private final ExecutorService threads;
     private final Runnable changed;
     private final Map<Digest, ItemFetch> running = new ConcurrentHashMap<>();
@@ -45,9 +46,15 @@ final class FetchQueue {
     private @Nullable WantedContent queued; // what that run was given; guarded by this
 
     /** @param changed called after each fetch that no tiny one follows, whether it succeeded or not */
-    FetchQueue(DiskContentStore store, ContentSources sources, ExecutorService threads, Runnable changed) {
+    FetchQueue(
+            DiskContentStore store,
+            ContentSources sources,
+            UploadPrefetcher prefetcher,
+            ExecutorService threads,
+            Runnable changed) {
         this.store = store;
         this.sources = sources;
+        this.prefetcher = prefetcher;
         this.threads = threads;
         this.changed = changed;
     }
@@ -174,7 +181,7 @@ final class FetchQueue {
                 .map(item -> new ItemFetch(item, store, () -> promisedToOthers(item.digest())))
                 .toList();
         started.forEach(one -> running.put(one.item().digest(), one));
-        threads.execute(() -> attempt(new ContentFetch(wanted, started, store, sources, threads), started));
+        threads.execute(() -> attempt(new ContentFetch(wanted, started, store, sources, prefetcher, threads), started));
     }
 
     private void attempt(ContentFetch fetch, List<ItemFetch> items) {

@@ -9,6 +9,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.bowline.api.content.CatalogItem;
 import org.bowline.api.group.GroupView;
 import org.bowline.api.identity.HostId;
 import org.bowline.content.chunk.Chunk;
@@ -23,8 +25,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Fetches the chunks of a large upload while it is still running on a leader. Nothing of it is listed or shown: when
- * the content is in the catalog, its {@link ContentFetch} finds the chunks here. If it never gets there, the garbage
- * collector deletes them. {@link #run} belongs to one thread and does not wait.
+ * the content is in the catalog, its {@link ContentFetch} finds the chunks here and takes the transfer over. If it
+ * never gets there, the garbage collector deletes them. {@link #run} belongs to one thread and does not wait.
  */
 final class UploadPrefetcher {
     private static final Logger LOG = LoggerFactory.getLogger(UploadPrefetcher.class);
@@ -36,7 +38,7 @@ final class UploadPrefetcher {
     private final DiskContentStore store;
     private final ContentSources sources;
     private final Executor threads;
-    private @Nullable Prefetch last;
+    private volatile @Nullable Prefetch last;
     private boolean swept = true;
 
     UploadPrefetcher(DiskContentStore store, ContentSources sources, Executor threads) {
@@ -56,15 +58,37 @@ final class UploadPrefetcher {
                 sources.reports().uploads(view.voters()).entrySet()) {
             boolean isNew = before == null || !before.upload.equals(upload.getValue());
             if (isNew && !upload.getKey().equals(view.self())) {
-                last = new Prefetch(upload.getKey(), upload.getValue());
+                Prefetch next = new Prefetch(upload.getKey(), upload.getValue());
+                threads.execute(next);
+                last = next;
                 swept = false;
-                threads.execute(last);
                 return;
             }
         }
         if (!swept && before != null && System.nanoTime() - before.endedAt > UNTIL_SWEEP.toNanos()) {
             swept = true;
             store.sweepSoon();
+        }
+    }
+
+    /**
+     * If the upload that became this item is still being fetched, lets that transfer go on to the end of the item, and
+     * waits for it. A new transfer would leave the link idle for a moment, on each host of the chain. Any thread may
+     * call this.
+     *
+     * @param item its manifest is here
+     * @return false if chunks may still be missing
+     */
+    boolean finish(CatalogItem item, ChunkTransfer.Content content) throws IOException {
+        Prefetch running = last;
+        if (running == null || !running.isRunning() || !running.mayBeOf(item) || running.listed.getAndSet(true)) {
+            return false;
+        }
+        try (ChunkList chunks = store.manifests().open(item.manifest()).chunks()) {
+            running.transfer.continueAs(content);
+            running.queue.completeWith(chunks, content.progress());
+            running.ended.join();
+            return running.queue.isDrained();
         }
     }
 
@@ -79,58 +103,67 @@ final class UploadPrefetcher {
         }
     }
 
-    /** Reads the list of one upload on one thread, and transfers its chunks on another. */
+    /** Transfers the chunks of one upload on one thread, and reads their list on another. */
     private final class Prefetch implements Runnable {
         private final HostId leader;
         private final Announcement upload;
+        private final ChunkQueue queue;
+        private final ChunkTransfer transfer;
+        private final AtomicBoolean listed = new AtomicBoolean();
         private final CountDownLatch stopped = new CountDownLatch(1);
-        private volatile long endedAt; // nano time; 0 while it runs
+        private final CompletableFuture<Void> ended = new CompletableFuture<>();
+        private volatile long endedAt; // nano time
 
         Prefetch(HostId leader, Announcement upload) {
             this.leader = leader;
             this.upload = upload;
+            var progress = new FetchProgress(upload.length());
+            var job = new BulkScheduler.Job(
+                    BulkScheduler.Urgency.UNFINISHED, upload.length(), Long.toHexString(upload.number()));
+            var content = new ChunkTransfer.Content(
+                    job, upload.length(), () -> Set.of(leader), progress, () -> stopped.getCount() == 0);
+            queue = new ChunkQueue(store, progress);
+            transfer = new ChunkTransfer(content, queue, store, sources, threads);
         }
 
         boolean isRunning() {
-            return endedAt == 0;
+            return !ended.isDone();
+        }
+
+        /** If this guess is wrong, the transfer still brings the right chunks: those of the manifest. */
+        boolean mayBeOf(CatalogItem item) {
+            return leader.equals(item.addedOn()) && upload.length() == item.size();
         }
 
         @Override
         public void run() {
-            FetchProgress progress = new FetchProgress(upload.length());
-            try (ChunkQueue queue = new ChunkQueue(store, progress)) {
+            try (queue) {
                 store.require(upload.length(), 0);
-                CompletableFuture<Void> transfer = CompletableFuture.runAsync(() -> transfer(queue, progress), threads);
-                try {
-                    sources.ask(leader, client -> readList(client, queue));
-                    queue.complete();
-                    isStoppedWithin(UNTIL_LISTED);
-                } finally {
-                    stopped.countDown();
-                    transfer.join();
-                }
+                threads.execute(this::readList);
+                transfer.run();
             } catch (IOException | RuntimeException e) {
-                LOG.debug("The upload on {} is fetched only after its end", leader, e);
+                LOG.debug("The rest of the upload on {} is fetched after its end", leader, e);
             } finally {
-                endedAt = System.nanoTime() | 1;
+                stopped.countDown();
+                endedAt = System.nanoTime();
+                ended.complete(null);
             }
         }
 
-        private void transfer(ChunkQueue queue, FetchProgress progress) {
-            var job = new BulkScheduler.Job(
-                    BulkScheduler.Urgency.UNFINISHED, upload.length(), Long.toHexString(upload.number()));
-            var content = new ChunkTransfer.Content(job, upload.length(), () -> Set.of(leader), progress);
+        private void readList() {
             try {
-                new ChunkTransfer(content, queue, store, sources, threads, () -> stopped.getCount() == 0).run();
-            } catch (IOException e) {
-                LOG.debug("The rest of the upload on {} is fetched after its end", leader, e);
+                sources.ask(leader, this::readList);
+                queue.complete();
+                isStoppedWithin(UNTIL_LISTED);
+            } catch (ContentSources.DiskException e) {
+                throw new IllegalStateException("reading a list writes nothing", e);
             } finally {
                 stopped.countDown();
             }
         }
 
         /** Returns when the upload has ended. */
-        private boolean readList(ContentClient client, ChunkQueue queue) throws IOException {
+        private boolean readList(ContentClient client) throws IOException {
             long known = 0;
             do {
                 if (queue.unread() < MAX_UNREAD) {

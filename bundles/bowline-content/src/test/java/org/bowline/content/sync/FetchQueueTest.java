@@ -75,7 +75,7 @@ class FetchQueueTest {
         HostContentReports reports = new HostContentReports(presence, new ContentSlice(group));
         ContentSources sources =
                 new ContentSources(group, peers, reports, new MemoryAudit(self.id()), TransferRateLimit.unlimited());
-        fetches = new FetchQueue(store, sources, threads, () -> {});
+        fetches = new FetchQueue(store, sources, new UploadPrefetcher(store, sources, threads), threads, () -> {});
     }
 
     @AfterEach
