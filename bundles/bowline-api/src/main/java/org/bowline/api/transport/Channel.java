@@ -38,6 +38,16 @@ public interface Channel extends Closeable {
     /** Where the peer is, as seen from here. */
     Endpoint remote();
 
+    /**
+     * How long it took to make this channel's TCP connection. That is one round trip, however busy the peer is, because
+     * its kernel answers. Zero if this host did not dial, or if the transport does not tell.
+     *
+     * @since 1.3
+     */
+    default Duration connectTime() {
+        return Duration.ZERO;
+    }
+
     /** Reads wait for the peer, at most as long as {@link #readTimeout} says. */
     InputStream input();
 

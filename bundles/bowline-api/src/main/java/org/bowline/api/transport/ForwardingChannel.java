@@ -49,6 +49,11 @@ public class ForwardingChannel implements Channel {
     }
 
     @Override
+    public Duration connectTime() {
+        return channel.connectTime();
+    }
+
+    @Override
     public InputStream input() {
         return channel.input();
     }

@@ -1,6 +1,6 @@
 /** Carrying a byte stream to one proven peer. */
 @NullMarked
-@Version("1.2.0")
+@Version("1.3.0")
 package org.bowline.api.transport;
 
 import org.jspecify.annotations.NullMarked;

@@ -210,6 +210,7 @@ final class ChunkTransfer {
             if (!chained && now - began > MAX_TINY_TIME.toNanos() && leavesOnce(download.host(), detector.silence())) {
                 return;
             }
+            download.addChannels();
             if (download.received() == 0) {
                 queue.lookAhead(batch);
             }

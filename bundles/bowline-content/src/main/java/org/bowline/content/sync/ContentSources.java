@@ -47,10 +47,6 @@ final class ContentSources {
     private static final Duration PAUSE = Duration.ofSeconds(2);
     private static final Duration SLOW_PAUSE = Duration.ofSeconds(30);
     private static final Duration WRONG_BYTES_PAUSE = Duration.ofMinutes(5);
-    private static final Duration FAR = Duration.ofMillis(12); // there and back; a LAN takes less than 1 ms
-    private static final int PINGS = 10; // a busy host answers some of them late
-    private static final Duration MAX_PINGING = Duration.ofSeconds(1); // no bytes come meanwhile
-    private static final Duration DISTANCE_VALID = Duration.ofMinutes(1);
     private static final Duration PROBE_VALID = Duration.ofMinutes(5);
     private static final Duration MAX_IDLE = Duration.ofSeconds(10);
 
@@ -65,7 +61,6 @@ final class ContentSources {
     private final Set<HostId> busy = ConcurrentHashMap.newKeySet(); // closed the channel at the last attempt
     private final Map<HostId, AtomicInteger> uses = new ConcurrentHashMap<>();
     private final Map<HostId, Deque<Idle>> idle = new ConcurrentHashMap<>(); // the newest first
-    private final Map<HostId, Distance> distances = new ConcurrentHashMap<>();
     private final Map<HostId, Probe> probes = new ConcurrentHashMap<>();
     private final Set<ContentClient> inUse = ConcurrentHashMap.newKeySet();
 
@@ -74,9 +69,6 @@ final class ContentSources {
 
     /** A channel that was done with at that nano time. */
     private record Idle(ContentClient client, long since) {}
-
-    /** What was measured at that nano time. */
-    private record Distance(boolean far, long at) {}
 
     /** The bytes a second at which a host answered a probe, at that nano time. */
     private record Probe(double rate, long at) {}
@@ -165,36 +157,6 @@ final class ContentSources {
                 .map(Member::id)
                 .filter(host -> !host.equals(view.self()) && !except.contains(host))
                 .filter(host -> !avoided(host) && !unreachable.contains(host));
-    }
-
-    /** Whether packets take so long to that host that TCP recovers slowly from losing one. May wait for the network. */
-    boolean isFar(ContentClient client) throws IOException {
-        Distance known = distances.get(client.peer());
-        if (known != null && System.nanoTime() - known.at() < DISTANCE_VALID.toNanos()) {
-            return known.far();
-        }
-        List<Duration> pings = new ArrayList<>();
-        long end = System.nanoTime() + MAX_PINGING.toNanos();
-        do {
-            pings.add(client.ping());
-            Collections.sort(pings);
-        } while (pings.size() < PINGS && pings.get(0).compareTo(FAR) >= 0 && System.nanoTime() - end < 0);
-        boolean far = isDistance(pings);
-        distances.put(client.peer(), new Distance(far, System.nanoTime()));
-        return far;
-    }
-
-    /**
-     * Distance delays all pings alike, and overloaded hosts each by another time. They must not be mistaken for it: the
-     * handshakes of more channels would overload them further.
-     *
-     * @param pings sorted
-     */
-    static boolean isDistance(List<Duration> pings) {
-        long shortest = pings.get(0).toNanos();
-        return pings.size() >= PINGS / 2
-                && shortest >= FAR.toNanos()
-                && pings.get(pings.size() / 2).toNanos() <= shortest * 3 / 2;
     }
 
     /** A probe of that host has shown that it gives no more than about this rate. */

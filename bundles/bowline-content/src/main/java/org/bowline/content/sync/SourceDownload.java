@@ -19,8 +19,13 @@ import org.jspecify.annotations.Nullable;
  */
 final class SourceDownload {
     private static final long WINDOW = 4L << 20; // bytes asked for and not yet here, on all channels together
-    private static final int FAR_CHANNELS = 16; // a lost packet then slows only one of them
+    private static final Duration FAR = Duration.ofMillis(12); // there and back; a LAN takes less than 1 ms
     private static final Duration FAR_AHEAD = Duration.ofMillis(200);
+    private static final int MIN_FAR_CHANNELS = 6;
+    private static final int MAX_CHANNELS = 16;
+
+    /** Bytes. At 1 % loss TCP Reno keeps about 17 KB in flight, whatever the distance (Mathis et al., 1997). */
+    private static final int IN_FLIGHT_PER_CHANNEL = 10 << 10;
 
     private final HostId host;
     private final boolean relayed;
@@ -32,11 +37,13 @@ final class SourceDownload {
     private final AtomicLong received = new AtomicLong();
     private final AtomicLong worked = new AtomicLong();
     private final long began = System.nanoTime();
-    private volatile int channels = 1;
+    private volatile int channels; // that fetch or are about to; changed under this
     private volatile boolean ending;
 
     // Guarded by this.
     private final Set<ContentClient> clients = new HashSet<>();
+    private boolean large;
+    private long roundTrip = Long.MAX_VALUE; // nanoseconds
     private int threadCount;
     private int connected; // of the threads; the others may wait long for a host that does not answer
     private boolean failed;
@@ -62,21 +69,52 @@ final class SourceDownload {
 
     /** @param large whether it is worth more channels if the host is far away */
     synchronized void start(boolean large) {
+        this.large = large;
+        open();
+    }
+
+    /** Opens more channels if they are needed: two at a time, since the next one may find that the host is near. */
+    synchronized void addChannels() {
+        for (int i = 0; i < 2 && channels < neededChannels() && !ending && connected > 0; i++) {
+            open();
+        }
+    }
+
+    /**
+     * A lost packet slows only its own channel, so a far host gets several. More than the link needs would fill the
+     * queues of the network, which slows the next hosts of the chain. A relay gets twice as many, because some of them
+     * always wait for its own source.
+     */
+    private int neededChannels() {
+        if (!large || roundTrip < FAR.toNanos()) {
+            return 1;
+        }
+        long needed = Math.max(MIN_FAR_CHANNELS, receivedIn(roundTrip) / IN_FLIGHT_PER_CHANNEL);
+        return (int) Math.min(MAX_CHANNELS, relayed ? 2 * needed : needed);
+    }
+
+    /** Bytes that arrive in so many nanoseconds, on average. */
+    private long receivedIn(long nanos) {
+        return (long) (received() / Math.max(1, (double) (System.nanoTime() - began) / nanos));
+    }
+
+    private void open() {
         try {
-            threads.execute(() -> run(large));
+            threads.execute(this::run);
             threadCount++;
+            channels++;
         } catch (RejectedExecutionException e) {
             failed = true; // the agent ends
         }
     }
 
-    private void run(boolean large) {
+    private void run() {
         ContentClient[] own = new ContentClient[1];
         boolean well = false;
         try {
             well = sources.ask(host, client -> {
                 own[0] = client;
-                return !connect(client) || fetch(client, large);
+                return !connect(client) || fetch(client);
             });
         } catch (ContentSources.DiskException e) {
             synchronized (this) {
@@ -92,15 +130,9 @@ final class SourceDownload {
         return !aborted && clients.add(client);
     }
 
-    private boolean fetch(ContentClient client, boolean large) throws IOException {
+    private boolean fetch(ContentClient client) throws IOException {
         try {
-            if (large && sources.isFar(client)) {
-                channels = FAR_CHANNELS;
-                for (int i = 1; i < FAR_CHANNELS; i++) {
-                    start(false);
-                }
-            }
-            return fetchers.apply(this, client).run();
+            return !isNeeded(client) || fetchers.apply(this, client).run();
         } catch (IOException e) {
             if (isAborted() && !(e instanceof ContentSources.DiskException)) {
                 return true; // this host closed the channel
@@ -111,6 +143,19 @@ final class SourceDownload {
                 clients.remove(client);
             }
         }
+    }
+
+    /**
+     * Decides whether a new channel is used. A busy host measures too long a time now and then, so the shortest counts.
+     */
+    private synchronized boolean isNeeded(ContentClient client) {
+        roundTrip = Math.min(roundTrip, client.connectTime().toNanos());
+        if (channels > neededChannels()) {
+            channels--;
+            return false;
+        }
+        addChannels();
+        return true;
     }
 
     private synchronized boolean isAborted() {
@@ -183,8 +228,7 @@ final class SourceDownload {
         if (channels == 1) {
             return WINDOW;
         }
-        double moments = (double) (System.nanoTime() - began) / FAR_AHEAD.toNanos();
-        return 1 + (long) Math.min(WINDOW, received() / Math.max(1, moments)) / channels;
+        return 1 + Math.min(WINDOW, receivedIn(FAR_AHEAD.toNanos())) / channels;
     }
 
     void received(int bytes) {

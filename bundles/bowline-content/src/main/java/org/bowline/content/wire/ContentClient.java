@@ -119,6 +119,11 @@ public final class ContentClient implements Closeable {
         return channel.peer();
     }
 
+    /** See {@link Channel#connectTime}. */
+    public Duration connectTime() {
+        return channel.connectTime();
+    }
+
     /**
      * Whether the peer has not closed the channel, as far as this host knows. Waits a millisecond; call it only while
      * no answer is awaited.
@@ -178,19 +183,7 @@ public final class ContentClient implements Closeable {
                 .putLong(number)
                 .putLong(from)
                 .array();
-        return call(ContentFrame.GET_UPLOAD, payload);
-    }
-
-    /** Measures the time until the peer answers. No other answer may be outstanding. */
-    public Duration ping() throws IOException {
-        long began = nanoTime.getAsLong();
-        call(ContentFrame.PING, new byte[0]);
-        return Duration.ofNanos(nanoTime.getAsLong() - began);
-    }
-
-    /** Asks a question whose answer fits into one frame. */
-    private Optional<byte[]> call(int kind, byte[] payload) throws IOException {
-        ask(kind, 0, payload, ChunkEncoding.RAW);
+        ask(ContentFrame.GET_UPLOAD, 0, payload, ChunkEncoding.RAW);
         ByteArrayOutputStream answer = new ByteArrayOutputStream();
         boolean complete = take((in, length) -> {
             if (answer.size() + length > ContentFrame.MAX_PAYLOAD) {

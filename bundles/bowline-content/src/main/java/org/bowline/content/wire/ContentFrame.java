@@ -20,7 +20,6 @@ import org.bowline.content.chunk.ChunkEncoding;
  *       and may include {@link #WAIT}.
  *   <li>{@link #GET_UPLOAD}: the number of a running upload (8 bytes), and how many of its chunks the asker knows (8).
  *       The answer lists the next ones.
- *   <li>{@link #PING} is answered with no bytes.
  *   <li>An answer is {@link #DATA} as often as needed, the last with {@link #LAST}. Its flags name its encoding. A host
  *       sends the last frame only after it has verified the bytes; else {@link #NOT_HERE} ends the answer, or
  *       {@link #AGAIN} begins it anew. {@link #UNKNOWN} answers a question that this release does not know.
@@ -35,7 +34,6 @@ record ContentFrame(int kind, int flags, int id, int length) {
     static final int GET_MANIFEST = 1;
     static final int GET_CHUNK = 2;
     static final int GET_UPLOAD = 3;
-    static final int PING = 4;
     static final int DATA = 17;
     static final int NOT_HERE = 18;
     static final int UNKNOWN = 19;

@@ -65,8 +65,6 @@ final class ContentResponder {
             answered = manifest(digest(payload));
         } else if (question.kind() == ContentFrame.GET_UPLOAD && bytes.length >= 2 * Long.BYTES) {
             answered = upload(payload.getLong(), payload.getLong());
-        } else if (question.kind() == ContentFrame.PING) {
-            write(ContentFrame.DATA, ContentFrame.LAST, 0);
         } else {
             write(ContentFrame.UNKNOWN, 0, 0);
         }

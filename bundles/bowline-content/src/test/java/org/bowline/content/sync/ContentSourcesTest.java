@@ -12,7 +12,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.stream.LongStream;
 import org.bowline.api.content.CatalogItem;
 import org.bowline.api.content.ContentReport;
 import org.bowline.api.content.HostContentStatus;
@@ -71,21 +70,6 @@ class ContentSourcesTest {
                 new ContentReport(revision, HostContentStatus.State.SYNCED, 100, "", "", Map.of(), 0, "");
         new MemoryPresence(board, identity.id(), "boot").say(ContentReport.KEY, OwnContentReport.bytes(report));
         return identity.id();
-    }
-
-    private static boolean isDistance(long... millis) {
-        return ContentSources.isDistance(
-                LongStream.of(millis).mapToObj(Duration::ofMillis).toList());
-    }
-
-    @Test
-    void anOverloadedHostIsNotTakenForAFarOne() {
-        assertThat(isDistance(20, 20, 21, 21, 22, 22, 25, 31, 240))
-                .as("far, with a lost packet")
-                .isTrue();
-        assertThat(isDistance(15, 22, 48, 60, 95, 130, 310)).as("overloaded").isFalse();
-        assertThat(isDistance(700, 720)).as("too few to tell").isFalse();
-        assertThat(isDistance(1, 1, 1, 1, 1)).as("near").isFalse();
     }
 
     @Test

@@ -41,7 +41,6 @@ class ContentFuzzTest {
                 frame(ContentFrame.GET_CHUNK, 0, HASH),
                 frame(ContentFrame.GET_CHUNK, ContentFrame.COMPRESSED, Arrays.copyOf(HASH, 2 * HASH.length)),
                 frame(ContentFrame.GET_UPLOAD, 0, new byte[2 * Long.BYTES]),
-                frame(ContentFrame.PING, 0),
                 frame(ContentFrame.GET_MANIFEST, 0, HASH));
         store.close();
     }

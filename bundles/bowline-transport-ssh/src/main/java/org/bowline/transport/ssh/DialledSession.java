@@ -2,6 +2,7 @@ package org.bowline.transport.ssh;
 
 import java.io.IOException;
 import java.security.PublicKey;
+import java.time.Duration;
 import java.util.Map;
 import java.util.Objects;
 import org.apache.sshd.client.ClientFactoryManager;
@@ -21,9 +22,22 @@ final class DialledSession extends ClientSessionImpl {
     static final AttributeKey<ExpectedPeer> PEER = new AttributeKey<>();
 
     private final SshMessageFilter messages = new SshMessageFilter();
+    private final long connectedAt;
+    private volatile Duration connectTime = Duration.ZERO;
 
-    DialledSession(ClientFactoryManager client, IoSession connection) throws Exception {
+    /** @param connectedAt nano time at which TCP had connected */
+    DialledSession(ClientFactoryManager client, IoSession connection, long connectedAt) throws Exception {
         super(client, connection);
+        this.connectedAt = connectedAt;
+    }
+
+    /** It was dialled at that nano time. */
+    void dialledAt(long nanoTime) {
+        connectTime = Duration.ofNanos(connectedAt - nanoTime);
+    }
+
+    Duration connectTime() {
+        return connectTime;
     }
 
     /**

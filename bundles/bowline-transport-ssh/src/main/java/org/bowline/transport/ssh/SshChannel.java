@@ -79,6 +79,11 @@ final class SshChannel implements Channel {
         return remote;
     }
 
+    @Override
+    public Duration connectTime() {
+        return session instanceof DialledSession dialled ? dialled.connectTime() : Duration.ZERO;
+    }
+
     /** More has come. */
     void receive(byte[] from, int offset, int length) {
         input.receive(from, offset, length);

@@ -76,15 +76,16 @@ final class SshDialler {
 
     private DialledSession connect(InetSocketAddress address, ExpectedPeer peer, Duration timeout, long end)
             throws IOException {
-        ConnectFuture connecting = client().connect(
-                        profile.self().value(),
-                        address,
-                        AttributeRepository.ofKeyValuePair(DialledSession.PEER, peer),
-                        null);
+        SshClient dialler = client();
+        long began = System.nanoTime();
+        ConnectFuture connecting = dialler.connect(
+                profile.self().value(), address, AttributeRepository.ofKeyValuePair(DialledSession.PEER, peer), null);
         try {
-            return (DialledSession) connecting
+            DialledSession session = (DialledSession) connecting
                     .verify(left(end), CancelOption.CANCEL_ON_TIMEOUT, CancelOption.CANCEL_ON_INTERRUPT)
                     .getSession();
+            session.dialledAt(began);
+            return session;
         } catch (IOException e) {
             throw isOver(end) ? ConnectionDeadlines.late(timeout, e) : e;
         }
@@ -122,7 +123,7 @@ final class SshDialler {
         made.setSessionFactory(new SessionFactory(made) {
             @Override
             protected ClientSessionImpl doCreateSession(IoSession connection) throws Exception {
-                return new DialledSession(getClient(), connection);
+                return new DialledSession(getClient(), connection, System.nanoTime());
             }
         });
         CoreModuleProperties.CLIENT_IDENTIFICATION.set(made, SshProfile.SOFTWARE);

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.net.StandardSocketOptions;
 import java.nio.channels.NetworkChannel;
+import java.time.Duration;
 import java.util.List;
 import jdk.net.ExtendedSocketOptions;
 import org.apache.sshd.common.io.nio2.Nio2Session;
@@ -19,6 +20,16 @@ class SshTransportTest extends TransportContract {
     @Override
     protected String waitsIn() {
         return "wait";
+    }
+
+    @Test
+    void whoDialsKnowsHowLongTcpTook() throws Exception {
+        long began = System.nanoTime();
+        try (Channel dialled = left.dial(right, "raft/1");
+                Channel accepted = right.accepted()) {
+            assertThat(dialled.connectTime()).isPositive().isLessThan(Duration.ofNanos(System.nanoTime() - began));
+            assertThat(accepted.connectTime()).isZero();
+        }
     }
 
     @Test

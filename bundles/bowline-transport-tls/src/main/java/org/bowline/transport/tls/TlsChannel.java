@@ -31,6 +31,7 @@ final class TlsChannel implements Channel {
     private final byte[] peerKey;
     private final String protocol;
     private final Endpoint remote;
+    private final Duration connectTime;
     private final Input input;
     private final Output output;
     private final Consumer<TlsChannel> whenClosed;
@@ -39,12 +40,15 @@ final class TlsChannel implements Channel {
     /**
      * @param raw what {@code tls} lies on
      * @param tls after its handshake
+     * @param connectTime zero if the peer dialled
      * @param whenClosed called once, by whoever closes
      * @throws IOException if the connection has ended meanwhile
      */
-    TlsChannel(BufferedSocket raw, SSLSocket tls, Consumer<TlsChannel> whenClosed) throws IOException {
+    TlsChannel(BufferedSocket raw, SSLSocket tls, Duration connectTime, Consumer<TlsChannel> whenClosed)
+            throws IOException {
         PublicKey key = tls.getSession().getPeerCertificates()[0].getPublicKey();
         this.raw = raw;
+        this.connectTime = connectTime;
         this.whenClosed = whenClosed;
         peer = HostId.of(key);
         peerKey = key.getEncoded();
@@ -72,6 +76,11 @@ final class TlsChannel implements Channel {
     @Override
     public Endpoint remote() {
         return remote;
+    }
+
+    @Override
+    public Duration connectTime() {
+        return connectTime;
     }
 
     @Override

@@ -184,7 +184,7 @@ final class TlsListener implements Closeable {
             tls.setSSLParameters(TlsProfile.accepting());
             tls.setHandshakeApplicationProtocolSelector((socket, offered) -> TlsProfile.choose(offered));
             tls.startHandshake();
-            return new TlsChannel(raw, tls, channel -> release(raw));
+            return new TlsChannel(raw, tls, Duration.ZERO, channel -> release(raw));
         }
     }
 

@@ -146,13 +146,15 @@ public final class TlsTransport implements Transport {
             BufferedSocket raw, InetSocketAddress address, ExpectedPeer peer, String protocol, Duration timeout)
             throws IOException {
         TlsProfile.applyTo(raw);
+        long began = System.nanoTime();
         raw.connect(address, (int) Math.min(Integer.MAX_VALUE, Math.max(1, timeout.toMillis())));
+        Duration connectTime = Duration.ofNanos(System.nanoTime() - began);
         SSLSocket tls = (SSLSocket) profile.forOne(peer)
                 .getSocketFactory()
                 .createSocket(raw, IpLiteral.of(address.getAddress()), address.getPort(), true);
         tls.setSSLParameters(TlsProfile.dialling(protocol));
         tls.startHandshake();
-        return new TlsChannel(raw, tls, channel -> dialled.remove(raw));
+        return new TlsChannel(raw, tls, connectTime, channel -> dialled.remove(raw));
     }
 
     @Override

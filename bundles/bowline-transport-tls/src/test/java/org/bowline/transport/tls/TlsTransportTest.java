@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
 import java.net.Socket;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ThreadFactory;
@@ -34,6 +35,16 @@ class TlsTransportTest extends TransportContract {
                 assertThat(raw.getKeepAlive()).isTrue();
                 assertThat(raw.getOption(ExtendedSocketOptions.TCP_KEEPIDLE)).isEqualTo(60);
             }
+        }
+    }
+
+    @Test
+    void whoDialsKnowsHowLongTcpTook() throws Exception {
+        long began = System.nanoTime();
+        try (Channel dialled = left.dial(right, "raft/1");
+                Channel accepted = right.accepted()) {
+            assertThat(dialled.connectTime()).isPositive().isLessThan(Duration.ofNanos(System.nanoTime() - began));
+            assertThat(accepted.connectTime()).isZero();
         }
     }
 
