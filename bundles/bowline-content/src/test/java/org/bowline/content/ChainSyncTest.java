@@ -18,9 +18,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Random;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
+import org.bowline.api.Subscription;
 import org.bowline.api.audit.AuditEvent;
 import org.bowline.api.content.CatalogItem;
 import org.junit.jupiter.api.AfterEach;
@@ -30,6 +32,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInfo;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** A leader and three followers, each behind a link of its own. Bytes are counted; speed is left to the benchmarks. */
@@ -101,6 +104,65 @@ class ChainSyncTest {
         leader.uploads.append(id, 8 * MIB, new ByteArrayInputStream(bytes, 8 * MIB, 8 * MIB));
         assertReaches(followers, leader.uploads.finish(id, Optional.empty()), bytes);
         assertThat(leadersLink.sent()).isLessThan(24L * MIB);
+    }
+
+    /** Cuts off all other followers: they might probe the leader, which takes bytes and channels too. */
+    private Site.Node onlyFollower() {
+        followers.subList(1, 3).forEach(host -> site.network.isolate(host.identity.id()));
+        return followers.get(0);
+    }
+
+    /**
+     * What was asked for takes longer here than a transfer may take to give way, so a new one would need a new channel.
+     */
+    @Test
+    void theTransferOfAnUploadGoesOnWhenTheContentIsListed() throws IOException {
+        Site.Node follower = onlyFollower();
+        leadersLink.limit(MIB);
+        byte[] bytes = Site.random(16 * MIB, 10);
+        String id = leader.uploads
+                .create("bundle", OptionalLong.of(bytes.length), Site.ADMIN)
+                .id();
+        leader.uploads.append(id, 0, new ByteArrayInputStream(bytes));
+        await().until(() -> leadersLink.sent() > MIB / 2);
+
+        CatalogItem item = leader.uploads.finish(id, Optional.empty());
+
+        await().until(() -> follower.sync.status(item).percent() >= 25);
+        assertThat(follower.sync.status(item).source()).isEqualTo(leader.toString());
+        leadersLink.limit(RATE);
+        assertReaches(List.of(follower), item, bytes);
+        assertThat(leadersLink.bulkChannels()).isEqualTo(1);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, 1, 1", "20, 6, 16"})
+    void onlyAFarHostIsAskedOnSeveralChannels(int millis, int least, int most) throws IOException {
+        Site.Node follower = onlyFollower();
+        follower.connectTime = Duration.ofMillis(millis);
+        leadersLink.limit(8 * MIB);
+        byte[] bytes = Site.random(8 * MIB, 11);
+
+        assertReaches(List.of(follower), leader.upload("bundle", bytes), bytes);
+
+        assertThat(leadersLink.bulkChannels()).isBetween(least, most);
+    }
+
+    @Test
+    void whoWatchesTheItemsHearsWhenOneIsHereButNothingOfItsProgress() throws IOException {
+        Site.Node follower = onlyFollower();
+        leadersLink.limit(2 * MIB);
+        CatalogItem item = leader.upload("bundle", Site.random(8 * MIB, 12));
+        await().until(() -> follower.sync.status(item).percent() >= 10);
+        List<Boolean> held = new CopyOnWriteArrayList<>();
+
+        try (Subscription watch = follower.catalog.watchItems(() -> held.add(follower.holds(item)))) {
+            await().until(() -> follower.sync.status(item).percent() >= 40);
+            leadersLink.limit(RATE);
+            await().until(() -> held.contains(true));
+        }
+
+        assertThat(held).containsOnly(true);
     }
 
     @Test
@@ -216,8 +278,7 @@ class ChainSyncTest {
 
     @Test
     void anUpdateMovesOnlyWhatChangedWhateverItsName() throws IOException {
-        List<Site.Node> one = followers.subList(0, 1); // the others might probe the leader, which takes bytes too
-        followers.subList(1, 3).forEach(host -> site.network.isolate(host.identity.id()));
+        List<Site.Node> one = List.of(onlyFollower());
         byte[] before = Site.random(8 * MIB, 8);
         assertReaches(one, leader.upload("app-1.tar", before), before);
         long sent = leadersLink.sent();

@@ -6,6 +6,7 @@ import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -23,8 +24,12 @@ import org.bowline.api.group.Change;
 import org.bowline.api.group.Commit;
 import org.bowline.api.group.Member;
 import org.bowline.api.identity.Endpoint;
+import org.bowline.api.identity.HostId;
 import org.bowline.api.identity.TrustedHost;
+import org.bowline.api.peers.Peers;
 import org.bowline.api.peers.ProtocolHandler;
+import org.bowline.api.transport.Channel;
+import org.bowline.api.transport.ForwardingChannel;
 import org.bowline.base.file.AtomicFiles;
 import org.bowline.content.catalog.ContentSlice;
 import org.bowline.content.chunk.Chunk;
@@ -119,6 +124,7 @@ final class Site implements AutoCloseable {
         final MemoryAudit audit = new MemoryAudit(identity.id());
         final Member member;
         private final long quota;
+        volatile Duration connectTime = Duration.ZERO; // of the channels that it opens
         DiskContentStore store;
         ContentSlice listing;
         DiskUploads uploads;
@@ -198,10 +204,29 @@ final class Site implements AutoCloseable {
         private void start() throws IOException {
             store = DiskContentStore.at(data.resolve("store"), quota);
             uploads = new DiskUploads(store, listing, group, audit);
-            sync = new ContentSync(store, listing, group, peers, presence, audit, TransferRateLimit.unlimited());
+            sync = new ContentSync(
+                    store, listing, group, new DistantPeers(), presence, audit, TransferRateLimit.unlimited());
             catalog = new GroupCatalog(group, listing, sync, audit);
             peers.host(new ContentServer(store));
             sync.start();
+        }
+
+        private final class DistantPeers implements Peers {
+            @Override
+            public Channel open(HostId host, String protocol) throws IOException {
+                return new ForwardingChannel(peers.open(host, protocol)) {
+                    @Override
+                    public Duration connectTime() {
+                        return connectTime;
+                    }
+                };
+            }
+
+            @Override
+            public Channel open(Endpoint endpoint, HostId expected, String protocol, Duration timeout)
+                    throws IOException {
+                return peers.open(endpoint, expected, protocol, timeout);
+            }
         }
 
         /** Becomes a follower of that leader, its content coming along as pairing does it. */

@@ -6,6 +6,8 @@ import java.io.OutputStream;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
@@ -19,12 +21,14 @@ import org.bowline.content.wire.ContentServer;
 /** Serves a host's content over a link with a limited rate, counts the bytes, and may change them. */
 final class Uplink implements ProtocolHandler {
     private static final int LARGE = 1000; // bytes; smaller frames carry no chunks here
+    private static final int BULK = 32 << 10; // bytes; larger frames carry nothing but chunks here
     private static final int HEAD = 12; // bytes of a frame before its payload
     private static final Duration DRIP = Duration.ofMillis(100);
 
     private final ContentServer server;
     private final AtomicLong sent = new AtomicLong();
     private final AtomicLong free = new AtomicLong(System.nanoTime()); // from when on the link is free
+    private final Set<Channel> bulkChannels = ConcurrentHashMap.newKeySet();
     private volatile long bytesPerSecond;
     private volatile UnaryOperator<byte[]> change = frame -> frame;
     private volatile boolean silent;
@@ -39,6 +43,11 @@ final class Uplink implements ProtocolHandler {
 
     long sent() {
         return sent.get();
+    }
+
+    /** How many channels have carried chunks. */
+    int bulkChannels() {
+        return bulkChannels.size();
     }
 
     void limit(long rate) {
@@ -79,6 +88,9 @@ final class Uplink implements ProtocolHandler {
                 }
                 if (len > LARGE && trickles.getAsBoolean()) {
                     drip(frame, out);
+                }
+                if (len > BULK) {
+                    bulkChannels.add(channel);
                 }
                 if (len > LARGE) {
                     pace(len);
