@@ -43,7 +43,7 @@ final class SourceDownload {
     // Guarded by this.
     private final Set<ContentClient> clients = new HashSet<>();
     private boolean large;
-    private long roundTrip = Long.MAX_VALUE; // nanoseconds
+    private long roundTrip; // nanoseconds; 0 until the first channel is open
     private int threadCount;
     private int connected; // of the threads; the others may wait long for a host that does not answer
     private boolean failed;
@@ -75,7 +75,7 @@ final class SourceDownload {
 
     /** Opens more channels if they are needed: two at a time, since the next one may find that the host is near. */
     synchronized void addChannels() {
-        for (int i = 0; i < 2 && channels < neededChannels() && !ending && connected > 0; i++) {
+        for (int i = 0; i < 2 && channels < neededChannels() && !ending; i++) {
             open();
         }
     }
@@ -149,7 +149,8 @@ final class SourceDownload {
      * Decides whether a new channel is used. A busy host measures too long a time now and then, so the shortest counts.
      */
     private synchronized boolean isNeeded(ContentClient client) {
-        roundTrip = Math.min(roundTrip, client.connectTime().toNanos());
+        long measured = client.connectTime().toNanos();
+        roundTrip = roundTrip == 0 ? measured : Math.min(roundTrip, measured);
         if (channels > neededChannels()) {
             channels--;
             return false;
