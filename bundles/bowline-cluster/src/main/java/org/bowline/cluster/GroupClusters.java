@@ -12,6 +12,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeSet;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -96,6 +97,7 @@ public final class GroupClusters implements Clusters, Operations, ProtocolHandle
     private final Group group;
     private final Presence presence;
     private final Catalog catalog;
+    private final AtomicBoolean news = new AtomicBoolean(true); // since the history was updated last
     private final Audit audit;
     private final Supplier<List<HostRow>> hosts;
     private final ClusterSlices slices;
@@ -188,7 +190,8 @@ public final class GroupClusters implements Clusters, Operations, ProtocolHandle
         Optional<RoleState> before = hostRole.state();
         Duration pause = hostRole.round();
         boolean otherChoices = choices.refresh();
-        if (history.hasCurrent() || slices.snapshot().cluster().isPresent()) {
+        if (news.getAndSet(false)
+                && (history.hasCurrent() || slices.snapshot().cluster().isPresent())) {
             operations();
         }
         if (otherChoices || !before.equals(hostRole.state())) {
@@ -198,11 +201,12 @@ public final class GroupClusters implements Clusters, Operations, ProtocolHandle
     }
 
     private void changed() {
-        hostRounds.wake();
         heard();
+        hostRounds.wake();
     }
 
     private void heard() {
+        news.set(true);
         if (history.hasCurrent()) {
             hostRounds.wake(); // it notes when each node is done
         }
