@@ -37,6 +37,8 @@ final class ChunkTransfer {
     private static final Duration PER_RELAY = Duration.ofMillis(250); // a frame takes so long at 2 Mbit/s
     private static final Duration MIN_STAY = Duration.ofSeconds(1); // until the reports of others show the last move
     private static final Duration MAX_FINISH = Duration.ofSeconds(2); // before it gives way to a more urgent transfer
+    private static final Duration CHAIN_AGE_PER_HOST = Duration.ofMillis(10);
+    private static final Duration MAX_CHAIN_AGE = Duration.ofSeconds(1);
     private static final int MIN_FORCED = 4; // chunks
 
     /**
@@ -190,6 +192,8 @@ final class ChunkTransfer {
             throws IOException, InterruptedException {
         long began = System.nanoTime();
         long lastFirst = began; // when no other transfer was more urgent
+        long chainDue = began;
+        Optional<Chain> chain = Optional.empty();
         while (!download.await(TICK) && !content.stopped().getAsBoolean()) {
             if (updateJob()) {
                 sources.reports().fetchesFrom(job.key(), download.host());
@@ -201,7 +205,10 @@ final class ChunkTransfer {
             } else {
                 download.finish();
             }
-            Optional<Chain> chain = chain(content.holders().get());
+            if (now - chainDue >= 0) {
+                chain = chain(content.holders().get());
+                chainDue = now + chain.map(ChunkTransfer::validFor).orElse(0L);
+            }
             boolean mayMove = now - began > MIN_STAY.toNanos();
             if (now - lastFirst > MAX_FINISH.toNanos()
                     || chain.isPresent() && leaves(download.host(), detector, chain.get(), mayMove)) {
@@ -218,14 +225,19 @@ final class ChunkTransfer {
         }
     }
 
+    /** Nanoseconds. The more hosts there are, the longer it takes to read their reports. */
+    private static long validFor(Chain chain) {
+        return Math.min(
+                MAX_CHAIN_AGE.toNanos(),
+                CHAIN_AGE_PER_HOST.toNanos() * chain.hosts().size());
+    }
+
     /** Decides whether to leave that source, and for which one. */
     private boolean leaves(HostId source, SlowSourceDetector detector, Chain chain, boolean mayMove) {
         Optional<HostId> alternative = chain.alternativeTo(source);
         Optional<HostId> faster = alternative.flatMap(detector::check);
         Duration silence = detector.silence();
-        // If one source after the other is silent, the hosts are overloaded, and each change costs a handshake more.
-        boolean silent = silence.compareTo(MAX_SILENCE.multipliedBy(1 + silentSources)) > 0;
-        if (faster.isPresent() || silent && alternative.isPresent()) {
+        if (faster.isPresent() || alternative.isPresent() && isTooLong(silence, chain)) {
             silentSources += faster.isEmpty() ? 1 : 0;
             if (silence.compareTo(STALL) > 0) {
                 sources.stalled(source, silence);
@@ -241,6 +253,16 @@ final class ChunkTransfer {
         }
         next = mayMove ? chain.endOfOtherChain(source).orElse(null) : null;
         return next != null;
+    }
+
+    /**
+     * Whether to leave a silent source though no other host has proven to be faster. Bytes take long to the end of a
+     * long chain. And if one source after the other is silent, the hosts are overloaded, and each change costs a
+     * handshake more.
+     */
+    private boolean isTooLong(Duration silence, Chain chain) {
+        Duration left = silence.minus(MAX_SILENCE.multipliedBy(1 + silentSources));
+        return !left.isNegative() && left.compareTo(PER_RELAY.multipliedBy(chain.relaysBefore())) > 0;
     }
 
     /** Turns to another holder, if there is one. It does so only once, because this host's own link may be slow. */

@@ -10,7 +10,7 @@ import org.bowline.api.transport.Channel;
 
 /**
  * Limits how many channels are served at the same time, in all and for each host, because each takes a thread of those
- * that all protocols share. Once all slots are taken, a new channel reslots the oldest one if that is older than a
+ * that all protocols share. Once all slots are taken, a new channel replaces the oldest one if that is older than a
  * minute, so that a release does not wait for bulk. Safe for use by any thread.
  */
 final class ServingSlots {
