@@ -1,5 +1,6 @@
 import { useRef, useState } from 'preact/hooks';
 import type { RestorePlan } from 'rest';
+import { dateTime } from '../../format';
 import { call, url } from '../../http';
 import { Button } from '../../parts/Button';
 import { Confirm, Dialog } from '../../parts/Dialog';
@@ -127,7 +128,7 @@ function RestoreDialog({ file, onRestored, onClose }: RestoreProps) {
       {plan && (
         <>
           <p>
-            A backup of <strong>{plan.name}</strong>, made at {new Date(plan.time).toLocaleString()}.
+            A backup of <strong>{plan.name}</strong>, made at {dateTime(plan.time)}.
           </p>
           {plan.effects.map((effect) => (
             <p>{effect}</p>
