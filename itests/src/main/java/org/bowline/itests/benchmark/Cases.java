@@ -71,7 +71,8 @@ final class Cases {
         if (mbits > 0) {
             figures.put("socat x", copy.seconds() / payload.secondsAt(mbits));
         }
-        return figures.put("socat CPU s, all", copy.cpuSeconds());
+        return figures.put("socat CPU s, all", copy.cpuSeconds())
+                .put("one SHA-256, CPU s", plain.sha256(group.leader(), payload));
     }
 
     private Figures files(Options options) throws IOException {

@@ -13,7 +13,7 @@ import java.util.stream.IntStream;
 import org.bowline.itests.ExternalProgram;
 import org.bowline.itests.Site;
 
-/** What Bowline is compared with: a chain of socat over TLS, and rsync. */
+/** What Bowline is compared with: a chain of socat over TLS, OpenSSL's SHA-256, and rsync. */
 final class PlainTools {
     private static final int PORT = 7000;
     private static final String SOCAT = "socat -u -b 131072 ";
@@ -66,6 +66,11 @@ final class PlainTools {
             checkAndDelete(folder.resolve("copy-" + i), payload);
         }
         return copy;
+    }
+
+    /** The CPU time that OpenSSL takes for one SHA-256 of the file. It differs fivefold between processors. */
+    double sha256(Node node, Payload payload) throws IOException {
+        return awaitCpuSeconds(shell(node, "openssl dgst -sha256 \"$2\" > /dev/null", payload));
     }
 
     private static String to(Node next) {
