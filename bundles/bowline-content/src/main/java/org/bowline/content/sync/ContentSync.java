@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
@@ -11,6 +12,7 @@ import org.bowline.api.ChangeListeners;
 import org.bowline.api.Subscription;
 import org.bowline.api.audit.Audit;
 import org.bowline.api.content.CatalogItem;
+import org.bowline.api.content.Digest;
 import org.bowline.api.content.HostContentStatus;
 import org.bowline.api.group.Group;
 import org.bowline.api.peers.Peers;
@@ -42,6 +44,7 @@ public final class ContentSync {
     private static final Duration BETWEEN_CALLBACKS = Duration.ofMillis(50);
     private static final Duration STOP_TIMEOUT = Duration.ofSeconds(5);
 
+    private final DiskContentStore store;
     private final ContentSlice listing;
     private final Group group;
     private final Presence presence;
@@ -60,6 +63,7 @@ public final class ContentSync {
     private volatile boolean stale = true; // whether the group or the store changed since they were compared
     // Used only by the loop's thread.
     private boolean itemsChanged = true; // since their listeners were called last
+    private Set<Digest> held = Set.of();
     private long comparedAt; // nano time
     private long calledBack = System.nanoTime() - BETWEEN_CALLBACKS.toNanos();
 
@@ -72,6 +76,7 @@ public final class ContentSync {
             @Reference Presence presence,
             @Reference Audit audit,
             @Reference TransferRateLimit rate) {
+        this.store = store;
         this.listing = listing;
         this.group = group;
         this.presence = presence;
@@ -136,15 +141,17 @@ public final class ContentSync {
 
     /** Answers false if it has to be tried again; that keeps nothing from being fetched. */
     private boolean reconcile() {
-        if (stale || reconciler.hasAlarm()) {
-            itemsChanged = true;
-            changed = true;
-        } else if (System.nanoTime() - comparedAt < BETWEEN_COMPARES.toNanos()) {
+        if (!stale && !reconciler.hasAlarm() && System.nanoTime() - comparedAt < BETWEEN_COMPARES.toNanos()) {
             return true;
         }
+        itemsChanged |= stale;
         stale = false;
         comparedAt = System.nanoTime();
-        return compare();
+        boolean compared = compare();
+        Set<Digest> before = held;
+        held = store.held();
+        itemsChanged |= !held.equals(before); // as after damage, or an upload of what is listed already
+        return compared;
     }
 
     /**
@@ -164,8 +171,8 @@ public final class ContentSync {
 
     private void callBack() {
         long now = System.nanoTime();
-        if (!fetches.isIdle()) {
-            changed = true; // they make progress
+        if (itemsChanged || !fetches.isIdle()) { // these make progress
+            changed = true;
         }
         if (changed && now - calledBack >= BETWEEN_CALLBACKS.toNanos()) {
             changed = false;
