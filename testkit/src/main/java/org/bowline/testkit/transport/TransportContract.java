@@ -45,6 +45,16 @@ public abstract class TransportContract {
     /** Part of a stack trace in which a thread of this transport waits for the peer. */
     protected abstract String waitsIn();
 
+    /** For a transport that tells {@link Channel#connectTime}, which none has to. */
+    protected final void assertTellsConnectTime() throws Exception {
+        long began = System.nanoTime();
+        try (Channel dialled = left.dial(right, "raft/1");
+                Channel accepted = right.accepted()) {
+            assertThat(dialled.connectTime()).isPositive().isLessThan(Duration.ofNanos(System.nanoTime() - began));
+            assertThat(accepted.connectTime()).isZero();
+        }
+    }
+
     @BeforeEach
     protected void linkTwoHosts() throws Exception {
         left = new TransportHost(factory);

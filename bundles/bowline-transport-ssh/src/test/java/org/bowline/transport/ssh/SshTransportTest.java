@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.net.StandardSocketOptions;
 import java.nio.channels.NetworkChannel;
-import java.time.Duration;
 import java.util.List;
 import jdk.net.ExtendedSocketOptions;
 import org.apache.sshd.common.io.nio2.Nio2Session;
@@ -24,12 +23,7 @@ class SshTransportTest extends TransportContract {
 
     @Test
     void whoDialsKnowsHowLongTcpTook() throws Exception {
-        long began = System.nanoTime();
-        try (Channel dialled = left.dial(right, "raft/1");
-                Channel accepted = right.accepted()) {
-            assertThat(dialled.connectTime()).isPositive().isLessThan(Duration.ofNanos(System.nanoTime() - began));
-            assertThat(accepted.connectTime()).isZero();
-        }
+        assertTellsConnectTime();
     }
 
     @Test

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
 import java.net.Socket;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ThreadFactory;
@@ -40,12 +39,7 @@ class TlsTransportTest extends TransportContract {
 
     @Test
     void whoDialsKnowsHowLongTcpTook() throws Exception {
-        long began = System.nanoTime();
-        try (Channel dialled = left.dial(right, "raft/1");
-                Channel accepted = right.accepted()) {
-            assertThat(dialled.connectTime()).isPositive().isLessThan(Duration.ofNanos(System.nanoTime() - began));
-            assertThat(accepted.connectTime()).isZero();
-        }
+        assertTellsConnectTime();
     }
 
     @Test
