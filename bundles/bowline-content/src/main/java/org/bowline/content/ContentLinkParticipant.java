@@ -95,9 +95,17 @@ public final class ContentLinkParticipant implements LinkParticipant {
         return store.refs().all().values().stream()
                 .filter(ref -> ref.aside().isEmpty()) // also if it cannot be read now
                 .map(ContentReference::item)
+                .map(this::asListed)
                 .filter(item -> !aside.contains(item.digest()))
                 .sorted(Comparator.comparing(CatalogItem::name).thenComparing(CatalogItem::revision))
                 .toList();
+    }
+
+    /** A reference learns of a new name or revision only a moment after the catalog. */
+    private CatalogItem asListed(CatalogItem held) {
+        return listing.get(held.digest())
+                .map(entry -> entry.value().withManifest(held.manifest()))
+                .orElse(held);
     }
 
     @Override

@@ -169,8 +169,8 @@ class ContentGroupTest extends ContentSiteFixture {
     void theSameNameWithOtherBytesIsAnotherRevision() throws Exception {
         byte[] bytes = Site.random(1000, 8);
         CatalogItem first = a.upload("bundle", bytes);
-        CatalogItem second = a.upload("bundle", Site.random(1000, 9));
         CatalogItem again = a.upload("bundle", bytes);
+        CatalogItem second = a.upload("bundle", Site.random(1000, 9));
 
         assertThat(first.revision()).isEqualTo(1);
         assertThat(second.revision()).isEqualTo(2);

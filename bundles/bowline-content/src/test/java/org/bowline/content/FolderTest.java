@@ -181,6 +181,11 @@ class FolderTest extends ContentSiteFixture {
                 .containsExactly(tuple("a", 2), tuple("K\u00fcste/b", 1));
         assertThat(again.added()).isEqualTo(5);
         assertThat(a.catalog.items()).hasSize(2);
+
+        Uploads.Unpacked reverted =
+                unpack(a, new Tar().file("a", SMALL).file("K\u00fcste/b", SMALL).end());
+
+        assertThat(reverted.items()).extracting(CatalogItem::revision).containsExactly(3, 1);
     }
 
     @Test

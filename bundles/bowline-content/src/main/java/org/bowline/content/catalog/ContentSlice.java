@@ -4,10 +4,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -174,13 +172,13 @@ public final class ContentSlice {
     }
 
     /**
-     * Adds an item. If its bytes are listed already, only its name and a higher precedence are taken.
+     * Adds one uploaded item, as {@link #addUploads} does.
      *
      * @param draft its revision is the lowest that it gets
      * @return the item with that name
      */
     public CatalogItem add(CatalogItem draft, Actor actor) throws IOException {
-        addAll(List.of(draft), actor);
+        addUploads(List.of(draft), actor);
         return listed(draft);
     }
 
@@ -206,7 +204,17 @@ public final class ContentSlice {
      *
      * @param drafts each with another digest
      */
-    public synchronized void addAll(List<CatalogItem> drafts, Actor actor) throws IOException {
+    public void addAll(List<CatalogItem> drafts, Actor actor) throws IOException {
+        add(drafts, false, actor);
+    }
+
+    /** Like {@link #addAll}, but each draft becomes the newest revision of its names even if it is already listed. */
+    public void addUploads(List<CatalogItem> drafts, Actor actor) throws IOException {
+        add(drafts, true, actor);
+    }
+
+    private synchronized void add(List<CatalogItem> unnumbered, boolean promote, Actor actor) throws IOException {
+        List<CatalogItem> drafts = new Revisions(all().values()).assign(unnumbered, promote);
         for (int done = 0; done < drafts.size(); ) {
             List<CatalogItem> rest = drafts.subList(done, drafts.size());
             done += commit(actor, (changes, preconditions) -> addFirst(rest, changes, preconditions));
@@ -216,16 +224,15 @@ public final class ContentSlice {
     /** Adds as many drafts as fit into one commit; answers how many. */
     private int addFirst(List<CatalogItem> drafts, List<Change> changes, List<Precondition> preconditions) {
         Map<Digest, Entry<CatalogItem>> listed = all();
-        Map<String, Integer> revisions = newestRevisions(listed.values());
         int bytes = 0;
         for (int count = 0; count < drafts.size(); count++) {
             CatalogItem draft = drafts.get(count);
             Digest digest = draft.digest();
             Optional<Entry<CatalogItem>> entry = Optional.ofNullable(listed.get(digest));
             List<CatalogItem> before = entry.map(there -> there.value().named()).orElse(List.of());
-            List<CatalogItem> after = withNames(before, draft.named(), revisions);
+            List<CatalogItem> after = withNames(before, draft.named());
             CatalogItem item = CatalogItem.joined(after);
-            if (after.size() > before.size() || draft.precedence() > item.precedence()) {
+            if (!after.equals(before) || draft.precedence() > item.precedence()) {
                 long precedence = Math.max(draft.precedence(), item.precedence());
                 Change change = slice.put(digest.value(), item.withPrecedence(precedence));
                 bytes += bytesInLog(change);
@@ -243,26 +250,12 @@ public final class ContentSlice {
         return CHANGE_OVERHEAD + (change instanceof Change.Put put ? put.value().length * 4 / 3 : 0); // base64
     }
 
-    private static List<CatalogItem> withNames(
-            List<CatalogItem> before, List<CatalogItem> more, Map<String, Integer> revisions) {
-        List<CatalogItem> named = new ArrayList<>(before);
-        for (CatalogItem one : more) {
-            if (named.size() < MAX_NAMES
-                    && named.stream().noneMatch(item -> item.name().equals(one.name()))) {
-                int next = Math.max(one.revision(), revisions.getOrDefault(one.name(), 0) + 1);
-                named.add(one.withRevision(next));
-                revisions.put(one.name(), next);
-            }
+    private static List<CatalogItem> withNames(List<CatalogItem> before, List<CatalogItem> more) {
+        Map<String, CatalogItem> named = new LinkedHashMap<>();
+        for (CatalogItem one : Stream.concat(before.stream(), more.stream()).toList()) {
+            named.merge(one.name(), one, (old, next) -> next.revision() > old.revision() ? next : old);
         }
-        return named;
-    }
-
-    private static Map<String, Integer> newestRevisions(Collection<Entry<CatalogItem>> entries) {
-        Map<String, Integer> revisions = new HashMap<>();
-        entries.stream()
-                .flatMap(entry -> entry.value().named().stream())
-                .forEach(item -> revisions.merge(item.name(), item.revision(), Math::max));
-        return revisions;
+        return named.values().stream().limit(MAX_NAMES).toList();
     }
 
     static <T> Precondition unchanged(Slice<T> slice, String key, Optional<Entry<T>> entry) {
@@ -374,15 +367,13 @@ public final class ContentSlice {
         if (entries == checked) {
             return;
         }
-        Map<String, Integer> newest = newestRevisions(entries.values());
+        Revisions revisions = new Revisions(entries.values());
         Set<String> taken = new HashSet<>();
         List<Entry<CatalogItem>> ordered = new ArrayList<>(entries.values());
         ordered.sort(Comparator.comparingLong(Entry::revision));
         for (Entry<CatalogItem> entry : ordered) {
             List<CatalogItem> named = new ArrayList<>(entry.value().named());
-            named.replaceAll(item -> taken.add(item.revision() + " " + item.name())
-                    ? item
-                    : item.withRevision(newest.merge(item.name(), 1, Integer::sum)));
+            named.replaceAll(item -> taken.add(item.revision() + " " + item.name()) ? item : revisions.next(item));
             CatalogItem settled = CatalogItem.joined(named);
             if (!settled.equals(entry.value())) {
                 String key = settled.digest().value();

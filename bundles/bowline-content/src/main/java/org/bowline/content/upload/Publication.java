@@ -41,7 +41,7 @@ final class Publication {
     }
 
     /**
-     * Lists it; content of the same digest and name that is there already keeps its revision.
+     * Lists the upload as the newest revision of its name.
      *
      * @throws RefusedException as the group's commit: then it is an upload again
      */
@@ -116,7 +116,7 @@ final class Publication {
     /** Lists the drafts; answers the item of each name. */
     private List<CatalogItem> list(List<CatalogItem> drafts, List<CatalogItem> named, Actor actor) throws IOException {
         try {
-            listing.addAll(drafts, actor);
+            listing.addUploads(drafts, actor);
         } catch (RefusedException e) {
             withdraw(drafts, e);
             throw e;
