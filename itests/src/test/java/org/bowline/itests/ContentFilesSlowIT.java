@@ -112,6 +112,15 @@ class ContentFilesSlowIT {
 
         awaitFile("maps/north.txt", "one");
         Site.await("south.txt is gone", Site.SOON, () -> !Files.exists(folder.resolve("maps/south.txt")));
+
+        upload("maps/north.txt", "three");
+        awaitFile("maps/north.txt", "three");
+        upload("maps/north.txt", "one");
+        awaitFile("maps/north.txt", "one");
+
+        awaitState(follower, "applied", "");
+        Files.move(folder, files.resolve("unmounted"));
+        awaitFile("maps/north.txt", "one");
     }
 
     @Test

@@ -5,6 +5,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import org.bowline.api.ChangeListeners;
 import org.bowline.api.Subscription;
@@ -26,8 +27,8 @@ import org.osgi.service.component.annotations.Reference;
 
 /**
  * Keeps chosen content as files. A copy may take minutes, so it owns the thread {@code bowline-files}, and
- * {@link #apply} only tells how far that is. The thread starts when something is chosen, and looks at the disk only
- * after a change or a failure.
+ * {@link #apply} only tells how far that is. The thread starts when something is chosen. It checks the files after each
+ * change and also periodically, because a disk can be mounted or lost at any time.
  */
 @Component(
         service = ContentFileDriver.class,
@@ -48,6 +49,12 @@ public final class ContentFileDriver implements SystemDriver {
 
     private static final String WRITING = "The files are being written.";
 
+    private static final Duration CHECK_INTERVAL = Duration.ofSeconds(10);
+    /** Added to the interval for each file, so that checking a large folder takes little of the CPU. */
+    private static final Duration INTERVAL_PER_FILE = Duration.ofMillis(1);
+    /** A check that takes longer hangs, as on a lost NFS server, and the state of the files is unknown. */
+    private static final Duration CHECK_TIMEOUT = Duration.ofSeconds(60);
+
     private final Catalog catalog;
     private final ContentStore store;
     private final ContentFileWriter writer;
@@ -58,7 +65,11 @@ public final class ContentFileDriver implements SystemDriver {
     private volatile FormValues wanted = FormValues.NONE;
     private volatile Status status = new Status(FormValues.NONE, false, "");
     private volatile boolean retry;
-    private @Nullable Input done; // used only by the loop's thread
+    private volatile OptionalLong checkingSince = OptionalLong.empty(); // nanoTime
+
+    // Used only by the loop's thread.
+    private @Nullable Input done;
+    private long nextCheck; // nanoTime
 
     // Guarded by this.
     private Optional<Subscription> watch = Optional.empty();
@@ -108,6 +119,8 @@ public final class ContentFileDriver implements SystemDriver {
             throw new PendingException(WRITING);
         } else if (!now.reason().isEmpty()) {
             throw now.failed() ? new IOException(now.reason()) : new PendingException(now.reason());
+        } else if (checkingSince.stream().anyMatch(since -> System.nanoTime() - since > CHECK_TIMEOUT.toNanos())) {
+            throw new IOException(values.one("folder") + " does not respond. Check its disk or its mount");
         }
     }
 
@@ -115,17 +128,24 @@ public final class ContentFileDriver implements SystemDriver {
         boolean again = retry;
         retry = false;
         Input input = new Input(wanted, catalog.items(), store.held());
-        if (again || !input.equals(done)) {
+        if (again || !input.equals(done) || System.nanoTime() - nextCheck >= 0) {
             done = null; // until it has ended
-            report(reconcile(input));
+            checkingSince = OptionalLong.of(System.nanoTime());
+            FileSelection selection = new FileSelection(input.values(), input.items(), input.held());
+            Status result = reconcile(input.values(), selection);
+            checkingSince = OptionalLong.empty();
+            report(result);
             done = input;
+            nextCheck = System.nanoTime()
+                    + CHECK_INTERVAL
+                            .plus(INTERVAL_PER_FILE.multipliedBy(
+                                    selection.byPath().size()))
+                            .toNanos();
         }
-        return ReconcileLoop.IDLE;
+        return Duration.ofNanos(Math.max(0, nextCheck - System.nanoTime()));
     }
 
-    private Status reconcile(Input input) {
-        FormValues values = input.values();
-        FileSelection selection = new FileSelection(values, input.items(), input.held());
+    private Status reconcile(FormValues values, FileSelection selection) {
         try {
             List<String> problems = folder.reconcile(selection, () -> {
                 if (!status.failed()) { // a failure is shown until it is over

@@ -51,7 +51,7 @@ final class FileSelection {
     }
 
     /** No name may lead out of the folder, whatever a leader has listed. */
-    private boolean isChosen(String path) {
+    boolean isChosen(String path) {
         return path.startsWith(prefix)
                 && FieldValidators.isAbsolutePath(path)
                 && !path.endsWith("/")

@@ -15,10 +15,12 @@ import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.bowline.api.content.CatalogItem;
 import org.bowline.settings.state.JsonFile;
 import org.slf4j.Logger;
@@ -31,13 +33,20 @@ import org.slf4j.LoggerFactory;
  */
 final class FolderReconciler {
     private static final Logger LOG = LoggerFactory.getLogger(FolderReconciler.class);
+    private static final int MAX_MISSING = 16; // versions of one path
 
     /**
      * What is noted on the disk.
      *
      * @param folders that were made for the files
+     * @param missing versions that were once not found at their path, oldest first. They may be on a disk that is not
+     *     mounted, or hidden below one that is, and must be recognised when they reappear.
      */
-    record Inventory(List<WrittenFile> files, Set<String> folders) {}
+    record Inventory(List<WrittenFile> files, Set<String> folders, List<WrittenFile> missing) {
+        Inventory {
+            missing = Objects.requireNonNullElse(missing, List.of());
+        }
+    }
 
     private final Path root;
     private final ContentFileWriter writer;
@@ -52,7 +61,7 @@ final class FolderReconciler {
         this.root = root;
         this.writer = writer;
         file = new JsonFile<>(inventory, Inventory.class);
-        saved = file.read().orElse(new Inventory(List.of(), Set.of()));
+        saved = file.read().orElse(new Inventory(List.of(), Set.of(), List.of()));
     }
 
     /** Whether nothing is left that it has written. */
@@ -79,7 +88,8 @@ final class FolderReconciler {
     private final class Round {
         private final FileSelection selection;
         private final Map<String, WrittenFile> present = new TreeMap<>(); // by path
-        private final List<WrittenFile> unchecked = new ArrayList<>(); // the disk did not tell
+        private final Set<WrittenFile> unchecked = new LinkedHashSet<>(); // the disk did not tell
+        private final Map<String, List<WrittenFile>> missing = new TreeMap<>(); // by path, oldest first
         private final Set<String> folders = new TreeSet<>(Comparator.reverseOrder()); // inner ones first
         private final Set<String> problems = new LinkedHashSet<>();
         private final List<WrittenFile> planned = new ArrayList<>();
@@ -87,10 +97,13 @@ final class FolderReconciler {
         Round(FileSelection selection) {
             this.selection = selection;
             folders.addAll(saved.folders());
+            saved.missing().forEach(this::noteMissing);
         }
 
         List<String> run(Runnable writing) throws IOException {
-            for (WrittenFile known : saved.files()) {
+            Set<WrittenFile> versions = new LinkedHashSet<>(saved.files());
+            versions.addAll(saved.missing());
+            for (WrittenFile known : versions) {
                 if (!attempt(known.path(), () -> checkOrDelete(known))) {
                     unchecked.add(known);
                 }
@@ -115,6 +128,7 @@ final class FolderReconciler {
             try (SecureFolder folder = SecureFolder.open(root, known.folder())) {
                 if (folder.stat(known.name()).filter(known::matches).isEmpty()) {
                     folder.deleteFile(known.temporaryName()); // of an agent that was killed
+                    noteMissing(known);
                 } else if (selection.keeps(known)) {
                     present.put(known.path(), known);
                 } else {
@@ -122,6 +136,19 @@ final class FolderReconciler {
                 }
             } catch (NotDirectoryException e) {
                 LOG.debug("{} is gone with its folder", known.path(), e);
+                noteMissing(known);
+            }
+        }
+
+        private void noteMissing(WrittenFile file) {
+            if (selection.isChosen(file.path())) {
+                List<WrittenFile> versions = missing.computeIfAbsent(file.path(), path -> new ArrayList<>());
+                if (!versions.contains(file)) {
+                    versions.add(file);
+                }
+                if (versions.size() > MAX_MISSING) {
+                    versions.remove(0);
+                }
             }
         }
 
@@ -141,14 +168,22 @@ final class FolderReconciler {
             Optional<WrittenFile> before = Optional.ofNullable(present.get(path));
             if (selection.isHeld(item)
                     && before.filter(own -> selection.isCurrent(own, item)).isEmpty()) {
-                long time = Math.max(
-                        Instant.now().getEpochSecond(),
-                        before.map(WrittenFile::modified).orElse(0L) + 1);
-                WrittenFile next =
-                        new WrittenFile(path, item.digest(), item.size(), time, selection.owner(), selection.mode());
+                WrittenFile next = nextVersion(path, item, before);
                 writer.prepare(next, before, folders);
                 planned.add(next);
             }
+        }
+
+        /** A missing version is restored with its old time, so that repeated attempts add nothing to the inventory. */
+        private WrittenFile nextVersion(String path, CatalogItem item, Optional<WrittenFile> before) {
+            Optional<WrittenFile> last = Stream.concat(before.stream(), missing.getOrDefault(path, List.of()).stream())
+                    .max(Comparator.comparingLong(WrittenFile::modified));
+            long time = Math.max(
+                    Instant.now().getEpochSecond(),
+                    last.map(WrittenFile::modified).orElse(0L) + 1);
+            return last.filter(version -> selection.isCurrent(version, item))
+                    .orElseGet(() -> new WrittenFile(
+                            path, item.digest(), item.size(), time, selection.owner(), selection.mode()));
         }
 
         /** A file that failed stays noted until the next round has looked: it may have failed after the rename. */
@@ -169,7 +204,10 @@ final class FolderReconciler {
             List<WrittenFile> files = new ArrayList<>(present.values());
             files.addAll(unchecked);
             files.addAll(planned);
-            Inventory next = new Inventory(files, Set.copyOf(folders));
+            Inventory next = new Inventory(
+                    files,
+                    Set.copyOf(folders),
+                    missing.values().stream().flatMap(List::stream).toList());
             if (!next.equals(saved)) {
                 file.write(next);
                 saved = next;

@@ -212,4 +212,58 @@ class FolderReconcilerTest {
         reconcile();
         assertThat(root).isEmptyDirectory();
     }
+
+    /** Swaps what is visible at /srv with what is hidden, as mounting or losing a disk does. */
+    private void swapDisk() throws IOException {
+        Path hidden = Files.createDirectories(data.resolve("hidden"));
+        Path moving = Files.move(root.resolve("srv"), data.resolve("moving"));
+        Files.move(hidden, root.resolve("srv"));
+        Files.move(moving, hidden);
+    }
+
+    @Test
+    void filesAreRestoredWhenADiskIsMountedLateDropsOutAndReturns() throws IOException {
+        add("maps/a", "one");
+        reconcile();
+
+        for (int swaps = 0; swaps < 3; swaps++) {
+            swapDisk();
+            assertThat(reconcile()).isEmpty();
+            assertThat(files()).containsExactly("srv/maps/a=one");
+        }
+    }
+
+    @Test
+    void aReturningDiskCatchesUpWithChangesThatItMissed() throws IOException {
+        add("changed", "one");
+        CatalogItem removed = add("removed", "gone");
+        reconcile();
+        swapDisk();
+        reconcile();
+        add("changed", "two");
+        items.remove(removed);
+        add("other", "gone");
+        reconcile();
+
+        swapDisk();
+
+        assertThat(reconcile()).isEmpty();
+        assertThat(files()).containsExactly("srv/changed=two", "srv/other=gone");
+    }
+
+    @Test
+    void aFileIsStillRecognisedAfterManyFailedAttemptsToRestoreIt() throws IOException {
+        CatalogItem item = add("a", "one");
+        reconcile();
+        swapDisk();
+        store.spoil(item.digest(), new byte[3]);
+        for (int attempt = 0; attempt < 20; attempt++) {
+            assertThat(reconcile()).hasSize(1);
+        }
+
+        swapDisk();
+
+        assertThat(reconcile()).isEmpty();
+        assertThat(files()).containsExactly("srv/a=one");
+    }
 }
