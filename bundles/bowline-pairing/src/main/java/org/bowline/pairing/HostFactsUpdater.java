@@ -28,6 +28,7 @@ import org.bowline.api.identity.IpLiteral;
 import org.bowline.api.peers.Presence;
 import org.bowline.api.peers.PresenceReport;
 import org.bowline.base.json.Json;
+import org.bowline.base.net.NetworkCards;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -193,8 +194,7 @@ final class HostFactsUpdater {
     static boolean isOnline() {
         try {
             for (NetworkInterface card : Collections.list(NetworkInterface.getNetworkInterfaces())) {
-                if (card.isUp()
-                        && card.inetAddresses().anyMatch(ip -> !ip.isLoopbackAddress() && !ip.isLinkLocalAddress())) {
+                if (card.isUp() && !NetworkCards.addresses(card).isEmpty()) {
                     return true;
                 }
             }

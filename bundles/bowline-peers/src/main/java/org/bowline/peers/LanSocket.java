@@ -17,6 +17,7 @@ import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import org.bowline.base.net.NetworkCards;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -38,7 +39,7 @@ final class LanSocket implements Closeable {
             List<Card> cards = new ArrayList<>();
             try {
                 for (NetworkInterface card : Collections.list(NetworkInterface.getNetworkInterfaces())) {
-                    List<InetAddress> addresses = card.inetAddresses()
+                    List<InetAddress> addresses = NetworkCards.addresses(card).stream()
                             .filter(LanAnnouncement::isDiallable)
                             .toList();
                     if (!addresses.isEmpty() && card.isUp() && card.supportsMulticast()) {

@@ -18,8 +18,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.bowline.api.identity.IpLiteral;
+import org.bowline.base.net.NetworkCards;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -51,10 +51,11 @@ final class LocalMachine {
         List<Card> cards = new ArrayList<>();
         try {
             for (NetworkInterface card : Collections.list(NetworkInterface.getNetworkInterfaces())) {
-                cards.add(new Card(
-                        card.getIndex(),
-                        Collections.list(card.getInetAddresses()),
-                        () -> card.isUp() && !card.isLoopback()));
+                List<InetAddress> addresses = NetworkCards.addresses(card);
+                if (!addresses.isEmpty()) {
+                    boolean lan = NetworkCards.scope(card) == NetworkCards.Scope.LAN;
+                    cards.add(new Card(card.getIndex(), addresses, lan, () -> card.isUp() && !card.isLoopback()));
+                }
             }
         } catch (SocketException e) {
             LOG.warn("The machine does not tell its addresses; set addresses in bowline.yaml", e);
@@ -74,24 +75,24 @@ final class LocalMachine {
     }
 
     /**
-     * Those of the oldest card first, and of each card the oldest first. Java lists the newest first, and a host's
-     * first address must not change because a container brings a bridge of its own, or because the host takes over an
-     * address that wanders. Nor because a switch starts again: a card brings no address before it had a link, but keeps
-     * those that it brought.
+     * The addresses of the oldest card come first, so that the host's first address does not change when a card is
+     * added. A card contributes no address before it has had a link, but keeps its addresses while a switch restarts.
      *
      * @param now a clock that only goes forward, in nanoseconds
      */
     synchronized List<String> addresses(List<Card> cards, long now) {
         for (Card card : cards) {
             Map<Place, List<InetAddress>> borne =
-                    card.unicast().collect(Collectors.groupingBy(address -> Place.of(card, address)));
+                    card.addresses().stream().collect(Collectors.groupingBy(address -> Place.of(card, address)));
             if (!card.serves()) {
                 borne.keySet().retainAll(told.keySet());
             }
-            borne.forEach((place, addresses) -> told.put(place, new Told(addresses, now)));
+            borne.forEach((place, addresses) -> told.put(place, new Told(addresses, card.lan(), now)));
         }
         told.values().removeIf(last -> now - last.seen() > LAPSE.toNanos());
+        boolean anyLan = told.values().stream().anyMatch(Told::lan);
         List<String> literals = told.values().stream()
+                .filter(last -> last.lan() || !anyLan)
                 .flatMap(last -> last.addresses().stream())
                 .map(IpLiteral::of)
                 .distinct()
@@ -109,28 +110,20 @@ final class LocalMachine {
     }
 
     /** @param seen when the card had them last */
-    private record Told(List<InetAddress> addresses, long seen) {}
+    private record Told(List<InetAddress> addresses, boolean lan, long seen) {}
 
     /**
      * A network card.
      *
      * @param index the kernel's; a card that comes later has a higher one
-     * @param addresses the newest first
+     * @param addresses those that may be advertised, oldest first
+     * @param lan false if it probably leads only to guests; it then counts only if there is no other card
      * @param link whether others can reach it now
      */
-    record Card(int index, List<InetAddress> addresses, Link link) {
+    record Card(int index, List<InetAddress> addresses, boolean lan, Link link) {
         /** Asks the kernel. */
         interface Link {
             boolean serves() throws SocketException;
-        }
-
-        private Stream<InetAddress> unicast() {
-            List<InetAddress> oldestFirst = new ArrayList<>(addresses);
-            Collections.reverse(oldestFirst);
-            return oldestFirst.stream()
-                    .filter(address -> !address.isLinkLocalAddress())
-                    .filter(address -> !address.isLoopbackAddress())
-                    .filter(address -> !address.isMulticastAddress());
         }
 
         private boolean serves() {

@@ -13,26 +13,27 @@ import org.junit.jupiter.api.Test;
 
 class LocalMachineTest {
     private static final Card ETHERNET = card(2, "2001:db8:0:0:0:0:0:7", "192.0.2.7");
-    private static final Card BRIDGE = card(5, "172.17.0.1");
+    private static final Card SECOND = card(5, "203.0.113.1");
 
     private final LocalMachine machine = new LocalMachine();
     private long now; // nanoseconds
 
     @Test
-    void aBridgeThatComesLaterStandsBehindTheCardsThatWereThere() {
-        assertThat(addresses(BRIDGE, ETHERNET)).containsExactly("192.0.2.7", "172.17.0.1", "2001:db8:0:0:0:0:0:7");
+    void aCardThatComesLaterStandsBehindTheCardsThatWereThere() {
+        assertThat(addresses(SECOND, ETHERNET)).containsExactly("192.0.2.7", "203.0.113.1", "2001:db8:0:0:0:0:0:7");
     }
 
     @Test
-    void anAddressThatACardGetsLaterStandsBehindItsFirst() {
-        Card takenOver = card(2, "192.0.2.100", "192.0.2.7");
+    void aBridgeWithoutAnUplinkCountsOnlyIfThereIsNoOtherCard() {
+        Card bridge = new Card(1, List.of(ip("10.88.0.1")), false, () -> true);
 
-        assertThat(addresses(takenOver)).containsExactly("192.0.2.7", "192.0.2.100");
+        assertThat(addresses(bridge)).containsExactly("10.88.0.1");
+        assertThat(addresses(bridge, SECOND)).containsExactly("203.0.113.1");
     }
 
     @Test
     void aCardThatGoesMeanwhileTakesNoOtherAlong() {
-        Card gone = new Card(1, List.of(ip("198.51.100.1")), () -> {
+        Card gone = new Card(1, List.of(ip("198.51.100.1")), true, () -> {
             throw new SocketException("No such device");
         });
 
@@ -41,32 +42,32 @@ class LocalMachineTest {
 
     @Test
     void anAddressKeepsItsPlaceWhileItsCardHasNoLink() {
-        Card unplugged = new Card(2, ETHERNET.addresses(), () -> false);
-        Card neverPlugged = new Card(1, List.of(ip("198.51.100.1")), () -> false);
-        List<String> before = addresses(BRIDGE, ETHERNET, neverPlugged);
+        Card unplugged = new Card(2, ETHERNET.addresses(), true, () -> false);
+        Card neverPlugged = new Card(1, List.of(ip("198.51.100.1")), true, () -> false);
+        List<String> before = addresses(SECOND, ETHERNET, neverPlugged);
 
         now += Duration.ofDays(1).toNanos();
 
-        assertThat(addresses(BRIDGE, unplugged, neverPlugged)).isEqualTo(before).startsWith("192.0.2.7");
+        assertThat(addresses(SECOND, unplugged, neverPlugged)).isEqualTo(before).startsWith("192.0.2.7");
     }
 
     @Test
     void anAddressThatGoesWithTheLinkMayBeBackSoon() {
-        List<String> before = addresses(BRIDGE, ETHERNET);
+        List<String> before = addresses(SECOND, ETHERNET);
 
         now += Duration.ofMinutes(9).toNanos();
-        assertThat(addresses(BRIDGE)).isEqualTo(before);
-        assertThat(addresses(BRIDGE, card(2, "2001:db8:0:0:0:0:0:7"))).isEqualTo(before);
+        assertThat(addresses(SECOND)).isEqualTo(before);
+        assertThat(addresses(SECOND, card(2, "2001:db8:0:0:0:0:0:7"))).isEqualTo(before);
 
         now += Duration.ofMinutes(9).toNanos();
-        assertThat(addresses(BRIDGE)).containsExactly("172.17.0.1", "2001:db8:0:0:0:0:0:7");
+        assertThat(addresses(SECOND)).containsExactly("203.0.113.1", "2001:db8:0:0:0:0:0:7");
     }
 
     @Test
     void anAddressThatGivesWayToAnotherIsGoneAtOnce() {
-        addresses(BRIDGE, ETHERNET);
+        addresses(SECOND, ETHERNET);
 
-        assertThat(addresses(BRIDGE, card(2, "192.0.2.8"))).startsWith("192.0.2.8", "172.17.0.1");
+        assertThat(addresses(SECOND, card(2, "192.0.2.8"))).startsWith("192.0.2.8", "203.0.113.1");
     }
 
     @Test
@@ -76,16 +77,16 @@ class LocalMachineTest {
 
     @Test
     void withoutAnyAddressThereIsLoopback() {
-        assertThat(addresses(card(3, "fe80::1"))).containsExactly("127.0.0.1");
+        assertThat(addresses()).containsExactly("127.0.0.1");
     }
 
     private List<String> addresses(Card... cards) {
         return machine.addresses(List.of(cards), now);
     }
 
-    /** As Java lists it: the newest address first. */
+    /** The oldest address first. */
     private static Card card(int index, String... addresses) {
-        return new Card(index, Stream.of(addresses).map(LocalMachineTest::ip).toList(), () -> true);
+        return new Card(index, Stream.of(addresses).map(LocalMachineTest::ip).toList(), true, () -> true);
     }
 
     private static InetAddress ip(String literal) {

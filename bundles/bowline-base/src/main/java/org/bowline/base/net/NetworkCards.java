@@ -1,0 +1,142 @@
+package org.bowline.base.net;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.InetAddress;
+import java.net.NetworkInterface;
+import java.nio.ByteBuffer;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Decides which of this machine's addresses may be advertised to other hosts. The address of a container bridge is
+ * usually the same on every host, and a floating address moves between hosts, so neither identifies this one.
+ *
+ * <p>Thread-safe. Reads {@code /sys/class/net}, and sends nothing.
+ */
+public final class NetworkCards {
+    private static final Logger LOG = LoggerFactory.getLogger(NetworkCards.class);
+    private static final Path SYSFS = Path.of("/sys/class/net");
+
+    /** The default names of container engines, CNI plug-ins, libvirt and keepalived. */
+    private static final Pattern INTERNAL_NAME =
+            Pattern.compile("docker(\\d+|_gwbridge)|br-\\p{XDigit}{12}|cni\\d+|cni-.+"
+                    + "|(podman|nerdctl|virbr|lxcbr|lxdbr|incusbr|cbr)\\d+|kube-.+|flannel.+|cali\\p{XDigit}{11}|.+\\.calico|tunl0"
+                    + "|cilium_.+|weave|ovn-k8s-.+|antrea-.+|nodelocaldns|vrrp6?\\..+");
+
+    /** Usually the host's end of a container's link, or the holder of a service address. */
+    private static final Pattern VIRTUAL_NAME = Pattern.compile("(veth|dummy).*");
+
+    /** On a host that is itself a container, the uplink is a veth, which only its name distinguishes. */
+    private static final Pattern UPLINK_NAME = Pattern.compile("(eth|en|bond|team|host).*");
+
+    private static final int MAX_DEPTH = 4; // bridge, VLAN, bond, card
+
+    private NetworkCards() {}
+
+    /** Where an interface leads. */
+    public enum Scope {
+        /** To other machines. */
+        LAN,
+        /** Probably only to guests, such as a bridge without an uplink. Advertise it only if there is nothing else. */
+        UNCERTAIN,
+        /** To containers or virtual machines on this host. Never advertise it. */
+        INTERNAL
+    }
+
+    /** @param prefix the length of the subnet's prefix, in bits */
+    record Address(InetAddress ip, int prefix) {
+        boolean isSingle() {
+            return prefix == ip.getAddress().length * Byte.SIZE;
+        }
+
+        boolean isSameFamily(Address other) {
+            return ip.getClass() == other.ip.getClass();
+        }
+
+        boolean isSameIpv4Subnet(Address other) {
+            byte[] own = ip.getAddress();
+            if (own.length != Integer.BYTES || !isSameFamily(other) || prefix != other.prefix) {
+                return false;
+            }
+            int difference = ByteBuffer.wrap(own).getInt()
+                    ^ ByteBuffer.wrap(other.ip.getAddress()).getInt();
+            return Integer.numberOfLeadingZeros(difference) >= prefix;
+        }
+    }
+
+    /** Where that interface leads. */
+    public static Scope scope(NetworkInterface card) {
+        return scope(SYSFS, card.getName());
+    }
+
+    static Scope scope(Path sysfs, String name) {
+        Path card = sysfs.resolve(name);
+        boolean bridge = Files.isDirectory(card.resolve("bridge"));
+        if (bridge && hasUplink(card, MAX_DEPTH)) {
+            return Scope.LAN;
+        }
+        if (INTERNAL_NAME.matcher(name).matches()) {
+            return Scope.INTERNAL;
+        }
+        return bridge || VIRTUAL_NAME.matcher(name).matches() ? Scope.UNCERTAIN : Scope.LAN;
+    }
+
+    /** The kernel links the ports of a bridge or bond, and the parent of a VLAN, as {@code lower_NAME}. */
+    private static boolean hasUplink(Path card, int depth) {
+        try (Stream<Path> entries = Files.list(card)) {
+            return entries.map(entry -> entry.getFileName().toString())
+                    .filter(entry -> entry.startsWith("lower_"))
+                    .map(entry -> entry.substring("lower_".length()))
+                    .anyMatch(port -> UPLINK_NAME.matcher(port).matches()
+                            || Files.exists(card.resolveSibling(port).resolve("device"))
+                            || depth > 1 && hasUplink(card.resolveSibling(port), depth - 1));
+        } catch (IOException | UncheckedIOException e) {
+            LOG.debug("Cannot list the ports of {}; it may have just been removed", card, e);
+            return false;
+        }
+    }
+
+    /**
+     * The addresses that identify this host on an interface, oldest first. Loopback, link-local and floating addresses
+     * are left out, and so are all addresses of an {@link Scope#INTERNAL} interface.
+     */
+    public static List<InetAddress> addresses(NetworkInterface card) {
+        List<Address> all = new ArrayList<>();
+        card.getInterfaceAddresses()
+                .forEach(one -> all.add(new Address(one.getAddress(), one.getNetworkPrefixLength())));
+        Collections.reverse(all); // Java lists the newest first
+        List<InetAddress> fixed = fixed(all);
+        return fixed.isEmpty() || scope(card) == Scope.INTERNAL ? List.of() : fixed;
+    }
+
+    /**
+     * Linux does not mark floating addresses. keepalived and kube-vip add a /32 or /128 next to the card's own address;
+     * Pacemaker adds a secondary address in the same subnet.
+     */
+    static List<InetAddress> fixed(List<Address> oldestFirst) {
+        List<Address> unicast = oldestFirst.stream()
+                .filter(one -> !one.ip().isLinkLocalAddress()
+                        && !one.ip().isLoopbackAddress()
+                        && !one.ip().isMulticastAddress())
+                .toList();
+        List<Address> fixed = new ArrayList<>();
+        for (Address one : unicast) {
+            boolean floating = one.isSingle()
+                    ? fixed.stream().anyMatch(one::isSameFamily)
+                            || unicast.stream().anyMatch(other -> one.isSameFamily(other) && !other.isSingle())
+                    : fixed.stream().anyMatch(one::isSameIpv4Subnet);
+            if (!floating) {
+                fixed.add(one);
+            }
+        }
+        return fixed.stream().map(Address::ip).toList();
+    }
+}
