@@ -5,6 +5,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.bowline.api.Reason;
+import org.bowline.api.Refusal;
 import org.bowline.api.identity.Endpoint;
 import org.bowline.api.identity.HostId;
 import org.bowline.api.transport.Channel;
@@ -34,19 +36,22 @@ final class EndpointDialler {
             Duration share = Duration.ofNanos(left / (endpoints.size() - i));
             try {
                 return Optional.of(services.peers().open(endpoint, host, PairingHandler.PROTOCOL, share));
-            } catch (WrongKeyException e) {
-                wrongKey = true;
-                failed(endpoint, e);
             } catch (IOException e) {
-                failed(endpoint, e);
+                Reason reason = explain(e, services.self());
+                wrongKey |= reason.refusal() == Refusal.WRONG_KEY;
+                errors.add(endpoint + ": " + reason.detail());
             }
         }
         return Optional.empty();
     }
 
-    private void failed(Endpoint endpoint, IOException cause) {
-        String why = cause.getMessage() == null ? cause.toString() : cause.getMessage();
-        errors.add(endpoint + ": " + why);
+    /** Why a dial failed: {@code WRONG_KEY} or {@code PEER_UNREACHABLE}. */
+    static Reason explain(IOException failure, HostId self) {
+        if (failure instanceof WrongKeyException wrong && wrong.wasAnsweredBy(self)) {
+            return new Reason(Refusal.PEER_UNREACHABLE, "this host has the same address, so it connected to itself");
+        }
+        Refusal refusal = failure instanceof WrongKeyException ? Refusal.WRONG_KEY : Refusal.PEER_UNREACHABLE;
+        return new Reason(refusal, failure.getMessage() == null ? failure.toString() : failure.getMessage());
     }
 
     /** Whether another host answered somewhere. */

@@ -6,8 +6,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
-import org.bowline.api.Reason;
-import org.bowline.api.Refusal;
 import org.bowline.api.group.GroupView;
 import org.bowline.api.group.Member;
 import org.bowline.api.group.MembershipStatus;
@@ -16,7 +14,6 @@ import org.bowline.api.identity.HostId;
 import org.bowline.api.pairing.ReachabilityCheck;
 import org.bowline.api.pairing.ReachabilityCheck.Try;
 import org.bowline.api.transport.Channel;
-import org.bowline.api.transport.WrongKeyException;
 
 /** Looks on request whether a member can be reached from here, address by address. */
 record ReachabilityChecker(PairingServices services) {
@@ -41,7 +38,8 @@ record ReachabilityChecker(PairingServices services) {
                     membership = membership(channel, view);
                 }
             } catch (IOException e) {
-                tries.add(new Try(endpoint.toString(), since(begun), Optional.of(reason(e))));
+                tries.add(new Try(
+                        endpoint.toString(), since(begun), Optional.of(EndpointDialler.explain(e, services.self()))));
             }
         }
         return new ReachabilityCheck(host, tries, membership);
@@ -64,11 +62,6 @@ record ReachabilityChecker(PairingServices services) {
         } catch (IOException e) {
             return "It answers, but does not say what it knows of this host: " + e.getMessage();
         }
-    }
-
-    private static Reason reason(IOException e) {
-        Refusal refusal = e instanceof WrongKeyException ? Refusal.WRONG_KEY : Refusal.PEER_UNREACHABLE;
-        return new Reason(refusal, e.getMessage() == null ? e.toString() : e.getMessage());
     }
 
     private static long since(long begun) {

@@ -9,10 +9,12 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
+import org.bowline.api.Refusal;
 import org.bowline.api.identity.Endpoint;
 import org.bowline.api.identity.HostId;
 import org.bowline.api.peers.Peers;
 import org.bowline.api.transport.Channel;
+import org.bowline.api.transport.WrongKeyException;
 import org.bowline.testkit.TestHost;
 import org.bowline.testkit.TestIdentity;
 import org.junit.jupiter.api.Test;
@@ -44,6 +46,22 @@ class EndpointDiallerTest {
                 .isEqualTo("tls://192.0.2.1:5082: no answer; tls://192.0.2.2:5082: no answer;"
                         + " tls://192.0.2.3:5082: no answer");
         assertThat(dialler.metAnotherKey()).isFalse();
+    }
+
+    @Test
+    void aHostThatDialsItselfReportsNoWrongKey() {
+        HostId self = new TestIdentity().id();
+        HostId wanted = new TestIdentity().id();
+        HostId stranger = new TestIdentity().id();
+
+        assertThat(EndpointDialler.explain(new WrongKeyException(wanted, self), self)
+                        .refusal())
+                .isEqualTo(Refusal.PEER_UNREACHABLE);
+        assertThat(EndpointDialler.explain(new WrongKeyException(wanted, stranger), self)
+                        .refusal())
+                .isEqualTo(Refusal.WRONG_KEY);
+        assertThat(EndpointDialler.explain(new WrongKeyException(wanted), self).refusal())
+                .isEqualTo(Refusal.WRONG_KEY);
     }
 
     @Test
