@@ -14,6 +14,7 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.nio.file.attribute.FileAttribute;
+import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -81,10 +82,19 @@ public final class AtomicFiles {
         }
     }
 
-    /** Deletes a file, or a folder with all that is in it; no effect if it is not there. Follows no links. */
+    /**
+     * Deletes a file, or a folder with all that is in it; no effect if it is not there. Follows no links.
+     *
+     * @throws IOException also if the folder is or contains a mount point; nothing is deleted then
+     */
     public static void deleteTree(Path path) throws IOException {
         if (!Files.exists(path, LinkOption.NOFOLLOW_LINKS)) {
             return;
+        }
+        Optional<String> mount =
+                Files.isDirectory(path, LinkOption.NOFOLLOW_LINKS) ? MountPoints.within(path) : Optional.empty();
+        if (mount.isPresent()) {
+            throw new IOException(mount.get() + " is still mounted");
         }
         Files.walkFileTree(path, new SimpleFileVisitor<>() {
             @Override

@@ -9,29 +9,14 @@ import org.bowline.base.file.AtomicFiles;
 
 /** Folders in which the processes of a cluster may have mounted something. */
 public final class FileTree {
-    /** As in fstab(5), where a space is written as an octal number. */
-    private static final Path MOUNTS = Path.of("/proc/self/mounts");
-
     private FileTree() {}
 
     /**
      * Deletes a folder, if it is there. Links in it are deleted, not followed.
      *
-     * @throws IOException also if something is mounted in it: that is not emptied
+     * @throws IOException also if something is mounted on or in it: that is not emptied
      */
     public static void delete(Path folder) throws IOException {
-        if (!Files.exists(folder)) {
-            return;
-        }
-        if (Files.exists(MOUNTS)) {
-            String inside = folder.toRealPath() + "/";
-            for (String line : Files.readAllLines(MOUNTS)) {
-                String mount = line.split(" ")[1].replace("\\040", " ");
-                if (mount.startsWith(inside)) {
-                    throw new IOException(mount + " is still mounted");
-                }
-            }
-        }
         AtomicFiles.deleteTree(folder);
     }
 
