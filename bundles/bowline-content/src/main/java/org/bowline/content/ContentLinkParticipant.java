@@ -33,8 +33,8 @@ import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
 
 /**
- * Adds the content of a joining host to the group's. The offer is the JSON of its catalog items, gzipped; the bytes are
- * fetched later, from any host that has them.
+ * Adds the content of a joining host to the group's. The offer is the gzipped JSON of the items that the leader lacks;
+ * the bytes are fetched later, from any host that has them.
  */
 @Component
 public final class ContentLinkParticipant implements LinkParticipant {
@@ -61,18 +61,25 @@ public final class ContentLinkParticipant implements LinkParticipant {
     }
 
     @Override
-    public byte[] offer() throws IOException {
-        List<CatalogItem> held = held();
-        if (held.isEmpty()) {
+    public byte[] inventory() {
+        return NameInventory.encode(listing.items());
+    }
+
+    @Override
+    public byte[] offer(byte[] inventory) throws IOException {
+        List<CatalogItem> missing = new NameInventory(inventory).missing(held());
+        if (missing.isEmpty()) {
             return new byte[0]; // which needs no content part on the leader
         }
-        byte[] json = ContentJson.MAPPER.writeValueAsBytes(held);
+        byte[] json = ContentJson.MAPPER.writeValueAsBytes(missing);
         ByteArrayOutputStream offer = new ByteArrayOutputStream();
         try (GZIPOutputStream gzip = new GZIPOutputStream(offer)) {
             gzip.write(json);
         }
         if (offer.size() > MAX_OFFER || json.length > MAX_JSON) {
-            throw new RefusedException(Refusal.CONTENT_TOO_MUCH, "It holds " + held.size() + " content bundles");
+            throw new RefusedException(
+                    Refusal.CONTENT_TOO_MUCH,
+                    "This host holds " + missing.size() + " content bundles that the leader lacks");
         }
         return offer.toByteArray();
     }

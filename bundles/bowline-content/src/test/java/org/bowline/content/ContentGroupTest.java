@@ -226,7 +226,8 @@ class ContentGroupTest extends ContentSiteFixture {
 
     @Test
     void whoHoldsNothingOffersNothing() throws IOException {
-        assertThat(new ContentLinkParticipant(b.store, b.listing).offer()).isEmpty();
+        assertThat(new ContentLinkParticipant(b.store, b.listing).offer(new byte[0]))
+                .isEmpty();
     }
 
     @Test

@@ -80,7 +80,7 @@ class ContentLinkTest {
         ContentLinkParticipant joining = new ContentLinkParticipant(store, newCatalog());
         ContentSlice leaders = newCatalog();
 
-        new ContentLinkParticipant(store, leaders).accept(self.id(), joining.offer(), Actor.SYSTEM);
+        new ContentLinkParticipant(store, leaders).accept(self.id(), joining.offer(new byte[0]), Actor.SYSTEM);
 
         assertThat(leaders.items()).hasSize(10_000);
         assertThat(joining.brings()).hasSize(20).last().asString().startsWith("9981 files, ");
@@ -88,12 +88,25 @@ class ContentLinkTest {
     }
 
     @Test
-    void aHostWithMoreThanAnOfferCarriesIsToldWhatToDo(@TempDir Path data) throws Exception {
-        DiskContentStore store = holding(14_000, data);
-
-        assertThatThrownBy(new ContentLinkParticipant(store, newCatalog())::offer)
+    void onlyContentThatTheLeaderLacksCountsTowardsTheLimit(@TempDir Path data) throws Exception {
+        DiskContentStore store = holding(20_000, data);
+        ContentLinkParticipant joining = new ContentLinkParticipant(store, newCatalog());
+        ContentSlice catalog = newCatalog();
+        ContentLinkParticipant leader = new ContentLinkParticipant(store, catalog);
+        assertThatThrownBy(() -> joining.offer(leader.inventory()))
                 .isInstanceOfSatisfying(
                         RefusedException.class, e -> assertThat(e.refusal()).isEqualTo(Refusal.CONTENT_TOO_MUCH));
+        catalog.addAll(
+                store.refs().all().values().stream()
+                        .skip(3)
+                        .map(ContentReference::item)
+                        .toList(),
+                Actor.SYSTEM);
+
+        leader.accept(self.id(), joining.offer(leader.inventory()), Actor.SYSTEM);
+
+        assertThat(catalog.items()).hasSize(20_000);
+        assertThat(joining.offer(leader.inventory())).isEmpty();
         store.close();
     }
 

@@ -58,4 +58,15 @@ class RevisionsTest extends ContentSiteFixture {
 
         assertThat(listed(a)).containsExactly("x@1=A", "x@2=B", "y@1=B", "y@2=A");
     }
+
+    @Test
+    void aJoiningHostBringsANewNameOfBytesThatTheLeaderHas() throws IOException {
+        a.upload("x", A);
+        b.upload("x", A);
+        b.upload("y", A);
+
+        b.follow(a);
+
+        assertThat(listed(a)).containsExactly("x@1=A", "y@1=A");
+    }
 }

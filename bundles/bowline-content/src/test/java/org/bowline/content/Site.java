@@ -231,9 +231,10 @@ final class Site implements AutoCloseable {
 
         /** Becomes a follower of that leader, its content coming along as pairing does it. */
         void follow(Node leader) throws IOException {
-            byte[] offer = new ContentLinkParticipant(store, listing).offer();
+            ContentLinkParticipant leaders = new ContentLinkParticipant(leader.store, leader.listing);
+            byte[] offer = new ContentLinkParticipant(store, listing).offer(leaders.inventory());
             leader.group.commit(Commit.of(ADMIN, new Change.Admit(member)));
-            new ContentLinkParticipant(leader.store, leader.listing).accept(identity.id(), offer, ADMIN);
+            leaders.accept(identity.id(), offer, ADMIN);
             group.follow(leader.group.invitation(identity.id()));
         }
 

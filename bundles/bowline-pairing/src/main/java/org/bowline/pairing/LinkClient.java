@@ -188,10 +188,10 @@ final class LinkClient implements Closeable {
         }
     }
 
-    private Map<String, byte[]> offers() throws IOException {
+    private Map<String, byte[]> offers(Map<String, byte[]> inventories) throws IOException {
         Map<String, byte[]> offers = new LinkedHashMap<>();
         for (LinkParticipant participant : participants.get()) {
-            byte[] offer = participant.offer();
+            byte[] offer = participant.offer(inventories.getOrDefault(participant.module(), new byte[0]));
             if (offer.length > MOST_OFFER) {
                 throw new IOException(participant.module() + " brings " + offer.length + " bytes");
             }
@@ -214,7 +214,7 @@ final class LinkClient implements Closeable {
                 requireRules(exchange, welcome);
                 run.at(Stage.PROVE);
                 // not sooner: what comes to this host afterwards is in no list of the group
-                Map<String, byte[]> offers = offers();
+                Map<String, byte[]> offers = offers(welcome.inventories());
                 proved = true;
                 return new Admitted(exchange.prove(offers), exchange.endpoint());
             } catch (IOException e) {

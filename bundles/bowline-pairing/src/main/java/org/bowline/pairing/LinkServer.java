@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.bowline.api.Reason;
 import org.bowline.api.Refusal;
@@ -217,7 +218,8 @@ final class LinkServer {
                             view.id(),
                             view.members().size(),
                             left.toMillis(),
-                            checks.stream().map(PairingMessages.Outcome::of).toList()),
+                            checks.stream().map(PairingMessages.Outcome::of).toList(),
+                            hello.looking() ? Map.of() : admission.inventories()),
                     mac);
             return checks;
         }

@@ -100,6 +100,13 @@ final class MemberAdmission {
         return group.commit(new Commit(changes, preconditions, Actor.SYSTEM));
     }
 
+    /** What the group already has, by module. */
+    Map<String, byte[]> inventories() {
+        Map<String, byte[]> inventories = new HashMap<>();
+        participants.get().forEach(participant -> inventories.put(participant.module(), participant.inventory()));
+        return inventories;
+    }
+
     private void accept(HostId host, Map<String, byte[]> offers) throws IOException {
         Map<String, byte[]> left = new HashMap<>(offers);
         left.values().removeIf(offer -> offer.length == 0);

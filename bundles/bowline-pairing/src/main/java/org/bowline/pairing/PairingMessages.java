@@ -41,9 +41,21 @@ final class PairingMessages {
         }
     }
 
-    /** The leader tells what would be joined, and what is in the way. */
-    record Welcome(byte[] nonce, HostFacts facts, String group, int members, long leftMillis, List<Outcome> outcomes) {
+    /**
+     * The leader describes its group, and the outcome of its checks.
+     *
+     * @param inventories what the group already has, by module; empty in a preview
+     */
+    record Welcome(
+            byte[] nonce,
+            HostFacts facts,
+            String group,
+            int members,
+            long leftMillis,
+            List<Outcome> outcomes,
+            Map<String, byte[]> inventories) {
         Welcome {
+            inventories = inventories == null ? Map.of() : Map.copyOf(inventories);
             outcomes = outcomes == null ? List.of() : List.copyOf(outcomes);
         }
     }

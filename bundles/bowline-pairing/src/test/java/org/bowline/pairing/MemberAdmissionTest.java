@@ -186,6 +186,19 @@ class MemberAdmissionTest extends TwoHosts {
     }
 
     @Test
+    void theJoiningHostLearnsWhatTheLeaderHasBeforeItMakesItsOffer() throws IOException {
+        FakeParticipant leaders = new FakeParticipant(false);
+        FakeParticipant own = new FakeParticipant(false);
+        leaders.inventory = "x".repeat(1 << 20); // the largest that is allowed
+        a.pairing().participants = List.of(leaders);
+        b.pairing().participants = List.of(own);
+
+        b.link(a.lead());
+
+        assertThat(own.received).isEqualTo(leaders.inventory);
+    }
+
+    @Test
     void theLeaderTakesInWhatTheHostBrings() throws IOException {
         FakeParticipant leaders = new FakeParticipant(false);
         a.pairing().participants = List.of(leaders);
@@ -267,6 +280,8 @@ class MemberAdmissionTest extends TwoHosts {
 
     private static final class FakeParticipant implements LinkParticipant {
         private final boolean full;
+        private volatile String inventory = "";
+        private volatile String received = "";
         private volatile String goods = "a bundle";
         private final List<String> taken = new ArrayList<>();
         private Optional<RuntimeException> fault = Optional.empty();
@@ -281,7 +296,13 @@ class MemberAdmissionTest extends TwoHosts {
         }
 
         @Override
-        public byte[] offer() {
+        public byte[] inventory() {
+            return inventory.getBytes(StandardCharsets.UTF_8);
+        }
+
+        @Override
+        public byte[] offer(byte[] leaders) {
+            received = new String(leaders, StandardCharsets.UTF_8);
             return goods.getBytes(StandardCharsets.UTF_8);
         }
 

@@ -31,11 +31,6 @@ public final class SettingsLinkParticipant implements LinkParticipant {
     }
 
     @Override
-    public byte[] offer() {
-        return new byte[0];
-    }
-
-    @Override
     public List<String> brings() {
         return List.of();
     }

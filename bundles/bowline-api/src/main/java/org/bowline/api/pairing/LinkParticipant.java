@@ -15,8 +15,25 @@ public interface LinkParticipant {
     /** The module's name; the same on both hosts. */
     String module();
 
-    /** On the joining host: what it brings, in a form of the module's own, at most 1 MiB; no call to other hosts. */
-    byte[] offer() throws IOException;
+    /**
+     * On the leader: describes what the group already has, so that the joining host can leave it out of its offer. Sent
+     * only to a host that has proven a token. Must not call other hosts.
+     *
+     * @return at most 1 MiB, in a format that the module defines
+     */
+    default byte[] inventory() {
+        return new byte[0];
+    }
+
+    /**
+     * On the joining host: what it brings. Must not call other hosts.
+     *
+     * @param inventory the leader's {@link #inventory}, untrusted; empty if the leader sent none
+     * @return at most 1 MiB, in a format that the module defines; empty if the host brings nothing
+     */
+    default byte[] offer(byte[] inventory) throws IOException {
+        return new byte[0];
+    }
 
     /** On the joining host: what it brings, a line each, for people. */
     List<String> brings();

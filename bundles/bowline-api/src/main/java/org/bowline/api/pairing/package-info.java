@@ -3,7 +3,7 @@
  * answer.
  */
 @NullMarked
-@Version("1.4.0")
+@Version("2.0.0")
 package org.bowline.api.pairing;
 
 import org.jspecify.annotations.NullMarked;

@@ -26,11 +26,6 @@ public final class UsersLinkParticipant implements LinkParticipant {
     }
 
     @Override
-    public byte[] offer() {
-        return new byte[0];
-    }
-
-    @Override
     public List<String> brings() {
         return List.of();
     }
