@@ -126,7 +126,7 @@ public enum Refusal {
             409,
             5,
             "The group needs this content",
-            "Delete the cluster that runs it, or order a newer release in its place, and try" + " again."),
+            "Remove the content after a newer version has replaced it, or delete what needs it first."),
     CONTENT_HAS_NAMES(
             409, 2, "This content has several names", "Say which one goes: ?name=NAME, or content:remove --name NAME."),
     CONTENT_TOO_MUCH(

@@ -27,6 +27,7 @@ import org.bowline.api.content.Digest;
 import org.bowline.api.group.Commit;
 import org.bowline.api.pairing.ActionPlan;
 import org.bowline.api.transport.Channel;
+import org.bowline.cluster.state.ClusterContent;
 import org.bowline.testkit.Fuzz;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -81,6 +82,20 @@ class ClusterUpgradeTest extends FiveHosts {
         awaitVersions(ClusterView.State.RUNNING, "2222");
         assertThat(cluster().previous()).hasValue("fake 1");
         assertThat(d.driver.calls).doesNotContain("stopped", "erased");
+    }
+
+    @Test
+    void theClusterNeedsTheContentAndImagesOfEachRunningVersionAndOfItsRollback() throws IOException {
+        ClusterContent content = new ClusterContent(a.group);
+        a.change(new ClusterChange.Upgrade(TWO, false));
+        awaitVersions(ClusterView.State.RUNNING, "2222");
+        assertThat(content.needs().users()).containsOnlyKeys(ONE, FakeDriver.image(ONE), TWO, FakeDriver.image(TWO));
+
+        b.driver.bad = Set.of(THREE);
+        a.change(new ClusterChange.Upgrade(THREE, false));
+        awaitVersions(ClusterView.State.UPGRADE_STOPPED, "3222");
+        assertThat(content.needs().users())
+                .containsOnlyKeys(TWO, FakeDriver.image(TWO), THREE, FakeDriver.image(THREE));
     }
 
     @Test

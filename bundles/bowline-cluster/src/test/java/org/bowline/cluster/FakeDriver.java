@@ -40,6 +40,16 @@ final class FakeDriver implements RoleDriver {
         return content.map(digest -> "fake " + digest.hex().charAt(0)).orElse("fake 1.0");
     }
 
+    /** The digest of the one image that this version uses. */
+    static Digest image(Digest content) {
+        return new Digest(Digest.PREFIX + "f" + content.hex().substring(1));
+    }
+
+    @Override
+    public Map<String, Digest> images(Digest content) {
+        return Map.of("app", image(content));
+    }
+
     @Override
     public boolean joinsInOrder() {
         return inOrder;

@@ -22,6 +22,7 @@ import org.bowline.api.group.GroupView;
 import org.bowline.api.group.Member;
 import org.bowline.api.identity.HostId;
 import org.bowline.content.catalog.ContentSlice;
+import org.bowline.content.catalog.ContentUsers;
 import org.bowline.content.catalog.SetAsideContent;
 import org.bowline.content.catalog.WantedContent;
 import org.bowline.content.sync.ContentSync;
@@ -37,6 +38,7 @@ public final class GroupCatalog implements Catalog {
     private final ContentSlice listing;
     private final ContentSync sync;
     private final HostContentReports reports;
+    private final ContentUsers users;
     private final Audit audit;
 
     @Activate
@@ -44,11 +46,13 @@ public final class GroupCatalog implements Catalog {
             @Reference Group group,
             @Reference ContentSlice listing,
             @Reference ContentSync sync,
+            @Reference ContentUsers users,
             @Reference Audit audit) {
         this.group = group;
         this.listing = listing;
         this.sync = sync;
         this.reports = sync.reports();
+        this.users = users;
         this.audit = audit;
     }
 
@@ -92,7 +96,11 @@ public final class GroupCatalog implements Catalog {
     public void retire(Digest digest, Optional<String> name, Actor actor) throws IOException {
         sync.compare(); // else what was added a moment ago counts as never listed, and is listed again
         audit.during(
-                actor, "content.retire", digest.value(), () -> listing.remove(digest, name, actor), ContentSlice::text);
+                actor,
+                "content.retire",
+                digest.value(),
+                () -> listing.remove(digest, name, users, actor),
+                ContentSlice::text);
     }
 
     @Override
@@ -100,7 +108,8 @@ public final class GroupCatalog implements Catalog {
         String prefix = folder.endsWith("/") ? folder : folder + "/";
         sync.compare(); // as for one item
         String subject = DisplayName.shown(prefix, ContentSlice.MAX_NAME_LENGTH);
-        audit.during(actor, "content.retire", subject, () -> listing.removeAll(prefix, actor), ContentSlice::text);
+        audit.during(
+                actor, "content.retire", subject, () -> listing.removeAll(prefix, users, actor), ContentSlice::text);
     }
 
     @Override

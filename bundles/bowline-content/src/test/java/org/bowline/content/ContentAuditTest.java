@@ -5,8 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.tuple;
 import static org.awaitility.Awaitility.await;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.util.List;
@@ -20,8 +18,6 @@ import org.bowline.api.audit.AuditEvent;
 import org.bowline.api.content.CatalogItem;
 import org.bowline.api.content.Digest;
 import org.bowline.api.content.Uploads.Upload;
-import org.bowline.api.group.Commit;
-import org.bowline.api.group.Slice;
 import org.junit.jupiter.api.Test;
 
 /** What people and other hosts do to content stands in the audit log, each act once. */
@@ -71,10 +67,7 @@ class ContentAuditTest extends ContentSiteFixture {
     @Test
     void whatAClusterRunsIsNotRetired() throws Exception {
         CatalogItem item = a.upload("etcd.provider", Site.random(20, 3));
-        Slice<JsonNode> clusters = a.group.slice("cluster", JsonNode.class);
-        JsonNode cluster =
-                new ObjectMapper().readTree("{\"name\":\"edge\",\"provider\":{\"content\":\"" + item.digest() + "\"}}");
-        a.group.commit(Commit.of(Site.ADMIN, clusters.put("current", cluster)));
+        a.need(item.digest());
 
         refused(() -> a.catalog.retire(item.digest(), Optional.empty(), Site.ADMIN));
 
@@ -86,7 +79,7 @@ class ContentAuditTest extends ContentSiteFixture {
                         "content.retire",
                         item.digest().value(),
                         "content-in-use",
-                        "edge runs etcd.provider"));
+                        "etcd.provider is needed by cluster edge"));
     }
 
     private static Tuple line(String act, String subject, String cause) {

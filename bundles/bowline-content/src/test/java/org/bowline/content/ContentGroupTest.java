@@ -5,13 +5,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.tuple;
 import static org.awaitility.Awaitility.await;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -23,14 +20,11 @@ import org.bowline.api.Subscription;
 import org.bowline.api.content.CatalogItem;
 import org.bowline.api.content.HostContentStatus;
 import org.bowline.api.group.Commit;
-import org.bowline.api.group.Slice;
 import org.bowline.api.peers.ProtocolHandler;
 import org.bowline.api.transport.Channel;
 import org.bowline.content.catalog.ContentSlice;
 import org.bowline.content.wire.ContentServer;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 /** Whole content modules of several hosts over a network in memory. */
 class ContentGroupTest extends ContentSiteFixture {
@@ -259,23 +253,6 @@ class ContentGroupTest extends ContentSiteFixture {
         }
         refused(Refusal.CONTENT_UNKNOWN, () -> a.retire(gone));
         refused(Refusal.CONTENT_NOT_HERE, () -> b.store.open(gone.digest(), 0));
-    }
-
-    /** As the modules of clusters and of updates write it. */
-    @ParameterizedTest
-    @CsvSource({"cluster, current, provider", "releases, wanted, release"})
-    void whatTheGroupNeedsIsNotRetired(String slice, String key, String field) throws Exception {
-        CatalogItem item = a.upload("needed", Site.random(MIB, 15));
-        Slice<JsonNode> other = a.group.slice(slice, JsonNode.class);
-        JsonNode needs = new ObjectMapper()
-                .valueToTree(Map.of(field, Map.of("content", item.digest().value())));
-        a.group.commit(Commit.of(Site.ADMIN, other.put(key, needs)));
-
-        refused(Refusal.CONTENT_IN_USE, () -> a.retire(item));
-
-        assertThat(a.bytes(item.digest())).hasSize(MIB);
-        a.group.commit(Commit.of(Site.ADMIN, other.remove(key)));
-        a.retire(item);
     }
 
     @Test

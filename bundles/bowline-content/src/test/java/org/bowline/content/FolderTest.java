@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.tuple;
 import static org.awaitility.Awaitility.await;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -22,10 +21,8 @@ import org.bowline.api.content.CatalogItem;
 import org.bowline.api.content.HostContentStatus;
 import org.bowline.api.content.Kind;
 import org.bowline.api.content.Uploads;
-import org.bowline.api.group.Commit;
 import org.bowline.api.group.Entry;
 import org.bowline.base.archive.TarHeader;
-import org.bowline.content.store.ContentJson;
 import org.junit.jupiter.api.Test;
 
 /** Many files in one upload. */
@@ -239,12 +236,9 @@ class FolderTest extends ContentSiteFixture {
         b.follow(a);
         unpack(a, new Tar().files(1500, i -> Site.random(10, i)).end());
         CatalogItem used = List.copyOf(a.listing.all().values()).get(1499).value(); // not in the first commit
-        JsonNode cluster = ContentJson.MAPPER.valueToTree(Map.of(
-                "name", "site", "provider", Map.of("content", used.digest().value())));
-        a.group.commit(
-                Commit.of(Site.ADMIN, a.group.slice("cluster", JsonNode.class).put("current", cluster)));
+        a.need(used.digest());
 
-        assertStays(a, "maps", Refusal.CONTENT_IN_USE, "site runs " + used.name());
+        assertStays(a, "maps", Refusal.CONTENT_IN_USE, used.name());
         assertStays(b, "maps", Refusal.USE_THE_LEADER, "");
     }
 

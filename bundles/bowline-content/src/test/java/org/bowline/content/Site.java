@@ -17,6 +17,7 @@ import java.util.Random;
 import java.util.stream.Stream;
 import org.bowline.api.Actor;
 import org.bowline.api.content.CatalogItem;
+import org.bowline.api.content.ContentUser;
 import org.bowline.api.content.Digest;
 import org.bowline.api.content.HostContentStatus;
 import org.bowline.api.content.Uploads.Upload;
@@ -32,6 +33,7 @@ import org.bowline.api.transport.Channel;
 import org.bowline.api.transport.ForwardingChannel;
 import org.bowline.base.file.AtomicFiles;
 import org.bowline.content.catalog.ContentSlice;
+import org.bowline.content.catalog.ContentUsers;
 import org.bowline.content.chunk.Chunk;
 import org.bowline.content.chunk.ChunkList;
 import org.bowline.content.chunk.Digests;
@@ -122,6 +124,7 @@ final class Site implements AutoCloseable {
         final MemoryGroup group;
         final MemoryPresence presence;
         final MemoryAudit audit = new MemoryAudit(identity.id());
+        final ContentUsers users = new ContentUsers();
         final Member member;
         private final long quota;
         volatile Duration connectTime = Duration.ZERO; // of the channels that it opens
@@ -142,6 +145,11 @@ final class Site implements AutoCloseable {
             presence = new MemoryPresence(board, identity.id(), "boot-" + name);
             listing = new ContentSlice(group);
             start();
+        }
+
+        /** Declares that the cluster {@code edge} needs this content or image, and nothing else. */
+        void need(Digest digest) {
+            users.addUser(() -> new ContentUser.Needs(Map.of(digest, "cluster edge"), List.of()));
         }
 
         /** Puts another handler before the content's. */
@@ -206,7 +214,7 @@ final class Site implements AutoCloseable {
             uploads = new DiskUploads(store, listing, group, audit);
             sync = new ContentSync(
                     store, listing, group, new DistantPeers(), presence, audit, TransferRateLimit.unlimited());
-            catalog = new GroupCatalog(group, listing, sync, audit);
+            catalog = new GroupCatalog(group, listing, sync, users, audit);
             peers.host(new ContentServer(store));
             sync.start();
         }

@@ -15,6 +15,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.UnaryOperator;
 import org.bowline.api.Actor;
 import org.bowline.api.Refusal;
+import org.bowline.api.content.Digest;
 import org.bowline.api.group.Commit;
 import org.bowline.api.group.Group;
 import org.bowline.api.update.HostRollout;
@@ -25,6 +26,7 @@ import org.bowline.update.leader.RolloutControl;
 import org.bowline.update.leader.RolloutReconciler;
 import org.bowline.update.plan.RolloutTiming;
 import org.bowline.update.release.ReleaseBuilder;
+import org.bowline.update.state.ReleaseContent;
 import org.bowline.update.state.ReleaseSlice;
 import org.bowline.update.state.Rollout;
 import org.bowline.update.state.WantedReleases;
@@ -143,6 +145,20 @@ class OvertakenOrdersTest {
 
         assertThat(leader.view().frozen()).isPresent();
         assertThat(leader.lane(leader).state()).isEqualTo(HostRollout.State.WAITING);
+    }
+
+    @Test
+    void aReleaseIsNeededDuringAndAfterItsRollout() throws IOException {
+        ReleaseContent content = new ReleaseContent(leader.group);
+        Digest release =
+                new ReleaseSlice(leader.group).snapshot().run().orElseThrow().release();
+        assertThat(content.needs().users()).containsOnlyKeys(release);
+
+        lead(run -> run.to(State.ENDED, "Rolled back"));
+        assertThat(content.needs().users()).isEmpty();
+
+        rolloutEnds();
+        assertThat(content.needs().users()).containsOnlyKeys(release);
     }
 
     private void hostEnds() throws IOException {

@@ -241,7 +241,8 @@ class ContainersNetnsIT {
         assertThat(run(5, "cluster:upgrade hello-2.tar -y")).contains("is not for the driver containers");
         assertThat(run(9, "cluster:upgrade bad.yaml" + WAIT))
                 .contains("hello/web ended with exit code 3: out of order");
-        assertThat(run(5, "content:remove one.yaml -y")).contains("until its upgrade has ended");
+        assertThat(run(5, "content:remove one.yaml -y")).contains("cluster site");
+        assertThat(run(5, "content:remove hello-1.tar -y")).contains("example.org/hello:1", "cluster site");
         run(0, "cluster:rollback" + WAIT);
 
         assertThat(page(alpha)).endsWith("version 1 on alpha</p>\n");

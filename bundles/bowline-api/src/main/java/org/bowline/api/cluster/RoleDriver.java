@@ -43,7 +43,8 @@ public interface RoleDriver {
 
     /**
      * The digests for which the image names in that content stand now; names without an image are left out. They become
-     * part of the cluster's version, so a later upload under the same tag changes nothing until an upgrade.
+     * part of the cluster's version, so a later upload under the same tag changes nothing until an upgrade. The
+     * archives with these images cannot be removed while the cluster needs that version.
      *
      * @since 2.0
      */

@@ -3,6 +3,7 @@ package org.bowline.cluster.plan;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -169,10 +170,18 @@ public final class ClusterChangePlanner {
             RoleDriver found = queries.drivers().get(driver);
             title = found.inspect(content);
             images = content.isPresent() ? found.images(content.get()) : images;
+            requireArchives(images.values());
         } catch (RefusedException e) {
             addMissing("", Optional.of(e.reason()));
         }
         return new Provider(driver, content.orElse(null), title, images);
+    }
+
+    /** Makes the change fail if another leader removes an archive with one of these images at the same time. */
+    private void requireArchives(Collection<Digest> images) {
+        catalog.items().stream()
+                .filter(item -> item.images().stream().anyMatch(image -> images.contains(image.digest())))
+                .forEach(item -> listed.apply(item.digest()).ifPresent(preconditions::add));
     }
 
     /** Asks these nodes whether they could run the cluster's version, if they can be asked; notes what they miss. */

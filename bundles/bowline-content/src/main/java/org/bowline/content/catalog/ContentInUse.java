@@ -1,71 +1,74 @@
 package org.bowline.content.catalog;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
-import java.util.Optional;
+import java.util.Map;
+import java.util.function.Predicate;
 import org.bowline.api.Refusal;
 import org.bowline.api.RefusedException;
 import org.bowline.api.content.CatalogItem;
+import org.bowline.api.content.ContentUser.Needs;
+import org.bowline.api.content.Digest;
+import org.bowline.api.content.Image;
 import org.bowline.api.group.Entry;
 import org.bowline.api.group.Precondition;
 import org.bowline.api.group.Slice;
 
-/**
- * The content that other modules need, as of one moment: the group's cluster runs some, and every host needs the wanted
- * releases, also a host that is linked tomorrow. Their slices are read as plain JSON, so that this module works with
- * any release of the modules that write them.
- */
+/** Decides whether content can be removed, given what the modules need. */
 final class ContentInUse {
-    private final Slice<JsonNode> clusters;
-    private final Slice<JsonNode> releases;
-    private final Optional<Entry<JsonNode>> cluster;
-    private final Optional<Entry<JsonNode>> wanted;
-    private final Optional<Entry<JsonNode>> rollout;
+    private ContentInUse() {}
 
-    ContentInUse(Slice<JsonNode> clusters, Slice<JsonNode> releases) {
-        this.clusters = clusters;
-        this.releases = releases;
-        cluster = clusters.get("current");
-        wanted = releases.get("wanted");
-        rollout = releases.get("rollout");
-    }
-
-    /** Refuses with {@code CONTENT_IN_USE} if that item is needed. */
-    void requireUnused(CatalogItem item) throws RefusedException {
-        if (names(cluster.map(entry -> entry.value().path("provider")), item)) {
-            throw inUse(cluster.orElseThrow().value().path("name").asText() + " runs " + item.name());
+    /**
+     * Checks a removal, and returns the preconditions under which the result holds.
+     *
+     * @param removed selects the items that lose their last name
+     * @throws RefusedException {@code CONTENT_IN_USE}
+     */
+    static List<Precondition> requireUnused(
+            Slice<CatalogItem> catalog, Predicate<CatalogItem> removed, List<Needs> needs) throws RefusedException {
+        Map<Digest, String> users = new HashMap<>();
+        List<Precondition> preconditions = new ArrayList<>();
+        for (Needs module : needs) {
+            users.putAll(module.users());
+            preconditions.addAll(module.unchanged());
         }
-        Optional<JsonNode> upgrade = cluster.map(entry -> entry.value().path("upgrade"));
-        if (names(upgrade.filter(progress -> !progress.path("steps").isEmpty()), item)) {
-            throw inUse(cluster.orElseThrow().value().path("name").asText() + " needs " + item.name()
-                    + " until its upgrade has ended");
+        List<CatalogItem> items = catalog.all().values().stream()
+                .map(Entry::value)
+                .filter(removed)
+                .toList();
+        for (CatalogItem item : items) {
+            if (users.containsKey(item.digest())) {
+                throw inUse(item.name(), users.get(item.digest()));
+            }
+            for (Image image : item.images()) {
+                if (users.containsKey(image.digest())) {
+                    Entry<CatalogItem> substitute = catalog.all().values().stream()
+                            .filter(other -> !removed.test(other.value()) && provides(other.value(), image))
+                            .findFirst()
+                            .orElseThrow(() -> inUse(describe(image, item), users.get(image.digest())));
+                    preconditions.add(
+                            catalog.unchanged(substitute.value().digest().value(), substitute));
+                }
+            }
         }
-        if (names(wanted.map(Entry::value), item)) {
-            throw inUse("The hosts of this group run " + item.name() + ", and one that is linked later will");
-        }
-        if (names(rollout.map(Entry::value).filter(ContentInUse::isUnderWay), item)) {
-            throw inUse(rollout.orElseThrow().value().path("title").asText() + " is rolled out from " + item.name());
-        }
+        return preconditions.stream().distinct().toList();
     }
 
-    /** These hold as long as no other content is needed. */
-    List<Precondition> unchanged() {
-        return List.of(
-                ContentSlice.unchanged(clusters, "current", cluster),
-                ContentSlice.unchanged(releases, "wanted", wanted),
-                ContentSlice.unchanged(releases, "rollout", rollout));
+    /** An archive may have the same digest under another name, or without the layers of some platforms. */
+    private static boolean provides(CatalogItem archive, Image image) {
+        return archive.images().stream()
+                .anyMatch(other -> other.digest().equals(image.digest())
+                        && other.names().containsAll(image.names())
+                        && other.platforms().containsAll(image.platforms()));
     }
 
-    private static boolean isUnderWay(JsonNode rollout) {
-        return !List.of("done", "ended").contains(rollout.path("state").asText());
+    private static String describe(Image image, CatalogItem archive) {
+        String name = image.names().stream().findFirst().orElse(image.digest().value());
+        return "The image " + name + " in " + archive.name();
     }
 
-    private static boolean names(Optional<JsonNode> value, CatalogItem item) {
-        return value.filter(json -> json.toString().contains('"' + item.digest().value() + '"'))
-                .isPresent();
-    }
-
-    private static RefusedException inUse(String detail) {
-        return new RefusedException(Refusal.CONTENT_IN_USE, detail);
+    private static RefusedException inUse(String what, String user) {
+        return new RefusedException(Refusal.CONTENT_IN_USE, what + " is needed by " + user);
     }
 }

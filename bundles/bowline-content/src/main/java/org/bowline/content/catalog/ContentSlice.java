@@ -1,6 +1,5 @@
 package org.bowline.content.catalog;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -56,8 +55,6 @@ public final class ContentSlice {
 
     private final Group group;
     private final Slice<CatalogItem> slice;
-    private final Slice<JsonNode> clusters;
-    private final Slice<JsonNode> releases;
     private volatile Index index = new Index(Map.of(), Map.of(), List.of());
     private Map<Digest, Entry<CatalogItem>> checked = Map.of(); // by settleRevisions; guarded by this
 
@@ -69,8 +66,6 @@ public final class ContentSlice {
     public ContentSlice(@Reference Group group) {
         this.group = group;
         this.slice = group.slice(SLICE, CatalogItem.class);
-        this.clusters = group.slice("cluster", JsonNode.class);
-        this.releases = group.slice("releases", JsonNode.class);
     }
 
     /**
@@ -258,7 +253,7 @@ public final class ContentSlice {
         return named.values().stream().limit(MAX_NAMES).toList();
     }
 
-    static <T> Precondition unchanged(Slice<T> slice, String key, Optional<Entry<T>> entry) {
+    private static <T> Precondition unchanged(Slice<T> slice, String key, Optional<Entry<T>> entry) {
         return entry.map(there -> slice.unchanged(key, there)).orElseGet(() -> slice.absent(key));
     }
 
@@ -270,7 +265,8 @@ public final class ContentSlice {
      * @throws RefusedException {@code CONTENT_UNKNOWN}, {@code CONTENT_HAS_NAMES}, {@code CONTENT_IN_USE}, or as
      *     {@link GroupView#cannotChange}
      */
-    public CatalogItem remove(Digest digest, Optional<String> name, Actor actor) throws IOException {
+    public CatalogItem remove(Digest digest, Optional<String> name, ContentUsers users, Actor actor)
+            throws IOException {
         RefusedException.throwIf(group.view().cannotChange(Instant.now()));
         String key = digest.value();
         return commit(actor, (changes, preconditions) -> {
@@ -280,9 +276,8 @@ public final class ContentSlice {
             rest.remove(removed);
             preconditions.add(slice.unchanged(key, entry));
             if (rest.isEmpty()) {
-                ContentInUse use = new ContentInUse(clusters, releases);
-                use.requireUnused(removed);
-                preconditions.addAll(use.unchanged());
+                preconditions.addAll(
+                        ContentInUse.requireUnused(slice, item -> item.digest().equals(digest), users.needs()));
             }
             changes.add(leaving(key, rest));
             return removed;
@@ -301,12 +296,12 @@ public final class ContentSlice {
      * @return what was removed, once for each name
      * @throws RefusedException {@code CONTENT_UNKNOWN}, {@code CONTENT_IN_USE}, or as {@link GroupView#cannotChange}
      */
-    public synchronized List<CatalogItem> removeAll(String prefix, Actor actor) throws IOException {
+    public synchronized List<CatalogItem> removeAll(String prefix, ContentUsers users, Actor actor) throws IOException {
         RefusedException.throwIf(group.view().cannotChange(Instant.now()));
         List<CatalogItem> removed = new ArrayList<>();
         List<CatalogItem> part;
         do {
-            part = commit(actor, (changes, preconditions) -> removeFirst(prefix, changes, preconditions));
+            part = commit(actor, (changes, preconditions) -> removeFirst(prefix, users, changes, preconditions));
         } while (removed.addAll(part));
         if (removed.isEmpty()) {
             throw unknown("in " + DisplayName.shown(prefix, MAX_NAME_LENGTH));
@@ -316,18 +311,16 @@ public final class ContentSlice {
     }
 
     /** Checks all items with that prefix, and removes as many as fit into one commit. */
-    private List<CatalogItem> removeFirst(String prefix, List<Change> changes, List<Precondition> preconditions)
+    private List<CatalogItem> removeFirst(
+            String prefix, ContentUsers users, List<Change> changes, List<Precondition> preconditions)
             throws RefusedException {
-        ContentInUse use = new ContentInUse(clusters, releases);
-        preconditions.addAll(use.unchanged());
+        preconditions.addAll(ContentInUse.requireUnused(
+                slice, item -> item.named().stream().allMatch(one -> one.name().startsWith(prefix)), users.needs()));
         List<CatalogItem> removed = new ArrayList<>();
         int bytes = 0;
         for (Entry<CatalogItem> entry : all().values()) {
             Map<Boolean, List<CatalogItem>> inside = entry.value().named().stream()
                     .collect(Collectors.partitioningBy(item -> item.name().startsWith(prefix)));
-            if (inside.get(false).isEmpty()) {
-                use.requireUnused(entry.value());
-            }
             if (!inside.get(true).isEmpty()) {
                 String key = entry.value().digest().value();
                 Change change = leaving(key, inside.get(false));

@@ -21,6 +21,7 @@ import org.bowline.api.content.Digest;
 import org.bowline.api.content.Uploads.Announced;
 import org.bowline.api.group.Member;
 import org.bowline.content.catalog.ContentSlice;
+import org.bowline.content.catalog.ContentUsers;
 import org.bowline.content.chunk.Digests;
 import org.bowline.content.store.DiskContentStore;
 import org.bowline.testkit.MemoryAudit;
@@ -180,10 +181,12 @@ class PlainUploadsTest {
         assertThat(listing.get(first.digest()).orElseThrow().value().named())
                 .extracting(CatalogItem::name)
                 .containsExactly("one", "two");
-        refused(Refusal.CONTENT_HAS_NAMES, () -> listing.remove(first.digest(), Optional.empty(), ADMIN));
-        listing.remove(first.digest(), Optional.of("one"), ADMIN);
+        refused(
+                Refusal.CONTENT_HAS_NAMES,
+                () -> listing.remove(first.digest(), Optional.empty(), new ContentUsers(), ADMIN));
+        listing.remove(first.digest(), Optional.of("one"), new ContentUsers(), ADMIN);
         assertThat(listing.get(first.digest()).orElseThrow().value()).isEqualTo(second);
-        listing.remove(first.digest(), Optional.empty(), ADMIN);
+        listing.remove(first.digest(), Optional.empty(), new ContentUsers(), ADMIN);
         assertThat(listing.all()).isEmpty();
     }
 }

@@ -112,9 +112,7 @@ public final class ContainerDriver implements RoleDriver {
         Map<String, Digest> digests = new HashMap<>();
         for (Pod.Container container : KubernetesManifest.read(yaml(Optional.of(content)), "", "", Map.of())
                 .containers()) {
-            if (!container.image().contains("@")) {
-                images.find(container.image()).ifPresent(image -> digests.put(container.image(), image.digest()));
-            }
+            images.find(container.image()).ifPresent(image -> digests.put(container.image(), image.digest()));
         }
         return digests;
     }

@@ -5,6 +5,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -13,6 +14,7 @@ import org.bowline.api.Refusal;
 import org.bowline.api.RefusedException;
 import org.bowline.api.cluster.Assignment;
 import org.bowline.api.cluster.LogPage;
+import org.bowline.api.cluster.NodeRole;
 import org.bowline.api.cluster.Placement;
 import org.bowline.api.cluster.Preflight;
 import org.bowline.api.cluster.RoleDriver;
@@ -107,6 +109,20 @@ public final class ProcessDriver implements RoleDriver {
     @Override
     public String inspect(Optional<Digest> content) throws IOException {
         return providers.read(required(content)).title();
+    }
+
+    @Override
+    public Map<String, Digest> images(Digest content) throws IOException {
+        Provider provider = providers.read(content);
+        Map<String, Digest> digests = new HashMap<>();
+        for (Images store : images) {
+            for (NodeRole role : NodeRole.values()) {
+                for (String name : provider.needs(role).images()) {
+                    store.find(name).ifPresent(image -> digests.put(name, image.digest()));
+                }
+            }
+        }
+        return digests;
     }
 
     private static Digest required(Optional<Digest> content) throws RefusedException {

@@ -38,7 +38,7 @@ final class ContainerReader {
     ContainerReader(PodReader pod, Set<String> volumes, ManifestField podSecurity) {
         this.sources = pod.sources();
         this.fields = pod.fields();
-        this.images = name -> pod.images().containsKey(name)
+        this.images = name -> pod.images().containsKey(name) && !name.contains("@")
                 ? name + "@" + pod.images().get(name).value()
                 : name;
         this.volumes = volumes;

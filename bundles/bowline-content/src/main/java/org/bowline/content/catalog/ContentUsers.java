@@ -1,0 +1,34 @@
+package org.bowline.content.catalog;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.bowline.api.content.ContentUser;
+import org.bowline.api.content.ContentUser.Needs;
+import org.osgi.service.component.annotations.Component;
+import org.osgi.service.component.annotations.Reference;
+import org.osgi.service.component.annotations.ReferenceCardinality;
+import org.osgi.service.component.annotations.ReferencePolicy;
+
+/** The whiteboard of {@link ContentUser} services. Thread-safe. */
+@Component(immediate = true, service = ContentUsers.class)
+public final class ContentUsers {
+    /** By class name, which stays the same when a module is updated. */
+    private final Map<String, ContentUser> users = new HashMap<>();
+
+    @Reference(cardinality = ReferenceCardinality.MULTIPLE, policy = ReferencePolicy.DYNAMIC)
+    public synchronized void addUser(ContentUser user) {
+        users.put(user.getClass().getName(), user);
+    }
+
+    /** Keeps the last answer, because a cluster continues to run while its module is being replaced. */
+    public synchronized void removeUser(ContentUser user) {
+        Needs last = user.needs();
+        users.replace(user.getClass().getName(), user, () -> last);
+    }
+
+    /** Returns the needs of all modules. */
+    public synchronized List<Needs> needs() {
+        return users.values().stream().map(ContentUser::needs).toList();
+    }
+}

@@ -1,0 +1,40 @@
+package org.bowline.update.state;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.bowline.api.content.ContentUser;
+import org.bowline.api.content.Digest;
+import org.bowline.api.group.Group;
+import org.osgi.service.component.annotations.Activate;
+import org.osgi.service.component.annotations.Component;
+import org.osgi.service.component.annotations.Reference;
+
+/** Declares the releases that the group runs, which a host that is linked later needs too, and those of a rollout. */
+@Component
+public final class ReleaseContent implements ContentUser {
+    private final ReleaseSlice slice;
+
+    @Activate
+    public ReleaseContent(@Reference Group group) {
+        slice = new ReleaseSlice(group);
+    }
+
+    @Override
+    public Needs needs() {
+        ReleaseSlice.Snapshot now = slice.snapshot();
+        Map<Digest, String> users = new HashMap<>();
+        now.want().releases().forEach(release -> users.put(release, "the hosts of this group, which run it"));
+        now.run()
+                .filter(rollout -> !rollout.over())
+                .ifPresent(rollout -> Stream.concat(
+                                rollout.set().releases(), rollout.before().releases())
+                        .forEach(release -> users.putIfAbsent(release, "the rollout of " + rollout.title())));
+        return new Needs(
+                users,
+                List.of(
+                        ReleaseSlice.still(WantedReleases.KEY, now.wanted()),
+                        ReleaseSlice.still(Rollout.KEY, now.rollout())));
+    }
+}
