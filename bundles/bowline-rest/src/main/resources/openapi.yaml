@@ -719,7 +719,7 @@ paths:
         default: {$ref: '#/components/responses/Problem'}
   /sync/retry:
     post:
-      summary: Tries at once what waits for another attempt on this host.
+      summary: Retries failed transfers on this host immediately, and releases its quarantined content.
       operationId: retrySync
       x-bowline-role: operator
       responses:

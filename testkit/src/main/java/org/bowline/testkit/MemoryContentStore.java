@@ -1,6 +1,7 @@
 package org.bowline.testkit;
 
 import java.io.ByteArrayInputStream;
+import java.io.IOException;
 import java.io.InputStream;
 import java.util.Map;
 import java.util.Optional;
@@ -46,6 +47,11 @@ public final class MemoryContentStore implements ContentStore {
         }
         int from = (int) Math.min(offset, bytes.length);
         return new ByteArrayInputStream(bytes, from, bytes.length - from);
+    }
+
+    @Override
+    public <T> T parse(Digest content, Parser<T> parser) throws IOException {
+        return parser.parse();
     }
 
     @Override

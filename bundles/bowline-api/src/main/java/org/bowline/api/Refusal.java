@@ -127,6 +127,11 @@ public enum Refusal {
             5,
             "The group needs this content",
             "Remove the content after a newer version has replaced it, or delete what needs it first."),
+    CONTENT_QUARANTINED(
+            409,
+            5,
+            "The content is quarantined",
+            "Remove the content, or run content:sync --retry on that host to parse it again."),
     CONTENT_HAS_NAMES(
             409, 2, "This content has several names", "Say which one goes: ?name=NAME, or content:remove --name NAME."),
     CONTENT_TOO_MUCH(

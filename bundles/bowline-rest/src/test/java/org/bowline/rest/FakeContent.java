@@ -147,6 +147,11 @@ public final class FakeContent implements Catalog, ContentStore, Uploads {
     }
 
     @Override
+    public <T> T parse(Digest content, Parser<T> parser) throws IOException {
+        return parser.parse();
+    }
+
+    @Override
     public Space space() {
         return new Space(0, Long.MAX_VALUE, Long.MAX_VALUE);
     }

@@ -229,6 +229,8 @@ public final class GroupUpdates implements Updates, HealthCheck {
                     verifier.verify(digest);
                     news = true;
                 }
+            } catch (RefusedException e) { // the content's status shows why
+                LOG.debug("{} is not verified: {}", item.name(), e.detail());
             } catch (IOException e) {
                 LOG.warn("{} cannot be verified now; trying again", item.name(), e);
             }

@@ -1,6 +1,7 @@
 package org.bowline.update;
 
 import java.io.ByteArrayInputStream;
+import java.io.IOException;
 import java.io.InputStream;
 import java.time.Instant;
 import java.util.List;
@@ -89,6 +90,11 @@ final class MemoryContent implements ContentStore, Catalog {
             throw new RefusedException(Refusal.CONTENT_NOT_HERE, "No bytes of " + content);
         }
         return new ByteArrayInputStream(bytes, (int) offset, bytes.length - (int) offset);
+    }
+
+    @Override
+    public <T> T parse(Digest content, Parser<T> parser) throws IOException {
+        return parser.parse();
     }
 
     @Override

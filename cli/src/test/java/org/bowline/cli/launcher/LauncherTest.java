@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class LauncherTest extends LauncherFixture {
@@ -24,6 +25,19 @@ class LauncherTest extends LauncherFixture {
 
         assertThat(exitCode(launch())).isEqualTo(3);
         assertThat(lines("starts")).hasSize(1);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"3, quarantined", "134, quarantined", "137, parsing"})
+    void onlyACrashOfTheJvmQuarantinesTheContentThatItWasParsing(int code, String state) throws Exception {
+        Path store = folder.resolve("base/data/store");
+        write(store.resolve("parsing/digest"), "");
+        Files.createDirectories(store.resolve("quarantined"));
+        jvmDoes(Integer.toString(code));
+
+        assertThat(exitCode(launch())).isEqualTo(code);
+
+        assertThat(store.resolve(state).resolve("digest")).exists();
     }
 
     @Test

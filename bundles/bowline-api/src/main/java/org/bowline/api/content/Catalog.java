@@ -50,7 +50,7 @@ public interface Catalog {
     /** Hosts that have reported less free space than that many bytes, by name. */
     List<Shortage> shortages(long bytes);
 
-    /** Tries at once what waits for another attempt on this host. */
+    /** Retries failed transfers on this host immediately, and releases its quarantined content. */
     void retryNow();
 
     /** Calls back after something changed, at most 20 times a second; the callback must not block. */

@@ -108,7 +108,9 @@ public final class StoredImages implements Images {
         opened.keySet().retainAll(store.held());
         ImageArchive archive = opened.get(item.digest());
         if (archive == null) {
-            archive = ImageArchive.open(item.name(), item.size(), offset -> store.open(item.digest(), offset));
+            archive = store.parse(
+                    item.digest(),
+                    () -> ImageArchive.open(item.name(), item.size(), offset -> store.open(item.digest(), offset)));
             opened.put(item.digest(), archive);
         }
         return archive;

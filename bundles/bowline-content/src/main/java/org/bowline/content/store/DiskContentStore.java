@@ -72,6 +72,7 @@ public final class DiskContentStore implements ContentStore {
     private final GarbageCollector sweeper;
     private final ArrivingChunks arriving = new ArrivingChunks();
     private final UploadChunkIndex uploadIndex;
+    private final Quarantine quarantine;
     private final Set<ChunkBatch> batches = ConcurrentHashMap.newKeySet();
     private final AtomicBoolean sweepWanted = new AtomicBoolean();
     private final ExecutorService forcing =
@@ -100,6 +101,7 @@ public final class DiskContentStore implements ContentStore {
         layout.prepare();
         capacity = new StoreCapacity(root, quota);
         uploadIndex = new UploadChunkIndex(layout);
+        quarantine = new Quarantine(root);
         Optional<Long> noted = layout.takeUsage();
         chunks = new ChunkFiles(layout, capacity, gate, unforced);
         manifests = new ManifestFiles(layout, capacity, gate, new ParallelForce(forcing));
@@ -128,6 +130,7 @@ public final class DiskContentStore implements ContentStore {
                 threads.shutdownNow();
             }
         }
+        quarantine.close();
         if (capacity.isCounted()) {
             long used = capacity.end();
             if (sweeper.isDone()) { // else the next start counts again, and sweeps
@@ -156,6 +159,15 @@ public final class DiskContentStore implements ContentStore {
                     "offset " + offset + " of " + ref.item().size());
         }
         return read(ref.item().manifest(), offset);
+    }
+
+    @Override
+    public <T> T parse(Digest content, Parser<T> parser) throws IOException {
+        return quarantine.parse(content, parser);
+    }
+
+    public Quarantine quarantine() {
+        return quarantine;
     }
 
     /** Reads the content of a manifest that is here with all of its chunks. */

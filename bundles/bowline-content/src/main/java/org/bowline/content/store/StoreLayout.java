@@ -23,6 +23,7 @@ import org.bowline.base.file.AtomicFiles;
  *                     safe), tail-&lt;n&gt; (what follows their n bytes)
  * damaged/&lt;hex&gt;       a chunk or manifest whose bytes the disk has changed. While a manifest is
  *                     not here again, the sweeper spares the chunks that this one names
+ * parsing/, interrupted/, quarantined/   see {@link Quarantine}
  * usage                bytes taken, in decimal; only there while the store is not open
  * tmp/                 what is being written; emptied at start
  * </pre>

@@ -9,6 +9,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import org.bowline.api.ChangeListeners;
+import org.bowline.api.Refusal;
 import org.bowline.api.Subscription;
 import org.bowline.api.audit.Audit;
 import org.bowline.api.content.CatalogItem;
@@ -86,8 +87,8 @@ public final class ContentSync {
         prefetcher = new UploadPrefetcher(store, sources, threads);
         fetches = new FetchQueue(store, sources, prefetcher, threads, this::wake);
         store.uploadIndex().onChange(loop::wake);
-        reporter = new ContentReporter(
-                presence, fetches::status, () -> store.space().free(), System::nanoTime);
+        reporter =
+                new ContentReporter(presence, this::status, () -> store.space().free(), System::nanoTime);
     }
 
     /** Public so that tests can start whole hosts. */
@@ -185,8 +186,9 @@ public final class ContentSync {
         }
     }
 
-    /** Tries at once to fetch what waits for another attempt. */
+    /** See {@link org.bowline.api.content.Catalog#retryNow}. */
     public void retryNow() {
+        store.quarantine().release();
         fetches.retryNow();
         wake();
     }
@@ -208,6 +210,11 @@ public final class ContentSync {
 
     /** The state of a listed item on this host. */
     public HostContentStatus status(CatalogItem item) {
+        if (store.quarantine().contains(item.digest())) {
+            String reason = item.name() + " is quarantined, because parsing it crashed the agent";
+            return new HostContentStatus(
+                    HostContentStatus.State.NOT_SYNCED, 0, 0, "", 0, reason, Refusal.CONTENT_QUARANTINED.fix());
+        }
         return fetches.status(item);
     }
 }

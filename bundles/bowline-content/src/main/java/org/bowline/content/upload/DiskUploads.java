@@ -262,7 +262,7 @@ public final class DiskUploads implements Uploads {
             byte[] begin = upload.begin();
             Kind kind = FileTypeDetector.kind(begin);
             return FileTypeDetector.isCompressedImages(kind, begin)
-                    ? publication.publishDecompressed(upload, newDirectory())
+                    ? store.parse(bytes.digest(), () -> publication.publishDecompressed(upload, newDirectory()))
                     : publication.publish(upload, bytes, kind);
         } catch (RefusedException e) {
             if (e.refusal() == Refusal.IMAGE_INVALID) {

@@ -47,7 +47,7 @@ final class Publication {
      */
     CatalogItem publish(OpenUpload upload, OpenUpload.Whole whole, Kind kind) throws IOException {
         UploadDescription description = upload.description();
-        Identified file = identify(description.name(), kind, upload.offset(), upload::read);
+        Identified file = identify(whole.digest(), description.name(), kind, upload.offset(), upload::read);
         Function<Digest, CatalogItem> item = manifest -> item(whole.digest(), file, manifest, description.actor());
         Optional<CatalogItem> held = store.refs().get(whole.digest()).map(ContentReference::item);
         CatalogItem draft = held.isPresent() && isListed(whole.digest())
@@ -76,7 +76,11 @@ final class Publication {
                 Manifest head = file.manifest();
                 long start = offset;
                 Identified identified = identify(
-                        file.name(), file.kind(), head.size(), at -> store.read(directory.chunks(), start + at));
+                        head.content(),
+                        file.name(),
+                        file.kind(),
+                        head.size(),
+                        at -> store.read(directory.chunks(), start + at));
                 if (file.decompressed() && identified.images().isEmpty()) {
                     throw new RefusedException(
                             Refusal.IMAGE_INVALID,
@@ -184,9 +188,10 @@ final class Publication {
     private record Identified(String name, long size, Kind kind, List<Image> images) {}
 
     /** @throws RefusedException {@code IMAGE_INVALID} */
-    private static Identified identify(String name, Kind kind, long size, ImageArchive.Source bytes)
+    private Identified identify(Digest digest, String name, Kind kind, long size, ImageArchive.Source bytes)
             throws IOException {
-        List<Image> images = kind == Kind.IMAGE ? ImageArchive.verify(name, size, bytes) : List.of();
+        List<Image> images =
+                kind == Kind.IMAGE ? store.parse(digest, () -> ImageArchive.verify(name, size, bytes)) : List.of();
         if (images.isEmpty()) {
             return new Identified(name, size, kind == Kind.IMAGE ? Kind.FILE : kind, images);
         }

@@ -104,14 +104,14 @@ public final class ContainerDriver implements RoleDriver {
 
     @Override
     public String inspect(Optional<Digest> content) throws IOException {
-        return KubernetesManifest.read(yaml(content), "", "", Map.of()).title();
+        return read(content, "", "", Map.of()).title();
     }
 
     @Override
     public Map<String, Digest> images(Digest content) throws IOException {
         Map<String, Digest> digests = new HashMap<>();
-        for (Pod.Container container : KubernetesManifest.read(yaml(Optional.of(content)), "", "", Map.of())
-                .containers()) {
+        for (Pod.Container container :
+                read(Optional.of(content), "", "", Map.of()).containers()) {
             images.find(container.image()).ifPresent(image -> digests.put(container.image(), image.digest()));
         }
         return digests;
@@ -123,17 +123,20 @@ public final class ContainerDriver implements RoleDriver {
         return false;
     }
 
-    private byte[] yaml(Optional<Digest> content) throws IOException {
+    /** One at a time, so that concurrent plans share one memory budget. */
+    private synchronized KubernetesManifest read(
+            Optional<Digest> content, String node, String address, Map<String, Digest> digests) throws IOException {
         Digest digest = content.orElseThrow(
                 () -> new RefusedException(Refusal.PROVIDER_UNKNOWN, "Containers need a Kubernetes manifest"));
         try (InputStream in = store.open(digest, 0)) {
-            return in.readNBytes(KubernetesManifest.MAX_SIZE + 1);
+            byte[] yaml = in.readNBytes(KubernetesManifest.MAX_SIZE + 1);
+            return store.parse(digest, () -> KubernetesManifest.read(yaml, node, address, digests));
         }
     }
 
     private KubernetesManifest manifest(Optional<Digest> content, Map<String, Digest> digests, Assignment.Peer self)
             throws IOException {
-        return KubernetesManifest.read(yaml(content), self.name(), self.address(), digests);
+        return read(content, self.name(), self.address(), digests);
     }
 
     @Override

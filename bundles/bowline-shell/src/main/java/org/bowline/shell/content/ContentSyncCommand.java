@@ -31,7 +31,7 @@ public final class ContentSyncCommand extends ListingCommand {
     @Completion(Completers.Content.class)
     List<String> words = List.of();
 
-    @Option(name = "--retry", description = "Tries at once what waits here for another attempt.")
+    @Option(name = "--retry", description = "Retries failed transfers and quarantined content on this host.")
     boolean retry;
 
     @Option(name = "--wait", description = "Seconds to wait until every host holds it; then exit code 8.")

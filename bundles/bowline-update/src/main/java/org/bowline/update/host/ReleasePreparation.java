@@ -187,7 +187,7 @@ final class ReleasePreparation {
         if (ready.isPresent() || content.size(digest).isEmpty()) {
             return ready;
         }
-        return Optional.of(releases.stage(digest, publishers, withHome));
+        return Optional.of(content.parse(digest, () -> releases.stage(digest, publishers, withHome)));
     }
 
     private void requireSigned(ExtraFeature part, ReleaseManifest manifest) throws RefusedException {

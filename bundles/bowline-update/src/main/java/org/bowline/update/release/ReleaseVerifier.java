@@ -112,7 +112,7 @@ public final class ReleaseVerifier {
         VerifiedRelease made;
         try (StagingFolder.Folder files = staging.folder();
                 InputStream in = store.open(digest, 0)) {
-            made = verify(digest, in, with, files.path());
+            made = store.parse(digest, () -> verify(digest, in, with, files.path()));
         }
         synchronized (this) {
             if (with.fingerprint().equals(keys)) {

@@ -1,6 +1,7 @@
 package org.bowline.update.release;
 
 import java.io.ByteArrayInputStream;
+import java.io.IOException;
 import java.io.InputStream;
 import java.util.Map;
 import java.util.Optional;
@@ -28,6 +29,11 @@ record StoredBytes(Map<Digest, byte[]> contents) implements ContentStore {
             throw new RefusedException(Refusal.CONTENT_NOT_HERE, "not here");
         }
         return new ByteArrayInputStream(contents.get(content));
+    }
+
+    @Override
+    public <T> T parse(Digest content, Parser<T> parser) throws IOException {
+        return parser.parse();
     }
 
     @Override

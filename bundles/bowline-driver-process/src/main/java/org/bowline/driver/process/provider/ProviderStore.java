@@ -61,12 +61,7 @@ public final class ProviderStore {
      */
     public Provider read(Digest content) throws IOException {
         try (InputStream in = new StoreInputStream(store, content)) {
-            TarReader archive = archive(in);
-            Provider provider = ProviderYaml.parse(manifest(archive));
-            while (archive.next().isPresent()) {
-                archive.skip();
-            }
-            return provider;
+            return store.parse(content, () -> read(in));
         } catch (IOException e) {
             if (e instanceof RefusedException || store.size(content).isPresent()) {
                 throw e;
@@ -75,16 +70,30 @@ public final class ProviderStore {
         }
     }
 
+    /** Reads a provider's archive to its end; the caller closes the stream. */
+    static Provider read(InputStream in) throws IOException {
+        TarReader archive = archive(in);
+        Provider provider = ProviderYaml.parse(manifest(archive));
+        while (archive.next().isPresent()) {
+            archive.skip();
+        }
+        return provider;
+    }
+
+    private Provider parse(Digest content, byte[] yaml) throws IOException {
+        return store.parse(content, () -> ProviderYaml.parse(yaml));
+    }
+
     /** Reads only the provider.yaml; empty if the provider is neither unpacked nor in the store. */
     public Optional<Provider> find(Digest content) throws IOException {
         if (store.size(content).isEmpty()) {
             Path unpacked = folder.resolve(content.hex()).resolve(MANIFEST);
             return Files.exists(unpacked)
-                    ? Optional.of(ProviderYaml.parse(Files.readAllBytes(unpacked)))
+                    ? Optional.of(parse(content, Files.readAllBytes(unpacked)))
                     : Optional.empty();
         }
         try (InputStream in = new StoreInputStream(store, content)) {
-            return Optional.of(ProviderYaml.parse(manifest(archive(in))));
+            return Optional.of(parse(content, manifest(archive(in))));
         }
     }
 
@@ -97,7 +106,7 @@ public final class ProviderStore {
                 unpack(content, files);
             }
             byte[] manifest = Files.readAllBytes(files.resolve(MANIFEST));
-            last = Optional.of(new Unpacked(content, ProviderYaml.parse(manifest), files));
+            last = Optional.of(new Unpacked(content, parse(content, manifest), files));
         }
         return last.get();
     }

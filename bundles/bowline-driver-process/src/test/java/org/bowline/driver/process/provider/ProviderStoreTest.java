@@ -194,6 +194,11 @@ class ProviderStoreTest {
         }
 
         @Override
+        public <T> T parse(Digest content, Parser<T> parser) throws IOException {
+            return parser.parse();
+        }
+
+        @Override
         public Space space() {
             return new Space(0, 0, 0);
         }
