@@ -4,12 +4,12 @@ import java.io.IOException;
 import java.io.InputStream;
 
 /** The next so many bytes of a stream; closing closes that stream. */
-final class LimitedInput extends InputStream {
+public final class LimitedInput extends InputStream {
 
     private final InputStream in;
     private long left;
 
-    LimitedInput(InputStream in, long length) {
+    public LimitedInput(InputStream in, long length) {
         this.in = in;
         this.left = length;
     }

@@ -2,6 +2,7 @@ package org.bowline.content.upload;
 
 import java.io.IOException;
 import java.io.InputStream;
+import java.net.HttpURLConnection;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -26,6 +27,7 @@ import org.bowline.api.audit.AuditEvent;
 import org.bowline.api.content.CatalogItem;
 import org.bowline.api.content.Digest;
 import org.bowline.api.content.Kind;
+import org.bowline.api.content.UploadValidator;
 import org.bowline.api.content.Uploads;
 import org.bowline.api.group.Group;
 import org.bowline.base.thread.NamedThreads;
@@ -36,6 +38,7 @@ import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Deactivate;
 import org.osgi.service.component.annotations.Reference;
+import org.osgi.service.component.annotations.ReferencePolicy;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -55,6 +58,9 @@ public final class DiskUploads implements Uploads {
     private static final Duration SLOT_TIMEOUT = Duration.ofSeconds(10);
     private static final Duration STALE = Duration.ofDays(7);
     private static final String ADD = "content.add"; // in the audit log
+
+    @Reference(policy = ReferencePolicy.DYNAMIC)
+    volatile List<UploadValidator> validators = List.of();
 
     private final DiskContentStore store;
     private final Group group;
@@ -84,7 +90,7 @@ public final class DiskUploads implements Uploads {
             throws IOException {
         this.store = store;
         this.group = group;
-        this.publication = new Publication(store, listing, group);
+        this.publication = new Publication(store, listing, group, () -> validators);
         this.audit = audit;
         this.nanoTime = nanoTime;
         this.plain = new PlainUploads(open.values(), this::drop);
@@ -265,7 +271,7 @@ public final class DiskUploads implements Uploads {
                     ? store.parse(bytes.digest(), () -> publication.publishDecompressed(upload, newDirectory()))
                     : publication.publish(upload, bytes, kind);
         } catch (RefusedException e) {
-            if (e.refusal() == Refusal.IMAGE_INVALID) {
+            if (e.refusal().status() == HttpURLConnection.HTTP_BAD_REQUEST) { // the same bytes would fail again
                 drop(upload);
             }
             throw e;

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bowline.api.Actor;
@@ -19,11 +20,13 @@ import org.bowline.api.content.CatalogItem;
 import org.bowline.api.content.Digest;
 import org.bowline.api.content.Image;
 import org.bowline.api.content.Kind;
+import org.bowline.api.content.UploadValidator;
 import org.bowline.api.group.Group;
 import org.bowline.content.catalog.ContentSlice;
 import org.bowline.content.chunk.ChunkList;
 import org.bowline.content.chunk.Manifest;
 import org.bowline.content.image.ImageArchive;
+import org.bowline.content.image.LimitedInput;
 import org.bowline.content.store.ContentReference;
 import org.bowline.content.store.DiskContentStore;
 import org.bowline.content.store.ManifestFiles;
@@ -33,11 +36,13 @@ final class Publication {
     private final DiskContentStore store;
     private final ContentSlice listing;
     private final Group group;
+    private final Supplier<List<UploadValidator>> validators;
 
-    Publication(DiskContentStore store, ContentSlice listing, Group group) {
+    Publication(DiskContentStore store, ContentSlice listing, Group group, Supplier<List<UploadValidator>> validators) {
         this.store = store;
         this.listing = listing;
         this.group = group;
+        this.validators = validators;
     }
 
     /**
@@ -187,9 +192,10 @@ final class Publication {
     /** A file, and what is inside. */
     private record Identified(String name, long size, Kind kind, List<Image> images) {}
 
-    /** @throws RefusedException {@code IMAGE_INVALID} */
+    /** @throws RefusedException {@code IMAGE_INVALID}, or as {@link UploadValidator#validate} */
     private Identified identify(Digest digest, String name, Kind kind, long size, ImageArchive.Source bytes)
             throws IOException {
+        validate(digest, name, kind, size, bytes);
         List<Image> images =
                 kind == Kind.IMAGE ? store.parse(digest, () -> ImageArchive.verify(name, size, bytes)) : List.of();
         if (images.isEmpty()) {
@@ -197,6 +203,22 @@ final class Publication {
         }
         boolean runs = images.stream().anyMatch(image -> !image.platforms().isEmpty());
         return new Identified(name, size, runs ? Kind.IMAGE : Kind.ARTIFACT, images);
+    }
+
+    private void validate(Digest digest, String name, Kind kind, long size, ImageArchive.Source bytes)
+            throws IOException {
+        for (UploadValidator validator : validators.get()) {
+            if (validator.kind() == kind) {
+                try (InputStream in = new LimitedInput(bytes.open(0), size)) {
+                    store.parse(digest, () -> {
+                        validator.validate(in);
+                        return kind;
+                    });
+                } catch (RefusedException e) {
+                    throw new RefusedException(e.refusal(), name + ": " + e.detail(), e);
+                }
+            }
+        }
     }
 
     /** An archive of images takes over its tags, also if it was uploaded before. */
