@@ -35,6 +35,8 @@
     <!-- Makes every jar reproducible; raised with each release. -->
     <project.build.outputTimestamp>2026-11-24T00:00:00Z</project.build.outputTimestamp>
     <maven.compiler.release>17</maven.compiler.release>
+    <!-- The console shows only results. Logs are in target/surefire-reports and target/failsafe-reports. -->
+    <maven.test.redirectTestOutputToFile>true</maven.test.redirectTestOutputToFile>
     <!-- The Bundle-Version. To release one module alone, build it with a higher one. -->
     <module.version>${project.version}</module.version>
 
