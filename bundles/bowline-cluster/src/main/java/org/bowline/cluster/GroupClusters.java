@@ -163,7 +163,7 @@ public final class GroupClusters implements Clusters, Operations, ProtocolHandle
         secrets = new ClusterSecrets(folder, slices, peers);
         writer = new ClusterWriter(group, slices, secrets);
         queries = new NodeQueries(peers, availableDrivers);
-        choices = new WorkloadChoices(() -> drivers, catalog);
+        choices = new WorkloadChoices(() -> drivers, catalog::items);
         hostRole = new RoleReconciler(slices, presence, audit, availableDrivers, secrets, folder, nanos);
         ActingHostFailover failover = new ActingHostFailover(writer, GroupClusters::newId, nanos);
         ClusterReconciler reconciler = new ClusterReconciler(
@@ -216,7 +216,11 @@ public final class GroupClusters implements Clusters, Operations, ProtocolHandle
 
     @Override
     public ClusterView view() {
-        return view(slices.snapshot());
+        Snapshot snapshot = slices.snapshot();
+        if (snapshot.decides() && choices.request()) {
+            hostRounds.wake();
+        }
+        return view(snapshot);
     }
 
     private ClusterView view(Snapshot snapshot) {

@@ -1,6 +1,7 @@
 package org.bowline.cluster;
 
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -8,35 +9,46 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 import org.bowline.api.Reason;
 import org.bowline.api.Refusal;
 import org.bowline.api.RefusedException;
 import org.bowline.api.cluster.ClusterView.Choice;
 import org.bowline.api.cluster.RoleDriver;
-import org.bowline.api.content.Catalog;
 import org.bowline.api.content.CatalogItem;
 import org.bowline.api.content.Digest;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * What a new cluster could run: each driver that needs no content, and the content of the kinds that drivers run. Read
- * in advance, since reading takes a while.
+ * What a new cluster could run: each driver that needs no content, and the content of the kinds that drivers run.
+ *
+ * <p>An upload alone does not make any host parse it. Content is listed under its file name until a client has
+ * {@linkplain #request requested} the list, and then under the title that its driver reports. Only one thread may call
+ * {@link #refresh}.
  */
 final class WorkloadChoices {
     private static final Logger LOG = LoggerFactory.getLogger(WorkloadChoices.class);
 
-    private final Supplier<List<RoleDriver>> drivers;
-    private final Catalog catalog;
-    private volatile List<Choice> known = List.of();
+    /** No further inspection starts in a refresh after this time, because its thread also runs this host's role. */
+    private static final Duration TIME_BUDGET = Duration.ofSeconds(1);
 
-    /** What a digest names never changes, nor does what a driver makes of it; for one thread. */
-    private final Map<Key, Choice> inspected = new HashMap<>();
+    /** Refusals that depend on this host's state rather than on the content. */
+    private static final Set<Refusal> TEMPORARY = Set.of(Refusal.CONTENT_NOT_HERE, Refusal.CONTENT_QUARANTINED);
+
+    private final Supplier<List<RoleDriver>> drivers;
+    private final Supplier<List<CatalogItem>> catalog;
+    private Map<Key, Inspection> inspected = Map.of();
+    private Duration budget = Duration.ZERO; // what is left in the current refresh
+    private volatile List<Choice> known = List.of();
+    private volatile boolean incomplete;
+    private volatile boolean requested;
 
     private record Key(RoleDriver driver, Digest content) {}
 
-    WorkloadChoices(Supplier<List<RoleDriver>> drivers, Catalog catalog) {
+    /** @param complete whether inspecting the content again would give the same result */
+    private record Inspection(Choice choice, boolean complete) {}
+
+    WorkloadChoices(Supplier<List<RoleDriver>> drivers, Supplier<List<CatalogItem>> catalog) {
         this.drivers = drivers;
         this.catalog = catalog;
     }
@@ -46,8 +58,16 @@ final class WorkloadChoices {
         return known;
     }
 
-    /** Looks again; waits for the disk. Answers whether there is anything new. */
+    /** Makes the next {@link #refresh} inspect content, and returns whether any content is waiting for that. */
+    boolean request() {
+        requested = true;
+        return incomplete;
+    }
+
+    /** Rebuilds the list, and returns whether it has changed. Blocks on disk I/O. */
     boolean refresh() {
+        budget = requested ? TIME_BUDGET : Duration.ZERO;
+        requested = false;
         List<Choice> choices = new ArrayList<>();
         List<RoleDriver> withContent = new ArrayList<>();
         for (RoleDriver driver : drivers.get()) {
@@ -58,42 +78,38 @@ final class WorkloadChoices {
                 withContent.add(driver);
             }
         }
-        List<CatalogItem> providers = catalog.items().stream()
-                .filter(item -> withContent.stream().anyMatch(driver -> driver.kind() == item.kind()))
-                .toList();
-        providers.forEach(item -> choices.addAll(choices(withContent, item)));
-        Set<Digest> there = providers.stream().map(CatalogItem::digest).collect(Collectors.toSet());
-        inspected.keySet().removeIf(key -> !withContent.contains(key.driver()) || !there.contains(key.content()));
-        boolean news = !known.equals(choices);
+        Map<Key, Inspection> results = new HashMap<>();
+        for (CatalogItem item : catalog.get()) {
+            List<Choice> all = withContent.stream()
+                    .filter(driver -> driver.kind() == item.kind())
+                    .map(driver -> results.computeIfAbsent(
+                                    new Key(driver, item.digest()), key -> inspect(key, item.name()))
+                            .choice())
+                    .toList();
+            List<Choice> fit =
+                    all.stream().filter(choice -> choice.unfit().isEmpty()).toList();
+            choices.addAll(fit.isEmpty() ? all.stream().limit(1).toList() : fit);
+        }
+        inspected = results;
+        incomplete = !results.values().stream().allMatch(Inspection::complete);
+        boolean changed = !known.equals(choices);
         known = List.copyOf(choices);
-        return news;
+        return changed;
     }
 
-    /** By whom it can be run; if by nobody, why the first of them cannot. */
-    private List<Choice> choices(List<RoleDriver> drivers, CatalogItem item) {
-        List<Choice> all = drivers.stream()
-                .filter(driver -> driver.kind() == item.kind())
-                .map(driver -> inspected(driver, item))
-                .toList();
-        List<Choice> fit =
-                all.stream().filter(choice -> choice.unfit().isEmpty()).toList();
-        return fit.isEmpty() ? all.stream().limit(1).toList() : fit;
-    }
-
-    private Choice inspected(RoleDriver driver, CatalogItem item) {
-        Key key = new Key(driver, item.digest());
-        Choice before = inspected.get(key);
-        if (before != null) {
+    private Inspection inspect(Key key, String name) {
+        Optional<Digest> content = Optional.of(key.content());
+        Inspection before = inspected.getOrDefault(
+                key, new Inspection(new Choice(key.driver().name(), content, name, Optional.empty()), false));
+        if (before.complete() || budget.compareTo(Duration.ZERO) <= 0) {
             return before;
         }
-        Choice now = choice(driver, Optional.of(item.digest()), item.name());
-        boolean coming = now.unfit()
-                .filter(reason -> reason.refusal() == Refusal.CONTENT_NOT_HERE)
-                .isPresent();
-        if (!coming) {
-            inspected.put(key, now);
-        }
-        return now;
+        long start = System.nanoTime();
+        Choice now = choice(key.driver(), content, name);
+        budget = budget.minusNanos(System.nanoTime() - start);
+        return new Inspection(
+                now,
+                now.unfit().map(Reason::refusal).filter(TEMPORARY::contains).isEmpty());
     }
 
     private static Choice choice(RoleDriver driver, Optional<Digest> content, String name) {

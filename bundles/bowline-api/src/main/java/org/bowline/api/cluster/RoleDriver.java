@@ -32,7 +32,8 @@ public interface RoleDriver {
     }
 
     /**
-     * Looks at what a cluster is to run, before it is created.
+     * Checks what a cluster should run, before it is created. The content is untrusted: parse it inside
+     * {@link org.bowline.api.content.ContentStore#parse}, with limits on memory and time.
      *
      * @param content the content bundle; empty if none was named
      * @return a title for people
