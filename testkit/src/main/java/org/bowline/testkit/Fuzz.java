@@ -12,6 +12,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongFunction;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -106,6 +107,22 @@ public final class Fuzz {
         }
     }
 
+    /**
+     * Feeds that reader with inputs that are built to be expensive, one for each 100 rounds.
+     *
+     * @param inputs makes an input from a seed
+     * @param budget bytes that the reader may allocate for one input, including garbage
+     */
+    public static void amplify(Reader reader, LongFunction<byte[]> inputs, long budget) {
+        for (long seed = SEED; seed < SEED + Math.max(1, ROUNDS / 100); seed++) {
+            try {
+                requireWithin(budget, reader, inputs.apply(seed));
+            } catch (RuntimeException | Error e) {
+                throw new AssertionError("fails with -Dfuzz.seed=" + seed + " -Dfuzz.rounds=1", e);
+            }
+        }
+    }
+
     /** One of those messages as it is, or changed: the same for the same seed. */
     public static byte[] message(long seed, byte[]... valid) {
         return new Fuzz(seed).message(valid);
@@ -120,7 +137,10 @@ public final class Fuzz {
     }
 
     private static void read(Reader reader, byte[] message) {
-        long most = MOST_MEMORY + MEMORY_PER_BYTE * message.length;
+        requireWithin(MOST_MEMORY + MEMORY_PER_BYTE * message.length, reader, message);
+    }
+
+    private static void requireWithin(long most, Reader reader, byte[] message) {
         if (costs(reader, message) > most) {
             long again = costs(reader, message); // the first time, classes may have been loaded
             if (again > most) {

@@ -87,7 +87,10 @@ final class ContainerReader {
             String prefix = from.get("prefix").exists() ? from.get("prefix").text(VARIABLE, "the start of a name") : "";
             boolean secret = from.get("secretRef").exists();
             sources.all(secret ? "Secret" : "ConfigMap", from.get(secret ? "secretRef" : "configMapRef"), "name")
-                    .forEach((key, value) -> env.put(prefix + key, text(from, value)));
+                    .forEach((key, value) -> {
+                        from.findings().spend(prefix.length() + key.length());
+                        env.put(prefix + key, text(from, value));
+                    });
         }
         for (ManifestField variable : container.get("env").list()) {
             String name = variable.get("name").text(VARIABLE, "the name of a variable");

@@ -49,11 +49,16 @@ final class Findings {
     private final Set<NodeTuple> read = Collections.newSetFromMap(new IdentityHashMap<>());
 
     void refuse(int line, String text) {
-        refusals.add(new Finding(line, text));
+        refusals.add(finding(line, text));
     }
 
     void warn(int line, String text) {
-        warnings.add(new Finding(line, text));
+        warnings.add(finding(line, text));
+    }
+
+    private Finding finding(int line, String text) {
+        spend(text.length());
+        return new Finding(line, text);
     }
 
     void opened(String name, MappingNode mapping) {

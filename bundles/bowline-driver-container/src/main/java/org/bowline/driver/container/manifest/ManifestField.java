@@ -58,6 +58,7 @@ record ManifestField(String name, @Nullable Node node, int line, Findings findin
 
     private ManifestField read(String key, NodeTuple entry) {
         findings.read(entry);
+        findings.spend(key.length());
         return new ManifestField(key, of(key, entry.getValueNode(), findings).node, line(entry.getKeyNode()), findings);
     }
 

@@ -138,7 +138,7 @@ record PodReader(ConfigSources sources, Map<String, String> fields, Map<String, 
         }
         SortedMap<String, String> base64 = new TreeMap<>();
         files.forEach((path, bytes) -> {
-            reference.findings().spend(2 * bytes.length);
+            reference.findings().spend(path.length() + 2 * bytes.length);
             base64.put(path, Base64.getEncoder().encodeToString(bytes));
         });
         int mode = reference.get("defaultMode").number(0, 0777, 0644);

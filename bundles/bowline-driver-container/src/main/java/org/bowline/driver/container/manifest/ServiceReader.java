@@ -26,6 +26,7 @@ record ServiceReader(String name, String namespace, ManifestField spec) {
                 "clusterIPs",
                 "allocateLoadBalancerNodePorts",
                 "publishNotReadyAddresses");
+        spec.findings().spend(64 * workloads.size());
         Map<String, String> selector = spec.get("selector").texts();
         List<Workload> chosen = workloads.stream()
                 .filter(one -> !selector.isEmpty() && one.labels().entrySet().containsAll(selector.entrySet()))

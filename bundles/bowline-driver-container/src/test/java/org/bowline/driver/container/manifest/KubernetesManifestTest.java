@@ -16,6 +16,7 @@ import org.bowline.api.cluster.Assignment.Peer;
 import org.bowline.api.cluster.NodeRole;
 import org.bowline.api.identity.HostId;
 import org.bowline.testkit.Fuzz;
+import org.bowline.testkit.YamlAmplifier;
 import org.junit.jupiter.api.Test;
 
 class KubernetesManifestTest {
@@ -209,6 +210,30 @@ class KubernetesManifestTest {
         assertThat(refusal(container(variable + "args: [" + "$(A),".repeat(10_000) + "]")))
                 .startsWith("It is too large");
         assertThat(refusal(container("args: [" + "a,".repeat(400_000) + "]"))).startsWith("It has more than 50000");
+    }
+
+    @Test
+    void aLongKeyThatIsRepeatedWithManyPrefixesIsTooLarge() {
+        StringBuilder sources = new StringBuilder();
+        for (int i = 0; i < 2500; i++) {
+            sources.append("{prefix: p%d, configMapRef: {name: c}},".formatted(i));
+        }
+        String config = "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: c}\ndata:\n  ? %s\n  : x\n---\n";
+
+        assertThat(refusal(config.formatted("k".repeat(100_000)) + container("envFrom: [" + sources + "]")))
+                .contains("too large");
+    }
+
+    @Test
+    void amplifiedManifestsStayWithinTheMemoryBudget() throws IOException {
+        String example = Files.readString(Path.of("../../providers/containers/hello.yaml"));
+
+        Fuzz.amplify(
+                yaml -> KubernetesManifest.read(yaml, "a", "192.0.2.1", Map.of())
+                        .pods(A, NODES)
+                        .size(),
+                seed -> YamlAmplifier.amplify(seed, example, 100_000),
+                96 << 20);
     }
 
     @Test

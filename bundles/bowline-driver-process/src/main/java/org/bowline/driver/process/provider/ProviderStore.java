@@ -11,6 +11,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.security.DigestInputStream;
 import java.security.MessageDigest;
 import java.util.Optional;
+import org.bowline.api.DisplayName;
 import org.bowline.api.Refusal;
 import org.bowline.api.RefusedException;
 import org.bowline.api.content.ContentStore;
@@ -27,6 +28,7 @@ public final class ProviderStore {
     static final String MANIFEST = "provider.yaml";
 
     private static final String UNFINISHED = "unpacking";
+    private static final int MAX_DETAIL = 1000; // characters; an error may quote a key of any length
     private static final long RESERVE = 16 << 20; // bytes
 
     private final ContentStore store;
@@ -47,7 +49,9 @@ public final class ProviderStore {
     public record Unpacked(Digest content, Provider provider, Path files) {}
 
     static RefusedException invalid(String detail) {
-        return new RefusedException(Refusal.PROVIDER_INVALID, detail);
+        return new RefusedException(
+                Refusal.PROVIDER_INVALID,
+                detail.length() > MAX_DETAIL ? DisplayName.shown(detail, MAX_DETAIL) : detail);
     }
 
     private static TarReader archive(InputStream in) {

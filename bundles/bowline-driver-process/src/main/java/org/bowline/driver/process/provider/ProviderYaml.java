@@ -2,7 +2,6 @@ package org.bowline.driver.process.provider;
 
 import java.io.StringReader;
 import java.nio.ByteBuffer;
-import java.nio.CharBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.util.EnumMap;
@@ -20,12 +19,20 @@ import org.yaml.snakeyaml.Yaml;
 import org.yaml.snakeyaml.constructor.SafeConstructor;
 import org.yaml.snakeyaml.error.MarkedYAMLException;
 import org.yaml.snakeyaml.error.YAMLException;
+import org.yaml.snakeyaml.events.AliasEvent;
+import org.yaml.snakeyaml.events.Event;
+import org.yaml.snakeyaml.events.ScalarEvent;
 import org.yaml.snakeyaml.nodes.Node;
+import org.yaml.snakeyaml.nodes.ScalarNode;
 
 /** Reads a provider.yaml. The first mistake is told with its line. */
 final class ProviderYaml {
     /** Bytes that it may have. */
     static final int LONGEST = 256 << 10;
+
+    private static final int MAX_EVENTS = 5000; // of the YAML parser; the largest example has a few hundred
+    private static final int MAX_EXPANDED = 1 << 20; // characters, with aliases replaced by their values
+    private static final int MAX_LIST_TEXT = 1024; // characters; a list repeats them for each node
 
     static final Pattern VERSION = Pattern.compile("[A-Za-z0-9][A-Za-z0-9.+_-]{0,31}");
 
@@ -48,8 +55,13 @@ final class ProviderYaml {
         LoaderOptions options = new LoaderOptions();
         options.setMaxAliasesForCollections(0);
         try {
-            CharBuffer text = StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(bytes));
-            Node root = new Yaml(new SafeConstructor(options)).compose(new StringReader(text.toString()));
+            String text = StandardCharsets.UTF_8
+                    .newDecoder()
+                    .decode(ByteBuffer.wrap(bytes))
+                    .toString();
+            Yaml yaml = new Yaml(new SafeConstructor(options));
+            requireSmall(yaml.parse(new StringReader(text)));
+            Node root = yaml.compose(new StringReader(text));
             if (root == null) {
                 throw ProviderStore.invalid("The archive has an empty provider.yaml");
             }
@@ -60,6 +72,27 @@ final class ProviderYaml {
             throw ProviderStore.invalid(e.getMessage());
         } catch (YAMLException e) {
             throw ProviderStore.invalid(notYaml(e));
+        }
+    }
+
+    /** Checks the size before any of the document is kept in memory. */
+    private static void requireSmall(Iterable<Event> events) {
+        Map<String, Integer> anchors = new HashMap<>();
+        int count = 0;
+        int characters = 0;
+        for (Event event : events) {
+            if (event instanceof ScalarEvent scalar) {
+                characters += scalar.getValue().length();
+                anchors.put(scalar.getAnchor(), scalar.getValue().length());
+            } else if (event instanceof AliasEvent alias) {
+                characters += anchors.getOrDefault(alias.getAnchor(), 0);
+            }
+            if (++count > MAX_EVENTS) {
+                throw YamlFault.at(event.getStartMark(), "more than " + MAX_EVENTS + " keys and values");
+            }
+            if (characters > MAX_EXPANDED) {
+                throw YamlFault.at(event.getStartMark(), "more than 1 MiB after expanding aliases");
+            }
         }
     }
 
@@ -107,8 +140,12 @@ final class ProviderYaml {
 
     private static NodeList list(YamlSection section) {
         Set<String> variables = NodeProperty.variables(NodeList.ONE).collect(Collectors.toCollection(TreeSet::new));
-        Template each = Template.of(YamlSection.scalar("each", section.require("each")), variables);
+        ScalarNode text = YamlSection.scalar("each", section.require("each"));
         String between = section.text("between").orElse(",");
+        if (text.getValue().length() + between.length() > MAX_LIST_TEXT) {
+            throw section.fault("each and between have more than " + MAX_LIST_TEXT + " characters");
+        }
+        Template each = Template.of(text, variables);
         String of = section.text("of", ROLE, "one of " + ROLE);
         Set<NodeRole> roles = new TreeSet<>(Set.of(NodeRole.values()));
         roles.removeIf(role -> !of.equals(EVERY_NODE) && !of.equals(role.word()));

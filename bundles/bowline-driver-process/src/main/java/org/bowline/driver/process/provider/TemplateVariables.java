@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Collectors;
 import org.bowline.api.cluster.Assignment;
 import org.bowline.api.cluster.Assignment.Peer;
@@ -19,10 +20,14 @@ import org.bowline.api.cluster.NodeRole;
  * @param peer the node that comes or goes, if it is about that
  * @param context of this host
  * @param lists of the provider
+ * @param expanded counts the characters of all values that were returned
  */
-record TemplateVariables(Assignment own, Optional<Peer> peer, NodeContext context, Map<String, NodeList> lists) {
+record TemplateVariables(
+        Assignment own, Optional<Peer> peer, NodeContext context, Map<String, NodeList> lists, AtomicLong expanded) {
     /** Must not be seen by everybody. */
     static final String SECRET = "cluster.secret";
+
+    private static final int MAX_EXPANDED = 2 << 20; // characters
 
     private static final Set<String> WORDS = Set.of(
             "cluster.id",
@@ -36,6 +41,10 @@ record TemplateVariables(Assignment own, Optional<Peer> peer, NodeContext contex
             "control-plane.addresses",
             "worker.addresses");
 
+    TemplateVariables(Assignment own, Optional<Peer> peer, NodeContext context, Map<String, NodeList> lists) {
+        this(own, peer, context, lists, new AtomicLong());
+    }
+
     /** The names of all variables, those of the provider's lists included. */
     static Set<String> names(boolean withPeer, Set<String> lists) {
         Set<String> names = new TreeSet<>(WORDS);
@@ -47,8 +56,17 @@ record TemplateVariables(Assignment own, Optional<Peer> peer, NodeContext contex
         return names;
     }
 
-    /** @throws UncheckedIOException if the host has no value for it now */
+    /** @throws UncheckedIOException if the host has no value for it now, or if all values together are too large */
     String value(String variable) {
+        String value = lookUp(variable);
+        if (expanded.addAndGet(value.length()) > MAX_EXPANDED) {
+            throw new UncheckedIOException(
+                    ProviderStore.invalid("The variables of provider.yaml expand to more than 2 MiB"));
+        }
+        return value;
+    }
+
+    private String lookUp(String variable) {
         return switch (variable) {
             case "cluster.id" -> own.cluster();
             case "cluster.name" -> own.name();

@@ -18,6 +18,8 @@ import org.bowline.api.content.Digest;
 import org.bowline.driver.process.run.PreparedCommand;
 import org.bowline.driver.process.run.ProcessSpec;
 import org.bowline.driver.process.run.ProcessSpec.Stop;
+import org.bowline.testkit.Fuzz;
+import org.bowline.testkit.YamlAmplifier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -56,6 +58,32 @@ class ProviderYamlTest {
 
     private static Assignment on(Assignment.Peer self) {
         return Nodes.assign(Optional.of(new Digest(Digest.PREFIX + "0".repeat(64))), self);
+    }
+
+    @Test
+    void rejectsSmallFilesThatWouldFillTheHeap() throws RefusedException {
+        String head = "name: x\nversion: 1\ndescription: &long " + "x".repeat(10_000) + "\n";
+        String list = "lists: {all: {of: every-node, each: %s}}\n";
+        for (String body : List.of(
+                "every-node: {start: [" + "*long,".repeat(4000) + "]}",
+                "every-node: {start: [" + "a,".repeat(100_000) + "]}",
+                list.formatted("*long") + "every-node: {start: x}")) {
+            assertThatThrownBy(() -> parse(head + body))
+                    .isInstanceOfSatisfying(
+                            RefusedException.class, e -> assertThat(e.refusal()).isEqualTo(Refusal.PROVIDER_INVALID));
+        }
+        Provider repeating = parse(head + list.formatted("x".repeat(1000)) + "every-node: {start: [echo, '"
+                + "${all}".repeat(30_000) + "']}");
+
+        assertThatThrownBy(() -> repeating.spec(on(Nodes.A), CONTEXT)).hasCauseInstanceOf(RefusedException.class);
+    }
+
+    @Test
+    void amplifiedFilesStayWithinTheMemoryBudget() {
+        Fuzz.amplify(
+                yaml -> ProviderYaml.parse(yaml).spec(on(Nodes.A), CONTEXT).isPresent(),
+                seed -> YamlAmplifier.amplify(seed, FULL, ProviderYaml.LONGEST),
+                32 << 20);
     }
 
     @Test
