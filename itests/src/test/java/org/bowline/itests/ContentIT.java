@@ -17,7 +17,9 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.concurrent.FutureTask;
 import org.bowline.base.archive.TarHeader;
+import org.bowline.testkit.TestImages;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
@@ -258,6 +260,51 @@ class ContentIT {
             File references = agent.base().resolve("data/store/refs").toFile();
             Site.await(agent.name() + " has removed it", SOON, () -> references.list().length == before - 1000);
         }
+    }
+
+    @Test
+    @Order(9)
+    void anInvalidProviderIsRejectedByTheUpload() throws Exception {
+        byte[] provider = TestImages.tar(Map.of("provider.yaml", "name: x".getBytes(StandardCharsets.US_ASCII)));
+
+        Rest.Answer answer = a.rest().send("PUT", "/uploads/bad.tar", BodyPublishers.ofByteArray(provider));
+
+        assertThat(answer.refusal()).isEqualTo("provider-invalid");
+        assertThat(a.rest().get("/content").findValuesAsText("name")).doesNotContain("bad.tar");
+    }
+
+    /** A named pipe in place of the archive's only chunk blocks the parser until the JVM aborts. */
+    @Test
+    @Order(10)
+    void contentThatWasBeingParsedDuringACrashIsQuarantinedAndCanBeRemoved() throws Exception {
+        TestImages images = new TestImages();
+        images.list("app:1", images.image("amd64", TestImages.layer(100, 1)));
+        Path archive = Files.write(files.resolve("app.tar"), images.tar());
+        String digest = a.rest().upload(archive, "app.tar").path("digest").asText();
+        String hex = digest.substring("sha256:".length());
+        Path store = b.base().resolve("data/store");
+        Site.await("beta has the archive", SOON, () -> Files.exists(store.resolve("refs/" + hex)));
+        Path chunk = store.resolve("chunks/" + hex.substring(0, 2) + "/" + hex);
+        ExternalProgram.run("sh", "-c", "mkfifo \"$0.pipe\" && mv \"$0.pipe\" \"$0\"", chunk.toString());
+        new Thread(new FutureTask<>(() -> b.rest().get("/images/" + digest))).start(); // is never answered
+        Site.await("beta parses the archive", SOON, () -> Files.exists(store.resolve("parsing/" + hex)));
+
+        ExternalProgram.run("sh", "-c", "kill -ABRT " + b.pid());
+        Site.await("beta has crashed", SOON, () -> !b.alive());
+        Files.delete(chunk);
+        Files.copy(archive, chunk);
+        b.start().awaitReady();
+
+        Site.await(
+                "alpha shows the quarantine",
+                SOON,
+                () -> Site.row(a, "beta").at("/content/reason").asText().contains("app.tar"));
+        assertThat(b.rest()
+                        .send("GET", "/images/" + digest, BodyPublishers.noBody())
+                        .refusal())
+                .isEqualTo("content-quarantined");
+        a.rest().delete("/content/" + digest);
+        site.awaitSynced();
     }
 
     private static Rest.Answer unpack(ByteArrayOutputStream tar) throws IOException {
