@@ -30,7 +30,8 @@ class PurgeNetnsIT {
 
     @Test
     void purgeSkipsBindMountsFromTheSameDisk(@TempDir Path folder) throws IOException {
-        Path precious = Files.writeString(Files.createDirectory(folder.resolve("disk")).resolve("precious"), "kept");
+        Path precious =
+                Files.writeString(Files.createDirectory(folder.resolve("disk")).resolve("precious"), "kept");
         Path postrm = Path.of("../karaf-assembly/src/main/deb/control/postrm").toAbsolutePath();
 
         ExternalProgram.run("unshare", "--mount", "sh", "-ec", SCRIPT, "sh", folder.toString(), postrm.toString());
@@ -38,6 +39,7 @@ class PurgeNetnsIT {
         assertThat(precious).hasContent("kept");
         assertThat(folder.resolve("etc")).isEmptyDirectory();
         assertThat(folder.resolve("lib/bowline").toFile().list()).containsExactly("data");
-        assertThat(folder.resolve("lib/bowline/data").toFile().list()).containsExactlyInAnyOrder("plain", "a 1[b]*\\\tc", "file");
+        assertThat(folder.resolve("lib/bowline/data").toFile().list())
+                .containsExactlyInAnyOrder("plain", "a 1[b]*\\\tc", "file");
     }
 }
