@@ -128,6 +128,16 @@ class BackupSlowIT {
         Path cut = Files.write(ofBeta.resolveSibling("cut"), Arrays.copyOf(whole, whole.length - 1));
         assertThat(restore(newB, cut).refusal()).isEqualTo("backup-invalid");
 
+        for (String path : List.of(
+                "identity/host.key",
+                "group/current",
+                "ui/users.json",
+                "ui/certificate.pem",
+                "settings/host.json",
+                "store/refs/ab")) {
+            assertThat(restore(newB, withJunk(ofBeta, "data/" + path)).body().toString())
+                    .contains("backup-invalid", path);
+        }
         assertThat(restore(newB, ofBeta).status()).isEqualTo(202);
 
         awaitRestart(newB, pid);
@@ -143,6 +153,24 @@ class BackupSlowIT {
 
         c.kill();
         Site.await("alpha and the new beta are a majority", Site.SOON, () -> upload(newB, "later") == 201);
+    }
+
+    /** A copy of a backup in which one file is well-formed JSON, but not what its module expects. */
+    private static Path withJunk(Path backup, String path) throws IOException {
+        Path folder = TestAgents.fresh("backup-junk");
+        String script = """
+                cd "$1" && tar -xzf "$2" && mkdir -p "${3%/*}" && echo '{}' >"$3" &&
+                find data etc -type f | tar -czf junk.tar.gz backup.json -T -
+                """;
+        ExternalProgram.run(
+                "sh",
+                "-c",
+                script,
+                "sh",
+                folder.toString(),
+                backup.toAbsolutePath().toString(),
+                path);
+        return folder.resolve("junk.tar.gz");
     }
 
     private static int upload(Agent agent, String name) throws IOException {

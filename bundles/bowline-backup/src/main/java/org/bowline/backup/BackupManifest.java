@@ -32,11 +32,13 @@ record BackupManifest(
     static final String FILE = "backup.json";
     static final int FORMAT = 1;
 
+    private static final int MAX_ENDPOINTS = 32; // a restore dials each
+
     BackupManifest {
         Objects.requireNonNull(host, "host");
         Objects.requireNonNull(time, "time");
         name = DisplayName.shown(name, 253);
         version = DisplayName.shown(version, 64);
-        endpoints = List.copyOf(endpoints);
+        endpoints = List.copyOf(endpoints.subList(0, Math.min(endpoints.size(), MAX_ENDPOINTS)));
     }
 }

@@ -13,7 +13,8 @@ import org.bowline.base.file.StateFile;
  */
 final class BackupPaths {
     /**
-     * Folders of {@code data} that are copied as they are. {@code bin/bowline-agent} replaces these and {@code group}.
+     * Folders of {@code data}, without subfolders, that are copied as they are. {@code bin/bowline-agent} replaces
+     * these and {@code group}.
      */
     static final List<String> STATE = List.of("identity", "ui", "settings", "pairing", "cluster", "audit");
 
@@ -36,7 +37,16 @@ final class BackupPaths {
             "etc/bowline\\.yaml",
             "etc/(publishers|tls)" + NAME,
             "data/store/(chunks/\\p{XDigit}{2}|objects|refs)/\\p{XDigit}{1,64}",
-            "data/(group|%s)(%s){1,8}".formatted(String.join("|", STATE), NAME)));
+            "data/group(%s){1,3}".formatted(NAME),
+            "data/(%s)%s".formatted(String.join("|", STATE), NAME)));
+
+    private static final Pattern HASHED = Pattern.compile("data/store/(chunks|objects)/.*");
+    private static final Pattern LARGE =
+            Pattern.compile("data/(audit/.*\\.jsonl|group/aside/.*|group/.*/snapshot|settings/files\\.json)");
+
+    private static final long MAX_SMALL = 4 << 20; // bytes; these are parsed in memory
+    /** The writer holds the snapshot in memory twice, so with the shipped heap it cannot write a larger one. */
+    private static final long MAX_LARGE = 128 << 20;
 
     private BackupPaths() {}
 
@@ -45,13 +55,24 @@ final class BackupPaths {
         return ALLOWED.matcher(path).matches();
     }
 
+    /** Whether that file is named after its SHA-256. */
+    static boolean isHashed(String path) {
+        return HASHED.matcher(path).matches();
+    }
+
+    /** How many bytes that file may have. */
+    static long maxSize(String path) {
+        if (isHashed(path)) {
+            return Long.MAX_VALUE; // only streamed; a chunk list grows with its content
+        }
+        return LARGE.matcher(path).matches() ? MAX_LARGE : MAX_SMALL;
+    }
+
     /** Whether that file of the state belongs into a backup. */
     static boolean isState(String path) {
-        if (path.equals(KEY + ".copy")) {
-            return true; // the key is never written again, so nobody would make another copy
-        }
         return Stream.of(".copy", ".tmp", StateFile.DAMAGED).noneMatch(path::endsWith)
                 && !path.equals("data/cluster/role") // the restored host runs nothing yet
+                && !path.equals("data/identity/renew") // it would delete the restored key
                 && !path.equals("data/ui/setup-code")
                 && !path.equals(ROLE_RESTORED);
     }

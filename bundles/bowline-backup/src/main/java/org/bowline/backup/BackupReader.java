@@ -2,30 +2,29 @@ package org.bowline.backup;
 
 import java.io.Closeable;
 import java.io.EOFException;
-import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.FileStore;
 import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.security.cert.CertificateException;
-import java.security.cert.CertificateFactory;
-import java.util.stream.Stream;
 import java.util.zip.GZIPInputStream;
 import java.util.zip.ZipException;
 import org.bowline.api.Refusal;
 import org.bowline.api.RefusedException;
-import org.bowline.api.identity.HostId;
+import org.bowline.base.archive.BoundedGzipInputStream;
 import org.bowline.base.archive.TarReader;
-import org.bowline.base.file.AtomicFiles;
+import org.bowline.base.hash.Sha256;
 import org.bowline.base.json.Json;
 
 /** One backup while it is read. Whatever is wrong with it is refused as {@code BACKUP_INVALID}. One thread. */
 final class BackupReader implements Closeable {
-    private static final int BUFFER = 64 << 10; // bytes
+    private static final int MAX_STATE_FILES = 10_000; // outside the store; a host has a few dozen
+    private static final long RESERVE = 64 << 20; // bytes that stay free for the running agent
     private static final int LONGEST_MANIFEST = 64 << 10; // bytes
 
     private final GZIPInputStream gzip;
@@ -37,12 +36,7 @@ final class BackupReader implements Closeable {
 
     /** @param in stays open */
     BackupReader(InputStream in) throws IOException {
-        gzip = reading(() -> new GZIPInputStream(
-                new FilterInputStream(in) {
-                    @Override
-                    public void close() {}
-                },
-                BUFFER));
+        gzip = reading(() -> new BoundedGzipInputStream(in));
         tar = new TarReader(gzip, wrong -> invalid("It " + wrong), BackupPaths::isAllowed).ofAnyLength();
     }
 
@@ -55,6 +49,8 @@ final class BackupReader implements Closeable {
             return step.run();
         } catch (EOFException e) {
             throw new RefusedException(Refusal.BACKUP_INVALID, "It ends too early", e);
+        } catch (BoundedGzipInputStream.LimitException e) {
+            throw new RefusedException(Refusal.BACKUP_INVALID, "The backup contains " + e.getMessage(), e);
         } catch (ZipException e) {
             throw new RefusedException(Refusal.BACKUP_INVALID, "It is damaged, or no .tar.gz", e);
         }
@@ -74,47 +70,58 @@ final class BackupReader implements Closeable {
         return manifest;
     }
 
-    /** Unpacks the other files into an empty folder. They are on the disk when this returns. */
-    void unpack(Path folder, HostId host) throws IOException {
+    /**
+     * Unpacks the other files into an empty folder. They are not validated, and not forced to the disk yet.
+     *
+     * @return how many chunks and chunk lists were left out because they are damaged. The store fetches what it lacks,
+     *     so a bit that flipped on the old disk need not make the whole backup useless.
+     */
+    int unpack(Path folder) throws IOException {
+        FileStore disk = Files.getFileStore(Files.createDirectories(folder));
+        int stateFiles = 0;
+        int damaged = 0;
         for (var next = reading(tar::next); next.isPresent(); next = reading(tar::next)) {
-            if (!next.get().folder()) {
-                unpack(next.get().path(), folder);
+            String path = next.get().path();
+            long size = next.get().size();
+            if (!path.startsWith("data/store/") && ++stateFiles > MAX_STATE_FILES) {
+                throw invalid("The backup has more than " + MAX_STATE_FILES + " files besides its content");
+            }
+            if (size > BackupPaths.maxSize(path)) {
+                throw invalid("%s has %d bytes; the limit is %d".formatted(path, size, BackupPaths.maxSize(path)));
+            }
+            if (next.get().folder() || !isRestored(path)) {
+                reading(() -> tar.content().transferTo(OutputStream.nullOutputStream()));
+            } else if (disk.getUsableSpace() - RESERVE < size) {
+                throw new IOException("less than " + (RESERVE >> 20) + " MiB would stay free");
+            } else if (!unpack(path, size, folder)) {
+                damaged++;
             }
         }
-        for (String path : BackupPaths.REQUIRED) {
-            if (!Files.isRegularFile(folder.resolve(path))) {
-                throw invalid("It has no " + path);
-            }
-        }
-        requireKey(folder.resolve(BackupPaths.KEY), host);
-        try (Stream<Path> all = Files.walk(folder)) {
-            for (Path path : (Iterable<Path>) all::iterator) {
-                AtomicFiles.force(path);
-            }
-        }
+        return damaged;
     }
 
-    private static void requireKey(Path file, HostId host) throws IOException {
-        try (InputStream in = Files.newInputStream(file)) {
-            if (!host.equals(HostId.of(CertificateFactory.getInstance("X.509")
-                    .generateCertificate(in)
-                    .getPublicKey()))) {
-                throw invalid("It has the key of another host");
-            }
-        } catch (CertificateException e) {
-            throw new RefusedException(Refusal.BACKUP_INVALID, "The host's key in it is damaged", e);
-        }
+    private static boolean isRestored(String path) {
+        return path.startsWith("etc/") || path.equals(BackupPaths.ROLE_RESTORED) || BackupPaths.isState(path);
     }
 
-    private void unpack(String path, Path folder) throws IOException {
-        Path file = folder.resolve(path);
+    /** Returns false, and keeps nothing, if the file does not have the digest that it is named after. */
+    private boolean unpack(String path, long size, Path folder) throws IOException {
         try {
+            Path file = folder.resolve(path);
             Files.createDirectories(file.getParent());
+            String hash;
             try (OutputStream out = Files.newOutputStream(file, StandardOpenOption.CREATE_NEW)) {
-                reading(() -> tar.content().transferTo(out));
+                hash = reading(() -> Sha256.copy(tar.content(), size, out));
             }
+            boolean intact = !BackupPaths.isHashed(path) || path.endsWith("/" + hash);
+            if (!intact) {
+                Files.delete(file);
+            }
+            return intact;
         } catch (FileAlreadyExistsException e) {
             throw new RefusedException(Refusal.BACKUP_INVALID, "It has two files in one place: " + path, e);
+        } catch (InvalidPathException e) {
+            throw new RefusedException(Refusal.BACKUP_INVALID, "This system cannot store a file named " + path, e);
         }
     }
 

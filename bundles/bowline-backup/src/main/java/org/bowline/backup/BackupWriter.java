@@ -63,7 +63,9 @@ final class BackupWriter implements Closeable {
     void addAll(String path, Path source, Predicate<String> chosen) throws IOException {
         try {
             if (!Files.readAttributes(source, BasicFileAttributes.class).isDirectory()) {
-                if (BackupPaths.isAllowed(path) && chosen.test(path)) {
+                if (!BackupPaths.isAllowed(path)) {
+                    LOG.warn("{} is left out of the backup, because a restore would refuse that path", source);
+                } else if (chosen.test(path)) {
                     addFile(path, source);
                 }
                 return;

@@ -7,10 +7,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.stream.Stream;
 import org.bowline.api.Actor;
 import org.bowline.api.Refusal;
 import org.bowline.api.RefusedException;
@@ -21,6 +23,7 @@ import org.bowline.api.backup.RestorePlan;
 import org.bowline.api.cluster.Cluster;
 import org.bowline.api.group.Group;
 import org.bowline.api.group.GroupView;
+import org.bowline.api.identity.BackupCheck;
 import org.bowline.api.identity.Host;
 import org.bowline.api.identity.HostFacts;
 import org.bowline.api.peers.Peers;
@@ -31,6 +34,8 @@ import org.osgi.framework.BundleContext;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
+import org.osgi.service.component.annotations.ReferenceCardinality;
+import org.osgi.service.component.annotations.ReferencePolicy;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -48,6 +53,9 @@ import org.slf4j.LoggerFactory;
 public final class HostBackups implements Backups {
     private static final Logger LOG = LoggerFactory.getLogger(HostBackups.class);
     private static final String RESTORE = "host.restore";
+
+    @Reference(cardinality = ReferenceCardinality.MULTIPLE, policy = ReferencePolicy.DYNAMIC)
+    volatile List<BackupCheck> checks = List.of();
 
     private final Host host;
     private final Group group;
@@ -218,11 +226,34 @@ public final class HostBackups implements Backups {
             RestorePlan plan = planner.plan(manifest);
             RefusedException.throwIf(plan.refused());
             AtomicFiles.deleteTree(folder);
-            reader.unpack(folder.resolve("files"), manifest.host());
+            Path files = folder.resolve("files");
+            int damaged = reader.unpack(files);
+            BackupValidator.validate(files, manifest.host(), checks);
+            // The key is never written again, so nothing else would make its copy.
+            Files.copy(files.resolve(BackupPaths.KEY), files.resolve(BackupPaths.KEY + ".copy"));
+            forceAll(files);
             RefusedException.throwIf(planner.refusal(manifest)); // that may have taken an hour
             AtomicFiles.force(host.data());
             AtomicFiles.replace(folder.resolve("ready"), Json.bytes(AuditEvent.done(actor, RESTORE, "", detail(plan))));
-            return plan;
+            return damaged == 0 ? plan : withDamage(plan, damaged);
         }
+    }
+
+    private static void forceAll(Path files) throws IOException {
+        try (Stream<Path> all = Files.walk(files)) {
+            for (Path path : (Iterable<Path>) all::iterator) {
+                AtomicFiles.force(path);
+            }
+        }
+    }
+
+    private static RestorePlan withDamage(RestorePlan plan, int damaged) {
+        String warning = ("Damaged chunks of content were left out: %d."
+                        + " The host fetches them from other hosts; if none has them, upload that content again.")
+                .formatted(damaged);
+        LOG.warn("{}", warning);
+        List<String> effects =
+                Stream.concat(plan.effects().stream(), Stream.of(warning)).toList();
+        return new RestorePlan(plan.host(), plan.name(), plan.time(), effects, plan.refused());
     }
 }

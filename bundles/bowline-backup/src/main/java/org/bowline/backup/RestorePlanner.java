@@ -1,10 +1,13 @@
 package org.bowline.backup;
 
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.bowline.api.Reason;
 import org.bowline.api.Refusal;
 import org.bowline.api.backup.RestorePlan;
@@ -14,6 +17,7 @@ import org.bowline.api.group.GroupView;
 import org.bowline.api.identity.Endpoint;
 import org.bowline.api.identity.Host;
 import org.bowline.api.peers.Peers;
+import org.bowline.base.file.MountPoints;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -39,12 +43,12 @@ final class RestorePlanner {
     }
 
     /** Waits for the host of the backup, if it may be restored otherwise. */
-    RestorePlan plan(BackupManifest backup) {
+    RestorePlan plan(BackupManifest backup) throws IOException {
         return new RestorePlan(backup.host(), backup.name(), backup.time(), effects(backup), refusal(backup));
     }
 
     /** Why it may not be restored; waits for the host of the backup. */
-    Optional<Reason> refusal(BackupManifest backup) {
+    Optional<Reason> refusal(BackupManifest backup) throws IOException {
         GroupView view = group.view();
         if (!canRestart) {
             return reason(
@@ -56,6 +60,14 @@ final class RestorePlanner {
         }
         if (group.slice(Cluster.SLICE, Cluster.class).get(Cluster.KEY).isPresent()) {
             return reason(Refusal.HAS_WORKLOAD, "Only a host without a cluster can take a backup");
+        }
+        for (String name :
+                Stream.concat(BackupPaths.STATE.stream(), Stream.of("group")).toList()) {
+            Path emptied = host.data().resolve(name); // by the launcher
+            Optional<String> mount = Files.isDirectory(emptied) ? MountPoints.below(emptied) : Optional.empty();
+            if (mount.isPresent()) {
+                return reason(Refusal.RESTORE_FAILED, "A restore would empty " + mount.get() + ". Unmount it first");
+            }
         }
         return backup.host().equals(view.self()) ? Optional.empty() : findOriginal(backup);
     }

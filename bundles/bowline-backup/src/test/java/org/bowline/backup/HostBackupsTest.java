@@ -16,6 +16,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
+import java.util.zip.GZIPOutputStream;
+import org.assertj.core.api.ThrowingConsumer;
 import org.bowline.api.Actor;
 import org.bowline.api.Refusal;
 import org.bowline.api.RefusedException;
@@ -24,7 +26,9 @@ import org.bowline.api.group.Member;
 import org.bowline.api.identity.Endpoint;
 import org.bowline.api.peers.ProtocolHandler;
 import org.bowline.api.transport.Channel;
+import org.bowline.base.hash.Sha256;
 import org.bowline.base.json.Json;
+import org.bowline.testkit.Fuzz;
 import org.bowline.testkit.LoopbackNetwork;
 import org.bowline.testkit.LoopbackPeers;
 import org.bowline.testkit.MemoryAudit;
@@ -39,6 +43,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 class HostBackupsTest {
     private static final Actor ADMIN = new Actor("admin", "rest");
+    private static final String CHUNK = "data/store/chunks/e3/" + Sha256.hex(new byte[0]);
 
     private final LoopbackNetwork network = new LoopbackNetwork();
     private final MemoryGroup.World world = new MemoryGroup.World();
@@ -102,13 +107,14 @@ class HostBackupsTest {
                 "data/group/abc/raft/log",
                 "data/cluster/role",
                 "data/process/data/db",
-                "data/store/chunks/ab/abcd",
+                "data/identity/renew",
                 "data/store/refs/abcd",
                 "data/store/tmp/x",
                 "etc/publishers/my key.pem",
                 "etc/config.properties")) {
             old.write(path, path);
         }
+        old.write(CHUNK, "");
         Files.write(
                 old.base.resolve(BackupPaths.KEY), old.identity.certificate().getEncoded());
     }
@@ -150,7 +156,7 @@ class HostBackupsTest {
                         "data/identity/host.key.copy",
                         "data/group/current",
                         "data/cluster/restored",
-                        "data/store/chunks/ab/abcd",
+                        CHUNK,
                         "data/store/refs/abcd",
                         "etc/publishers/my key.pem");
         assertThat(fresh.base.resolve("data/restore/files/data/store/refs/abcd"))
@@ -189,12 +195,89 @@ class HostBackupsTest {
     }
 
     @Test
-    void aBackupWithADamagedKeyIsRefused() throws IOException {
-        old.write(BackupPaths.KEY, "");
+    void aBackupThatAModuleCannotStartFromIsRefused() throws IOException {
         byte[] backup = backup(false);
         old.close();
+        fresh.backups.checks = List.of((data, host) -> {
+            assertThat(data.resolve("identity/host.key")).exists();
+            assertThat(host).isEqualTo(old.identity.id());
+            throw new IOException("junk");
+        });
 
         assertRefused(backup, Refusal.BACKUP_INVALID);
+    }
+
+    @Test
+    void aStateFileThatIsNotJsonIsRefused() throws Exception {
+        for (String junk : List.of(
+                "", "junk", "null", "[{}", "{} {}", "\0\0\0{\177\177\177\177", "[".repeat(100) + "]".repeat(100))) {
+            assertRefused(
+                    with(writer -> writer.add("data/ui/users.json", junk.getBytes(StandardCharsets.UTF_8))),
+                    Refusal.BACKUP_INVALID);
+        }
+    }
+
+    @Test
+    void aDamagedChunkIsLeftOutAndReported() throws IOException {
+        old.write(CHUNK, "flipped");
+        byte[] backup = backup(true);
+        old.close();
+
+        RestorePlan done = fresh.backups.restore(new ByteArrayInputStream(backup), ADMIN);
+
+        assertThat(unpacked()).doesNotContain(CHUNK);
+        assertThat(done.effects())
+                .hasSize(fresh.backups
+                                .plan(new ByteArrayInputStream(backup))
+                                .effects()
+                                .size()
+                        + 1);
+    }
+
+    @Test
+    void backupsThatExpandBeyondTheirBudgetAreRefused() throws Exception {
+        assertRefused(with(writer -> writer.add("data/ui/large", new byte[5 << 20])), Refusal.BACKUP_INVALID);
+        byte[] zeros = new byte[4 << 20];
+        assertRefused(
+                with(writer -> {
+                    for (int i = 0; i < 25; i++) {
+                        writer.add("data/ui/" + i + ".tmp", zeros);
+                    }
+                }),
+                Refusal.BACKUP_INVALID);
+        assertRefused(
+                with(writer -> {
+                    for (int i = 0; i < 10_000; i++) {
+                        writer.add("data/ui/" + i + ".tmp", new byte[0]);
+                    }
+                }),
+                Refusal.BACKUP_INVALID);
+    }
+
+    @Test
+    void manyEmptyGzipMembersDoNotOverflowTheStack() throws IOException {
+        ByteArrayOutputStream empty = new ByteArrayOutputStream();
+        new GZIPOutputStream(empty).close();
+
+        assertRefused(
+                empty.toString(StandardCharsets.ISO_8859_1).repeat(50_000).getBytes(StandardCharsets.ISO_8859_1),
+                Refusal.BACKUP_INVALID);
+    }
+
+    @Test
+    void anyManifest() {
+        Fuzz.feed(
+                json -> {
+                    ByteArrayOutputStream backup = new ByteArrayOutputStream();
+                    try (BackupWriter writer = new BackupWriter(backup)) {
+                        writer.add(BackupManifest.FILE, json);
+                        writer.finish();
+                    }
+                    try (BackupReader reader = new BackupReader(new ByteArrayInputStream(backup.toByteArray()))) {
+                        return reader.manifest();
+                    }
+                },
+                Json.bytes(manifest(List.of(new Endpoint("tls", "192.0.2.7", 5082)))));
     }
 
     @Test
@@ -204,6 +287,7 @@ class HostBackupsTest {
                 "/tmp/x",
                 "data/ui/../../x",
                 "data/ui/..",
+                "data/identity/members.json/x",
                 "data/releases/next",
                 "etc/x.cfg",
                 "etc/bowline.yaml/x")) {
@@ -212,17 +296,22 @@ class HostBackupsTest {
         fresh.backups.restore(new ByteArrayInputStream(with("data/ui/x")), ADMIN);
     }
 
-    /** A backup that is made by hand, with one more file. */
+    private BackupManifest manifest(List<Endpoint> endpoints) {
+        return new BackupManifest(1, old.identity.id(), "x", Instant.EPOCH, "0.1.0", endpoints, 0, true, false, false);
+    }
+
     private byte[] with(String path) throws Exception {
+        return with(writer -> writer.add(path, new byte[1]));
+    }
+
+    /** A backup that is made by hand, with more files. */
+    private byte[] with(ThrowingConsumer<BackupWriter> more) throws Exception {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         try (BackupWriter writer = new BackupWriter(out)) {
-            writer.add(
-                    BackupManifest.FILE,
-                    Json.bytes(new BackupManifest(
-                            1, old.identity.id(), "x", Instant.EPOCH, "0.1.0", List.of(), 0, true, false, false)));
+            writer.add(BackupManifest.FILE, Json.bytes(manifest(List.of())));
             writer.add(BackupPaths.KEY, old.identity.certificate().getEncoded());
             writer.add("data/group/current", new byte[1]);
-            writer.add(path, new byte[1]);
+            more.accept(writer);
             writer.finish();
         }
         return out.toByteArray();

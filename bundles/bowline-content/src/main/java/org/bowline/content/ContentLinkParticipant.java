@@ -23,6 +23,7 @@ import org.bowline.api.content.CatalogItem;
 import org.bowline.api.content.Digest;
 import org.bowline.api.identity.HostId;
 import org.bowline.api.pairing.LinkParticipant;
+import org.bowline.base.archive.BoundedGzipInputStream;
 import org.bowline.content.catalog.ContentSlice;
 import org.bowline.content.image.ImageArchive;
 import org.bowline.content.store.ContentJson;
@@ -177,7 +178,7 @@ public final class ContentLinkParticipant implements LinkParticipant {
     /** Checks each item as it is read: an offer has space for millions of empty ones. */
     private static List<CatalogItem> read(byte[] offer) throws IOException {
         List<CatalogItem> items = new ArrayList<>();
-        try (GZIPInputStream gzip = new GZIPInputStream(new ByteArrayInputStream(offer));
+        try (GZIPInputStream gzip = new BoundedGzipInputStream(new ByteArrayInputStream(offer));
                 MappingIterator<CatalogItem> all =
                         ContentJson.MAPPER.readerFor(CatalogItem.class).readValues(gzip.readNBytes(MAX_JSON))) {
             while (all.hasNextValue()) {

@@ -37,7 +37,7 @@ import org.slf4j.LoggerFactory;
 public final class DiskIdentity implements Identity {
     private static final Logger LOG = LoggerFactory.getLogger(DiskIdentity.class);
     private static final Set<PosixFilePermission> OWNER_ONLY = PosixFilePermissions.fromString("rw-------");
-    private static final String KEY = "host.key";
+    static final String KEY = "host.key";
     /** While it is there, the next identity that is read is a new one. */
     private static final String RENEW = "renew";
 
@@ -158,6 +158,20 @@ public final class DiskIdentity implements Identity {
         Certificate certificate = CertificateFactory.getInstance("X.509").generateCertificate(in);
         PrivateKey key = KeyFactory.getInstance("EC").generatePrivate(new PKCS8EncodedKeySpec(in.readAllBytes()));
         return new KeyEntry(key, (X509Certificate) certificate);
+    }
+
+    /** The host that a key file belongs to; fails unless it holds a P-256 certificate and the matching private key. */
+    static HostId idOf(byte[] file) throws GeneralSecurityException {
+        KeyEntry parsed = parse(file);
+        Signature signature = Signature.getInstance("SHA256withECDSA");
+        signature.initSign(parsed.key());
+        byte[] proof = signature.sign();
+        signature.initVerify(parsed.certificate().getPublicKey());
+        if (!signature.verify(proof)) {
+            throw new GeneralSecurityException("the private key does not match the certificate");
+        }
+        return HostId.ofShownKey(parsed.certificate().getPublicKey())
+                .orElseThrow(() -> new GeneralSecurityException("the key is not a P-256 key"));
     }
 
     /** Whether a key that others may have read is still good is for a person to say. */

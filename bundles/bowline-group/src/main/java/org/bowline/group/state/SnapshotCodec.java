@@ -9,7 +9,9 @@ import java.security.MessageDigest;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Predicate;
 import org.bowline.api.group.Member;
+import org.bowline.api.identity.HostId;
 import org.bowline.base.hash.Sha256;
 import org.bowline.base.json.Json;
 import org.jspecify.annotations.Nullable;
@@ -32,6 +34,7 @@ public final class SnapshotCodec {
     private static final String FORMAT = "bowline-state";
     private static final int VERSION = 1;
     private static final int MAX_LINE = 4 << 20;
+    private static final int MAX_LINES = 250_000; // of a backup; the shipped heap holds far fewer real ones
 
     private record Head(String format, int version, long revision, String logHash) {
         Head {
@@ -81,6 +84,25 @@ public final class SnapshotCodec {
      * @throws IOException if it is cut, damaged, or of a version that this release does not know
      */
     public static GroupState read(InputStream in) throws IOException {
+        return read(in, Integer.MAX_VALUE, line -> true);
+    }
+
+    /**
+     * Checks an untrusted state without keeping it in memory.
+     *
+     * @throws IOException as {@link #read}; also if it has too many lines, or that host is not a member
+     */
+    public static void verify(InputStream in, HostId host) throws IOException {
+        if (!read(
+                        in,
+                        MAX_LINES,
+                        line -> line.member() != null && line.member().id().equals(host))
+                .has(host)) {
+            throw new IOException(host + " is not a member");
+        }
+    }
+
+    private static GroupState read(InputStream in, int maxLines, Predicate<Line> kept) throws IOException {
         MessageDigest digest = Sha256.digest();
         byte[] bytes = line(in);
         Head head = Json.MAPPER.readValue(bytes, Head.class);
@@ -105,7 +127,10 @@ public final class SnapshotCodec {
                 }
                 return state;
             }
-            state = with(state, line);
+            if (count >= maxLines) {
+                throw new IOException("the state has more than " + maxLines + " lines");
+            }
+            state = kept.test(line) ? with(state, line) : state;
         }
     }
 

@@ -14,7 +14,7 @@ import org.bowline.rest.http.RestJson;
  */
 final class HostUsers {
     /** The provisioned admin with a password that was set later. It counts while the configuration has the old one. */
-    private record NewPassword(User provisioned, String hash) {}
+    record NewPassword(User provisioned, String hash) {}
 
     private final StateFile file;
     private final StateFile passwordFile;

@@ -36,7 +36,11 @@ public final class HostRestoreCommand extends ConfirmedCommand {
             List<String> lines = new ArrayList<>(plan.effects());
             lines.add(0, "A backup of %s, made at %s.".formatted(plan.name(), plan.time()));
             return carryOut(out, new Plan(plan, lines, plan.refused()), "Restore it here?", () -> {
-                backups.restore(new SequenceInputStream(new ByteArrayInputStream(head), in), out.actor());
+                RestorePlan done =
+                        backups.restore(new SequenceInputStream(new ByteArrayInputStream(head), in), out.actor());
+                done.effects().stream()
+                        .filter(effect -> !lines.contains(effect))
+                        .forEach(out::warn);
                 return "The agent restarts now. Then see link:status.";
             });
         }

@@ -1,0 +1,75 @@
+package org.bowline.backup;
+
+import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.JsonParseException;
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.core.JsonToken;
+import com.fasterxml.jackson.core.StreamReadConstraints;
+import java.io.CharConversionException;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+import org.bowline.api.Refusal;
+import org.bowline.api.RefusedException;
+import org.bowline.api.identity.BackupCheck;
+import org.bowline.api.identity.HostId;
+
+/** Decides whether an agent can start from an unpacked backup. */
+final class BackupValidator {
+    private static final JsonFactory JSON = JsonFactory.builder()
+            .disable(JsonFactory.Feature.CANONICALIZE_FIELD_NAMES)
+            .streamReadConstraints(StreamReadConstraints.builder()
+                    .maxNestingDepth(32)
+                    .maxTokenCount(2_000_000) // 14 for each file in settings/files.json
+                    .build())
+            .build();
+
+    private BackupValidator() {}
+
+    /**
+     * Checks the syntax of all JSON files, and then lets each module check its own files.
+     *
+     * @param folder contains {@code data} and {@code etc}
+     * @throws RefusedException {@code BACKUP_INVALID}, naming the file
+     */
+    static void validate(Path folder, HostId host, List<BackupCheck> checks) throws RefusedException {
+        try {
+            for (String path : BackupPaths.REQUIRED) {
+                if (!Files.isRegularFile(folder.resolve(path))) {
+                    throw new IOException(path + " is missing");
+                }
+            }
+            Path data = folder.resolve("data");
+            try (Stream<Path> files = Files.find(
+                    data,
+                    3,
+                    (file, found) -> found.isRegularFile() && file.toString().endsWith(".json"))) {
+                for (Path file : files.toList()) {
+                    requireJson(file);
+                }
+            }
+            for (BackupCheck check : checks) {
+                check.check(data, host);
+            }
+        } catch (IOException e) {
+            String problem = String.valueOf(e.getMessage()).replace(folder + "/", "");
+            throw new RefusedException(Refusal.BACKUP_INVALID, "In the backup, " + problem, e);
+        }
+    }
+
+    private static void requireJson(Path file) throws IOException {
+        try (InputStream in = Files.newInputStream(file);
+                JsonParser parser = JSON.createParser(in)) {
+            JsonToken first = parser.nextToken();
+            if (first == null || !first.isStructStart() || parser.skipChildren().nextToken() != null) {
+                throw new JsonParseException(parser, "expected one object or array");
+            }
+        } catch (JsonProcessingException | CharConversionException e) {
+            throw new IOException(file + " is not valid JSON, or is too complex", e);
+        }
+    }
+}

@@ -1,0 +1,73 @@
+package org.bowline.base.archive;
+
+import java.io.FilterInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.util.zip.GZIPInputStream;
+import java.util.zip.ZipException;
+
+/**
+ * Decompresses untrusted gzip, so that the work stays proportional to the bytes received. Closing it leaves the source
+ * open. Not thread-safe.
+ */
+public final class BoundedGzipInputStream extends GZIPInputStream {
+    private static final int BUFFER = 64 << 10; // bytes
+    private static final long ALLOWANCE = 64 << 20; // bytes that may come from any input
+    private static final int MAX_RATIO = 100; // deflate reaches 1000; logs and JSON reach about 10
+    /** The JDK recurses for each empty member, so that a few thousand would overflow the stack. */
+    private static final int MAX_EMPTY_MEMBERS = 16;
+
+    private long produced;
+    private int depth;
+
+    /** The stream has exceeded a limit; the message says which. */
+    public static final class LimitException extends ZipException {
+        private static final long serialVersionUID = 1L;
+
+        private LimitException(String message) {
+            super(message);
+        }
+    }
+
+    /** Reads the gzip header. */
+    public BoundedGzipInputStream(InputStream compressed) throws IOException {
+        super(new Counter(compressed), BUFFER);
+    }
+
+    @Override
+    public int read(byte[] into, int offset, int length) throws IOException {
+        try {
+            if (depth++ > MAX_EMPTY_MEMBERS) {
+                throw new LimitException("more than " + MAX_EMPTY_MEMBERS + " empty gzip members in a row");
+            }
+            int count = super.read(into, offset, length);
+            produced += depth == 1 ? Math.max(count, 0) : 0;
+            if (produced > ALLOWANCE + MAX_RATIO * ((Counter) in).bytes) {
+                throw new LimitException("data that expands to more than " + MAX_RATIO + " times its size");
+            }
+            return count;
+        } finally {
+            depth--;
+        }
+    }
+
+    private static final class Counter extends FilterInputStream {
+        private long bytes; // without headers, which are read byte by byte
+
+        Counter(InputStream in) {
+            super(in);
+        }
+
+        @Override
+        public int read(byte[] into, int offset, int length) throws IOException {
+            int count = in.read(into, offset, length);
+            bytes += Math.max(count, 0);
+            return count;
+        }
+
+        @Override
+        public void close() {
+            // The caller owns the source.
+        }
+    }
+}

@@ -1,0 +1,39 @@
+package org.bowline.identity;
+
+import static org.assertj.core.api.Assertions.assertThatIOException;
+
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class IdentityBackupCheckTest {
+    @Test
+    void acceptsOnlyTheCertificateOfTheHostWithItsOwnPrivateKey(@TempDir Path data, @TempDir Path elsewhere)
+            throws Exception {
+        DiskIdentity own = new DiskIdentity(data);
+        DiskIdentity other = new DiskIdentity(elsewhere);
+        Files.delete(data.resolve("identity/host.key.copy")); // an unpacked backup has none
+        IdentityBackupCheck check = new IdentityBackupCheck();
+        check.check(data, own.id());
+        assertThatIOException().isThrownBy(() -> check.check(data, other.id()));
+
+        for (byte[] key : List.of(new byte[0], new byte[67], other.privateKey().getEncoded())) {
+            Files.write(
+                    data.resolve("identity/host.key"), joined(own.certificate().getEncoded(), key));
+            assertThatIOException()
+                    .isThrownBy(() -> check.check(data, own.id()))
+                    .withMessageContaining("host.key");
+        }
+    }
+
+    private static byte[] joined(byte[] certificate, byte[] key) throws IOException {
+        ByteArrayOutputStream both = new ByteArrayOutputStream();
+        both.write(certificate);
+        both.write(key);
+        return both.toByteArray();
+    }
+}
