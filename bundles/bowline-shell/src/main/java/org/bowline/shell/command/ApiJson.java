@@ -1,6 +1,9 @@
 package org.bowline.shell.command;
 
+import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.core.StreamReadConstraints;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.SerializationFeature;
@@ -21,6 +24,15 @@ public final class ApiJson {
             .disable(SerializationFeature.WRITE_DURATIONS_AS_TIMESTAMPS)
             .build();
 
+    private static final JsonFactory UNTRUSTED = JsonFactory.builder()
+            .disable(JsonFactory.Feature.CANONICALIZE_FIELD_NAMES)
+            .streamReadConstraints(StreamReadConstraints.builder()
+                    .maxNestingDepth(16)
+                    .maxNameLength(256)
+                    .maxTokenCount(50_000) // a field of a setting has at most 100 values
+                    .build())
+            .build();
+
     private ApiJson() {}
 
     /** As a tree. */
@@ -37,11 +49,11 @@ public final class ApiJson {
         }
     }
 
-    /** A record from its JSON; empty if the text is not that of such a record. */
+    /** A record from JSON that a user supplies; empty if the text is not that of such a record, or is too complex. */
     public static <T> Optional<T> read(String json, Class<T> type) {
-        try {
-            return Optional.of(MAPPER.readValue(json, type));
-        } catch (JsonProcessingException e) {
+        try (JsonParser parser = UNTRUSTED.createParser(json)) {
+            return Optional.ofNullable(MAPPER.readValue(parser, type));
+        } catch (IOException e) {
             return Optional.empty();
         }
     }

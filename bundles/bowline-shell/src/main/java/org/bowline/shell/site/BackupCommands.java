@@ -17,7 +17,7 @@ import org.bowline.shell.command.CommandOutput;
 
 /** The commands that write all settings into a file, and read them from it. */
 public final class BackupCommands {
-    private static final int LONGEST_FILE = 8 << 20; // bytes
+    private static final int LONGEST_FILE = 4 << 20; // bytes
 
     private BackupCommands() {}
 

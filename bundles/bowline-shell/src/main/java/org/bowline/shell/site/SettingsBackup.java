@@ -5,6 +5,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.stream.Stream;
 import org.bowline.api.settings.Setting;
 import org.bowline.api.settings.Setting.Field;
 import org.bowline.api.settings.Setting.Scope;
@@ -32,6 +33,11 @@ record SettingsBackup(
         host = Objects.requireNonNullElse(host, "");
         group = Objects.requireNonNullElse(group, Map.of());
         own = Objects.requireNonNullElse(own, Map.of());
+        Stream.of(group, own)
+                .flatMap(settings -> settings.values().stream())
+                .flatMap(fields -> Objects.requireNonNull(fields, "fields").values().stream())
+                .flatMap(values -> Objects.requireNonNull(values, "values").stream())
+                .forEach(value -> Objects.requireNonNull(value, "value"));
     }
 
     static SettingsBackup of(List<Setting> all) {
