@@ -3,9 +3,9 @@ package org.bowline.cli.release;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.jar.Attributes;
-import java.util.jar.JarFile;
-import java.util.jar.Manifest;
+import org.bowline.base.release.JarHeaders;
 import org.bowline.base.release.Names;
 import org.jspecify.annotations.Nullable;
 
@@ -22,16 +22,16 @@ record BundleJar(Path file, String symbolicName, String version, List<String> ne
     private static final String FIX = "Name jars of OSGi bundles, such as bnd or its plugins make";
 
     static BundleJar read(Path file) throws IOException {
-        @Nullable Manifest manifest;
-        try (JarFile jar = new JarFile(file.toFile(), false)) {
-            manifest = jar.getManifest();
+        Optional<Attributes> headers;
+        try {
+            headers = JarHeaders.read(file);
         } catch (IOException e) {
             throw OfflineCommandException.unfit(file + " is not a jar that can be read: " + e.getMessage(), FIX);
         }
-        if (manifest == null) {
+        if (headers.isEmpty()) {
             throw OfflineCommandException.unfit(file + " has no manifest", FIX);
         }
-        return of(file, manifest.getMainAttributes());
+        return of(file, headers.get());
     }
 
     private static BundleJar of(Path file, Attributes headers) throws OfflineCommandException {

@@ -74,7 +74,7 @@ public final class Names {
      */
     public static String pathOf(String url) {
         Matcher parts = URL.matcher(url);
-        if (!parts.matches()) {
+        if (url.length() > LONGEST_PATH || !parts.matches()) {
             throw new IllegalArgumentException("not an mvn: URL of an artifact: " + url);
         }
         return path("%s%s/%s/%s/%3$s-%4$s%s.%s"

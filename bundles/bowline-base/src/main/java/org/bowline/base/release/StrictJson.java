@@ -7,6 +7,7 @@ import com.fasterxml.jackson.core.StreamReadFeature;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.MapperFeature;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import java.io.CharConversionException;
 import java.io.IOException;
 
 /**
@@ -17,13 +18,21 @@ final class StrictJson {
     /** Bytes that an envelope, and so all that is in it, may have. */
     static final int LONGEST = 4 << 20;
 
+    /** A file in a manifest takes 8. Without a limit, 4 MiB of distinct field names take over 40 MiB of heap. */
+    private static final int MAX_TOKENS = 100_000;
+
+    private static final int MAX_MESSAGE = 300; // characters
+
     private static final JsonMapper MAPPER = JsonMapper.builder(JsonFactory.builder()
                     .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
+                    .disable(JsonFactory.Feature.INTERN_FIELD_NAMES)
                     .streamReadConstraints(StreamReadConstraints.builder()
                             .maxNestingDepth(16)
                             .maxDocumentLength(LONGEST)
                             .maxStringLength(LONGEST)
                             .maxNumberLength(20)
+                            .maxNameLength(256)
+                            .maxTokenCount(MAX_TOKENS)
                             .build())
                     .build())
             .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
@@ -47,12 +56,22 @@ final class StrictJson {
             boolean refused = e.getCause() instanceof IllegalArgumentException; // by the constructor of a record
             String why = refused ? String.valueOf(e.getCause().getMessage()) : e.getOriginalMessage();
             throw new ReleaseFormatException(
-                    "is not a release: " + why.lines().findFirst().orElse(""));
+                    "is not a release: " + printable(why.lines().findFirst().orElse("")));
         } catch (ReleaseFormatException e) {
             throw e;
+        } catch (CharConversionException e) { // Jackson took it for UTF-32
+            throw new ReleaseFormatException("is not a release: its JSON is not valid text");
         } catch (IOException e) {
             throw new IllegalStateException("bytes in memory cannot be read", e);
         }
+    }
+
+    /** A message quotes the input, and is kept in memory and printed to terminals. */
+    private static String printable(String message) {
+        String shortened = message.length() <= MAX_MESSAGE
+                ? message
+                : message.substring(0, MAX_MESSAGE / 2) + "..." + message.substring(message.length() - MAX_MESSAGE / 2);
+        return shortened.replaceAll("[^ -~]", "?");
     }
 
     static byte[] write(Object value) {

@@ -1,13 +1,9 @@
 package org.bowline.update.release;
 
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.file.Path;
 import java.util.jar.Attributes;
-import java.util.jar.JarFile;
-import java.util.jar.Manifest;
-import java.util.zip.ZipEntry;
-import java.util.zip.ZipFile;
+import org.bowline.base.release.JarHeaders;
 import org.bowline.base.release.ReleaseManifest;
 import org.osgi.framework.Constants;
 import org.osgi.framework.Version;
@@ -18,26 +14,16 @@ import org.osgi.framework.Version;
  * @param fragment whether it only adds to another bundle, and never becomes active
  */
 public record BundleIdentity(String symbolicName, String version, boolean fragment) {
-    private static final int LONGEST = 1 << 20; // bytes of a MANIFEST.MF
-
     /** Reads a jar's manifest; what is no OSGi bundle has an empty name. */
     public static BundleIdentity of(Path jar) throws IOException {
-        try (ZipFile zip = new ZipFile(jar.toFile())) {
-            ZipEntry entry = zip.getEntry(JarFile.MANIFEST_NAME);
-            if (entry == null) {
-                return new BundleIdentity("", "", false);
-            }
-            try (InputStream in = zip.getInputStream(entry)) {
-                byte[] bytes = in.readNBytes(LONGEST);
-                return of(new Manifest(new java.io.ByteArrayInputStream(bytes)));
-            }
+        try {
+            return JarHeaders.read(jar).map(BundleIdentity::of).orElse(new BundleIdentity("", "", false));
         } catch (IllegalArgumentException e) {
             throw new IOException("a jar that cannot be read: " + e.getMessage(), e);
         }
     }
 
-    private static BundleIdentity of(Manifest manifest) {
-        Attributes main = manifest.getMainAttributes();
+    private static BundleIdentity of(Attributes main) {
         String name = main.getValue(Constants.BUNDLE_SYMBOLICNAME);
         String version = main.getValue(Constants.BUNDLE_VERSION);
         return new BundleIdentity(

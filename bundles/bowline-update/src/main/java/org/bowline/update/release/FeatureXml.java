@@ -27,7 +27,7 @@ import org.xml.sax.SAXException;
  * @param features by {@code name/version}, with the {@code mvn:} URLs of their bundles
  */
 public record FeatureXml(Map<String, List<String>> features) {
-    private static final int LARGEST = 1 << 20; // bytes
+    private static final int LARGEST = 256 << 10; // bytes; a DOM takes up to 30 times that
     private static final Set<String> HARMLESS = Set.of("details", "feature", "capability", "requirement");
 
     /**

@@ -5,6 +5,8 @@ import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.HashSet;
+import java.util.Set;
 import java.util.function.Predicate;
 import org.bowline.api.Refusal;
 import org.bowline.api.RefusedException;
@@ -67,8 +69,12 @@ public final class ReleaseContentsCheck {
      * @throws RefusedException {@code RELEASE_MISMATCH}
      */
     private static void check(ReleaseManifest manifest, Path folder) throws IOException {
+        Set<ReleaseManifest.BundleFile> checked = new HashSet<>(); // thousands of features may name one jar
         for (ReleaseManifest.Feature feature : manifest.features()) {
             for (ReleaseManifest.BundleFile bundle : feature.bundles()) {
+                if (!checked.add(bundle)) {
+                    continue;
+                }
                 BundleIdentity found = jar(bundle, folder);
                 if (!found.is(bundle)) {
                     String is = found.symbolicName().isEmpty()

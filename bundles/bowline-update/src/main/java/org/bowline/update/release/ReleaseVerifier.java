@@ -28,12 +28,15 @@ import org.bowline.base.release.ReleaseReader;
  */
 public final class ReleaseVerifier {
     private static final int MOST_KEYS = 8;
+    /** Refused releases that are kept with their manifests. An operator can upload thousands, even with a signature. */
+    private static final int MAX_DETAILED = 100;
 
     private final ContentStore store;
     private final Path folder;
     private final StagingFolder staging;
     private final Supplier<List<String>> allowed;
     private final Object refreshing = new Object(); // held while the keys are read, and no longer
+    private final Object parsing = new Object(); // one release at a time, to bound the memory
     private final Map<Digest, Boolean> looks = new ConcurrentHashMap<>();
     private final Map<Digest, VerifiedRelease> verified = new HashMap<>(); // guarded by this
     private String keys = ""; // fingerprint; guarded by this
@@ -112,14 +115,30 @@ public final class ReleaseVerifier {
         VerifiedRelease made;
         try (StagingFolder.Folder files = staging.folder();
                 InputStream in = store.open(digest, 0)) {
-            made = store.parse(digest, () -> verify(digest, in, with, files.path()));
+            synchronized (parsing) {
+                made = store.parse(digest, () -> verify(digest, in, with, files.path()));
+            }
         }
         synchronized (this) {
             if (with.fingerprint().equals(keys)) {
-                verified.put(digest, made);
+                verified.put(digest, toKeep(made));
             }
         }
         return made;
+    }
+
+    private synchronized VerifiedRelease toKeep(VerifiedRelease made) {
+        if (made.refused().isEmpty()
+                || verified.values().stream()
+                                .filter(known -> known.refused().isPresent())
+                                .limit(MAX_DETAILED)
+                                .count()
+                        < MAX_DETAILED) {
+            return made;
+        }
+        Reason why = new Reason(
+                made.refused().get().refusal(), "Details are kept for only " + MAX_DETAILED + " refused releases");
+        return new VerifiedRelease(made.digest(), Optional.empty(), List.of(), List.of(), Optional.of(why));
     }
 
     private VerifiedRelease verify(Digest digest, InputStream in, Publishers publishers, Path folder)

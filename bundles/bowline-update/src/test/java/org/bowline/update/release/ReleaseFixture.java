@@ -39,7 +39,11 @@ final class ReleaseFixture {
     }
 
     VerifiedRelease verify(ReleaseBuilder builder) throws IOException {
-        return verifier.verify(store(builder.signed(publisher)));
+        return verify(builder.signed(publisher));
+    }
+
+    VerifiedRelease verify(byte[] release) throws IOException {
+        return verifier.verify(store(release));
     }
 
     void stage(ReleaseBuilder builder) throws IOException {
