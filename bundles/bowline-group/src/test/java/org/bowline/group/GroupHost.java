@@ -300,10 +300,7 @@ final class GroupHost implements Closeable {
     }
 
     private Set<HostId> settledVoters() {
-        return group.slice(VoterSlice.SLICE, HostId[].class)
-                .get("voters")
-                .map(entry -> Set.of(entry.value()))
-                .orElse(Set.of());
+        return new VoterSlice().settled(group.current().state()).orElse(Set.of());
     }
 
     HostId id() {

@@ -90,10 +90,12 @@ final class RaftRequestFilter {
             case RaftFrame.APPEND -> {
                 var append = AppendEntriesRequestProto.parseFrom(request.payload());
                 check(peer, append.getServerRequest());
-                byte[] reply = voter.running().appendEntries(append).toByteArray();
+                var division = voter.running().getDivision(voter.groupId());
+                byte[] reply = voter.running()
+                        .appendEntries(RatisWorkarounds.withPreviousEntry(division, append))
+                        .toByteArray();
                 if (append.getEntriesCount() > 0) {
-                    RatisWorkarounds.requireWritten(
-                            voter.running().getDivision(voter.groupId()), append.getLeaderTerm());
+                    RatisWorkarounds.requireWritten(division, append.getLeaderTerm());
                 }
                 return reply;
             }

@@ -4,12 +4,15 @@ import java.io.IOException;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.util.stream.Stream;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
+import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
 import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.util.LifeCycle;
 import org.jspecify.annotations.Nullable;
 
-/** What Ratis 3.3 does wrong with votes and terms, and how this module gets along with it. */
+/** What Ratis 3.3 does wrong with votes, terms and entries, and how this module gets along with it. */
 final class RatisWorkarounds {
     /** Part of the name of the thread in which Ratis runs an election. */
     private static final String ELECTION = "-LeaderElection";
@@ -41,6 +44,27 @@ final class RatisWorkarounds {
         } catch (ReflectiveOperationException e) {
             throw new IOException("this release of Ratis starts its voters in another way", e);
         }
+    }
+
+    /**
+     * Lets Ratis answer a request that repeats the first entries of a group that was taken over.
+     *
+     * <p>Such a group starts from a snapshot of term 0, and the leader resends its log from there to a former voter
+     * that is added again. Ratis takes term 0 for "no previous entry" and fails an assertion if the voter has a newer
+     * snapshot, so the leader never learns where to continue. With any other term, Ratis replies that it has committed
+     * these entries, and with its next index. It does so before it looks up the previous entry.
+     */
+    static AppendEntriesRequestProto withPreviousEntry(
+            RaftServer.Division division, AppendEntriesRequestProto request) {
+        if (request.getEntriesCount() == 0 || request.getPreviousLog().getTerm() > 0) {
+            return request;
+        }
+        LogEntryProto first = request.getEntries(0);
+        if (first.getIndex() == 0 || first.getIndex() > division.getRaftLog().getLastCommittedIndex()) {
+            return request;
+        }
+        TermIndex previous = TermIndex.valueOf(first.getTerm(), first.getIndex() - 1);
+        return request.toBuilder().setPreviousLog(previous.toProto()).build();
     }
 
     /**

@@ -1,0 +1,84 @@
+package org.bowline.group;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Set;
+import org.bowline.api.group.Takeover;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** In a group that was taken over, former voters are added again while they still have their Raft directory. */
+class VotersAgainTest {
+    @TempDir
+    private Path data;
+
+    private TestGroup hosts;
+    private GroupHost b;
+    private GroupHost c;
+    private GroupHost d;
+
+    @BeforeEach
+    void threeVotersAfterATakeover() throws IOException {
+        hosts = new TestGroup(data, "b", "c", "d");
+        b = hosts.get("b");
+        c = hosts.get("c");
+        d = hosts.get("d");
+        hosts.network.isolate(hosts.get("a").id());
+        Takeover takeover = hosts.takeOver(b);
+        hosts.follow(c, takeover, b);
+        hosts.follow(d, takeover, b);
+        b.letVote(b, c, d);
+    }
+
+    @AfterEach
+    void stop() throws IOException {
+        hosts.close();
+    }
+
+    @Test
+    void votersThatWereRemovedAMomentAgoVoteAgain() {
+        b.want(b);
+        await().until(() -> b.view().voters().equals(Set.of(b.id())));
+
+        b.letVote(b, c, d);
+
+        assertAllCommit();
+    }
+
+    @Test
+    void votersThatWereRemovedWhileTheyWereOffVoteAgain() throws IOException {
+        d.stop();
+        b.want(b, c);
+        await().until(() -> b.view().voters().equals(Set.of(b.id(), c.id())));
+        b.want(b, c, d);
+
+        d.start();
+
+        b.letVote(b, c, d);
+        assertAllCommit();
+    }
+
+    @Test
+    void votersVoteAgainUnderALeaderWithANewerSnapshot() throws IOException {
+        c.stop();
+        c.start();
+        b.want(c);
+        await().until(() -> c.view().voters().equals(Set.of(c.id())));
+
+        c.letVote(b, c, d);
+
+        assertAllCommit();
+    }
+
+    private void assertAllCommit() {
+        b.writeAtLast("b");
+        c.writeAtLast("c");
+        d.writeAtLast("d");
+        assertThat(d.texts()).containsExactlyInAnyOrder("one", "two", "b", "c", "d");
+    }
+}
