@@ -46,7 +46,9 @@ public final class LoopbackPeers implements Peers, Closeable {
 
     /** Serves that protocol from now on; channels of a handler before it end, as with the real one. */
     public void host(ProtocolHandler handler) {
-        handlers.put(handler.protocol(), handler);
+        if (handlers.put(handler.protocol(), handler) == null) {
+            return;
+        }
         for (Channel channel : open) {
             if (channel.protocol().equals(handler.protocol())) {
                 channel.close();

@@ -99,8 +99,11 @@ public final class CopyCheck implements Peers, Closeable {
                     pause = PAUSE;
                 } catch (IOException e) {
                     LOG.debug("{} does not say whom it hears", other, e);
+                    // A host that has answered hears another start. One broken channel must not end the wait for it.
                     if (System.nanoTime() - begun > STARTING) {
-                        tried.add(other);
+                        if (firstAnswer == 0) {
+                            tried.add(other);
+                        }
                         pause = Math.min(2 * pause, LONGEST_PAUSE);
                     }
                 }

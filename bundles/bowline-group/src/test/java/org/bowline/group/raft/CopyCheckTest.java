@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 import org.bowline.api.identity.HostId;
 import org.bowline.api.peers.PresenceReport;
@@ -55,6 +56,21 @@ class CopyCheckTest {
     void whoSpeaksOnRunsElsewhere() throws IOException {
         heard(to, "other", () -> Duration.ofMillis(200));
         heard(toSecond, "other", () -> Duration.ofMillis(200));
+
+        assertThat(runsElsewhere()).isTrue();
+    }
+
+    @Test
+    void aBrokenChannelDoesNotEndTheWaitForAHostThatHearsAnotherStart() throws IOException {
+        heard(to, "other", () -> Duration.ofMillis(200));
+        AtomicInteger lookups = new AtomicInteger();
+        heard(toSecond, "other", () -> {
+            if (lookups.incrementAndGet() == 12) { // the sixth question, which is too early to be conclusive
+                network.cut(asking.id(), second.id());
+                network.heal();
+            }
+            return Duration.ofMillis(1500);
+        });
 
         assertThat(runsElsewhere()).isTrue();
     }
