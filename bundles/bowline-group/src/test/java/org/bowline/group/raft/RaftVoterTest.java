@@ -193,14 +193,12 @@ class RaftVoterTest {
     @Test
     void takesNoEntryOfATermThatItsDiskDoesNotTake() throws IOException {
         RaftFrame entry = entry();
-        Path inTheWay = refuseAnother(vote());
+        refuseAnother(vote()); // stays until the voter is closed, which keeps trying to write there
 
         assertThat(voter.answer(LEADER, entry).kind()).isEqualTo(RaftFrame.FAILED);
         assertThat(voter.answer(LEADER, entry).kind()).isEqualTo(RaftFrame.FAILED);
 
         assertThat(voter.stalled()).isTrue();
-        Files.delete(inTheWay);
-        Files.delete(inTheWay.getParent());
     }
 
     @Test
