@@ -165,7 +165,7 @@ class MonitoringSlowIT {
 
         assertThat(storage.status()).isEqualTo(503);
         assertThat(storage.body().findValuesAsText("name"))
-                .containsExactly("audit-log", "damaged-files", "store-space");
+                .containsExactly("audit-log", "damaged-files", "group-state", "store-space");
         assertThat(shown.exitCode()).isEqualTo(9);
         assertThat(shown.output()).contains("name.damaged");
         assertThat(metric(beta, "bowline_health_check_ok{check=\"damaged-files\"}"))

@@ -1,7 +1,6 @@
 package org.bowline.group;
 
 import java.io.IOException;
-import java.nio.file.AccessDeniedException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -9,21 +8,21 @@ import java.util.Dictionary;
 import java.util.Hashtable;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 import org.bowline.api.StartupProblem;
 import org.bowline.api.group.Group;
 import org.bowline.api.identity.Host;
 import org.bowline.api.identity.Identity;
 import org.bowline.api.identity.Trust;
+import org.bowline.api.peers.HealthCheck;
+import org.bowline.api.peers.HealthCheck.Complaint;
 import org.bowline.api.peers.Peers;
 import org.bowline.api.peers.Presence;
 import org.bowline.api.peers.ProtocolHandler;
 import org.bowline.api.transport.Transport;
-import org.bowline.base.file.StateFile;
 import org.bowline.base.thread.NamedThreads;
 import org.osgi.annotation.bundle.Capability;
 import org.osgi.framework.BundleContext;
@@ -70,10 +69,11 @@ public final class GroupStarter {
     private final BundleContext context;
     private final Path folder;
     private final ReplicatedGroup group;
-    final Thread thread = new NamedThreads("bowline-group-open", 0).newThread(this::open);
+    private final Thread thread = new NamedThreads("bowline-group-open", 0).newThread(this::open);
     private final List<ServiceRegistration<?>> offered = new ArrayList<>(); // guarded by this
     private final CountDownLatch stopped = new CountDownLatch(1);
-    private volatile String trouble = ""; // written by the thread alone
+    private volatile Optional<Complaint> trouble = Optional.empty(); // written by the thread alone
+    private volatile boolean opened;
 
     @Activate // wiring only
     public GroupStarter(
@@ -93,8 +93,10 @@ public final class GroupStarter {
 
     @Activate
     void start() {
-        Supplier<String> problem = () -> trouble;
+        Supplier<String> problem = () -> trouble.map(GroupStarter::text).orElse("");
         offered.add(context.registerService(Supplier.class, problem, properties(true)));
+        HealthCheck health = new GroupHealth(() -> opened ? group.complaint() : trouble);
+        offered.add(context.registerService(HealthCheck.class, health, null));
         thread.start();
     }
 
@@ -111,7 +113,8 @@ public final class GroupStarter {
                     return;
                 }
             }
-            trouble = "";
+            trouble = Optional.empty();
+            opened = true;
             offer();
         } catch (InterruptedException e) {
             LOG.debug("The agent ends before the group is open", e);
@@ -134,36 +137,19 @@ public final class GroupStarter {
             group.open();
             return true;
         } catch (IOException | RuntimeException | Error e) { // or no thread can be made
-            String reason = reason(e, folder);
-            if (!trouble.equals(reason)) {
-                trouble = reason;
-                LOG.error("{}. It is tried again until it can", reason, e);
+            Complaint complaint = GroupHealth.cannotOpen(e, folder);
+            if (!trouble.equals(Optional.of(complaint))) {
+                trouble = Optional.of(complaint);
+                LOG.error("{}", text(complaint), e);
             }
             return false;
         }
     }
 
-    /** What went wrong, without what it was wrapped in, and what to do; of a full disk the installer says that. */
-    static String reason(Throwable thrown, Path folder) {
-        Throwable cause = thrown;
-        while (cause.getCause() != null && cause.getCause().toString().equals(cause.getMessage())) {
-            cause = cause.getCause();
-        }
-        String told = "The group cannot be opened: " + cause.getMessage();
-        if (told.contains("No space left") || told.contains("chown")) {
-            return told;
-        }
-        return isDenied(thrown)
-                ? told + ". The agent's user may not use that; " + StateFile.ownerFix(folder)
-                : told + ". If that stays so, delete " + folder + ": this host is a group of one then, and can be"
-                        + " linked again, or restored from a backup with host:restore";
-    }
-
-    /** As after an agent that was run as root once: nothing is damaged. */
-    private static boolean isDenied(Throwable thrown) {
-        return Stream.iterate(thrown, Objects::nonNull, Throwable::getCause)
-                .anyMatch(cause -> cause instanceof AccessDeniedException
-                        || String.valueOf(cause.getMessage()).contains("Permission denied"));
+    /** The installer adds the fix for a full disk, and a reason that names chown has its fix already. */
+    private static String text(Complaint complaint) {
+        String reason = complaint.reason();
+        return reason.contains("No space left") || reason.contains("chown") ? reason : reason + ". " + complaint.fix();
     }
 
     private synchronized void offer() {

@@ -18,7 +18,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The directory {@code group/}: {@code current}, which alone decides at start, and one directory per group with
- * {@code raft/} (a voter's log) or {@code feed/} (what a follower applied); {@code aside/} belongs to no group.
+ * {@code raft/} (a voter's log) or {@code feed/} (what a follower applied); {@code aside/} and {@code damaged/} belong
+ * to no group.
  */
 final class GroupStorage {
     private static final Logger LOG = LoggerFactory.getLogger(GroupStorage.class);
@@ -86,6 +87,9 @@ final class GroupStorage {
      * not forget a part of what it said yes to.
      */
     void dropRaft(String group) {
+        if (!hasRaft(group)) {
+            return;
+        }
         Path dropped = directory.resolve(CurrentGroup.newId());
         try {
             AtomicFiles.move(raft(group), dropped);
@@ -93,6 +97,15 @@ final class GroupStorage {
         } catch (IOException e) {
             LOG.warn("The log of this host as a voter stays until the next start", e);
         }
+    }
+
+    /** Moves a damaged file or directory to {@code damaged/<name>-<random>}. The agent never reads or deletes it. */
+    void keepDamaged(Path path) throws IOException {
+        Path kept = Files.createDirectories(directory.resolve("damaged"))
+                .resolve(path.getFileName() + "-" + CurrentGroup.newId());
+        AtomicFiles.move(path, kept);
+        AtomicFiles.force(path.getParent());
+        LOG.warn("Moved {} to {}. You can delete it once this host is Healthy", path, kept);
     }
 
     /** Deletes what belongs to other groups; what cannot be deleted stays for the next start. */

@@ -7,7 +7,7 @@ import java.time.Duration;
 import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
-import org.apache.ratis.util.AtomicFileOutputStream;
+import java.util.function.Supplier;
 import org.bowline.api.group.FeedState;
 import org.bowline.api.group.GroupView;
 import org.bowline.api.group.Member;
@@ -39,12 +39,12 @@ final class Membership implements Closeable {
     private final GroupStorage storage;
     private final MembershipDependencies dependencies;
     private final ReplicatedState replicated;
+    private final VoterLauncher launcher;
     private volatile CurrentGroup current;
     private volatile @Nullable RaftVoter voter;
     private volatile @Nullable FeedFollower follower;
     private volatile long disownedAt; // revision
     private volatile long votingSince; // nanoTime
-    private volatile long startsAfter = System.nanoTime(); // put off by a start that fails
     private final ConditionTimer leaderless = new ConditionTimer();
     private final ConditionTimer unwanted = new ConditionTimer(); // on its way in
     private final ConditionTimer stalled = new ConditionTimer();
@@ -56,6 +56,7 @@ final class Membership implements Closeable {
         this.storage = dependencies.storage();
         this.dependencies = dependencies;
         this.current = current;
+        this.launcher = new VoterLauncher(storage, dependencies.restored());
         this.replicated = new ReplicatedState(first, dependencies.changed());
     }
 
@@ -78,8 +79,13 @@ final class Membership implements Closeable {
     }
 
     private void startVoter(Set<HostId> voters, @Nullable GroupState first) throws IOException {
+        if (first == null && !launcher.prepare(current)) {
+            if (votes()) {
+                stepDown();
+            }
+            return;
+        }
         Path directory = storage.raft(current.group());
-        AtomicFileOutputStream.mendVotes(directory);
         RaftVoter started = new RaftVoter(
                 new RaftVoter.Options(
                         directory, current.group(), self, replicated, dependencies.peers(), dependencies.election()),
@@ -90,27 +96,19 @@ final class Membership implements Closeable {
         unwanted.see(false); // anew, however long ago the voter before it was
         votingSince = System.nanoTime();
         try {
-            started.start(voters, first);
+            launcher.start(started, voters, first);
         } catch (IOException | RuntimeException | Error e) { // such as that no thread can be made
             voter = null;
-            startsAfter = System.nanoTime() + RESTART.toNanos();
             started.close();
             throw e;
         }
     }
 
     private void startFollower(FeedStorage feedStorage) {
-        FeedFollower started = new FeedFollower(
-                new FeedFollower.Target(
-                        self,
-                        current.group(),
-                        current.generation(),
-                        current.link(),
-                        dependencies.peers(),
-                        () -> dependencies.restored().feedSources(this)),
-                feedStorage,
-                replicated,
-                dependencies.changed());
+        Supplier<Set<HostId>> sources = () -> dependencies.restored().feedSources(this);
+        var target = new FeedFollower.Target(
+                self, current.group(), current.generation(), current.link(), dependencies.peers(), sources);
+        FeedFollower started = new FeedFollower(target, feedStorage, replicated, dependencies.changed());
         follower = started;
         started.start();
     }
@@ -130,6 +128,10 @@ final class Membership implements Closeable {
     @Nullable
     RaftVoter voter() {
         return voter;
+    }
+
+    Optional<Throwable> startFailure() {
+        return launcher.failure();
     }
 
     boolean votes() {
@@ -250,7 +252,7 @@ final class Membership implements Closeable {
     void remember() throws IOException {
         boolean complete = leads() && isReadable(); // asked first: the state is no older
         GroupState state = state();
-        CurrentGroup next = current.knowing(voters(), link(), state.memberList(), origin(state));
+        CurrentGroup next = current.knowing(voters(), link(), state.memberList(), voterSlice.origin(state, current));
         if (state.revision() == 0) {
             return;
         }
@@ -262,13 +264,6 @@ final class Membership implements Closeable {
             storage.write(next);
         }
         current = next; // also if it says the same: then its lists are the state's own
-    }
-
-    private @Nullable Takeover origin(GroupState state) {
-        return Optional.ofNullable(current.origin())
-                .or(() ->
-                        voterSlice.origin(state).filter(origin -> origin.group().equals(current.group())))
-                .orElse(null);
     }
 
     /** Moves this host's role towards what the group wants and Raft has settled. */
@@ -283,7 +278,7 @@ final class Membership implements Closeable {
                 && !settledVoters().contains(self));
         if (now == null) {
             boolean isDue = votes() || isWanted || storage.hasRaft(current.group());
-            if (isDue && System.nanoTime() - startsAfter >= 0) {
+            if (isDue && launcher.mayStart()) {
                 LOG.info("This host takes part in the group's decisions, or is on its way in");
                 startVoter(votes() ? current.voters() : Set.of(), null);
             }

@@ -30,6 +30,7 @@ import org.bowline.api.identity.Host;
 import org.bowline.api.identity.HostId;
 import org.bowline.api.identity.Identity;
 import org.bowline.api.identity.Trust;
+import org.bowline.api.peers.HealthCheck;
 import org.bowline.api.peers.Peers;
 import org.bowline.api.peers.Presence;
 import org.bowline.api.peers.ProtocolHandler;
@@ -337,6 +338,11 @@ public final class ReplicatedGroup implements Group, Closeable {
     @Override
     public boolean isRestoring() {
         return restored.isWaiting();
+    }
+
+    /** What is wrong with this host's copy of the state, once the group is open. */
+    Optional<HealthCheck.Complaint> complaint() {
+        return GroupHealth.of(current(), restored.isWaiting(), storage.directory());
     }
 
     @Override

@@ -1,6 +1,7 @@
 package org.bowline.group;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -19,11 +20,11 @@ import org.slf4j.LoggerFactory;
 /**
  * Keeps a host that was restored from a backup from voting as the voter that it once was. It has forgotten its votes
  * and its log, so Raft would count on promises that it cannot keep. That holds for each restored host: it may have
- * become a voter after its backup was made.
+ * become a voter after its backup was made. A voter whose Raft directory was damaged takes the same way back.
  *
  * <ol>
- *   <li>It starts as a follower, with the file {@code group/restored}, and says so in presence.
- *   <li>The Raft leader removes it from the voters, and then confirms that in the log, for this start of its agent.
+ *   <li>It starts as a follower, with the file {@code group/restored}, and reports a random request id in presence.
+ *   <li>The Raft leader removes it from the voters, and then confirms that in the log, with that id.
  *   <li>It reads that, and deletes the file. If it is wanted as a voter, it is added like any new one.
  * </ol>
  *
@@ -42,6 +43,7 @@ final class RestoredHosts {
     private final VoterSlice voters;
     private final Path file;
     private volatile boolean waiting; // written by the rounds
+    private volatile String request = CurrentGroup.newId(); // an earlier confirmation must not count
 
     /** @param directory {@code group/} */
     RestoredHosts(HostId self, Presence presence, VoterSlice voters, Path directory) {
@@ -50,6 +52,13 @@ final class RestoredHosts {
         this.voters = voters;
         this.file = directory.resolve(NAME);
         this.waiting = !Files.notExists(file); // what cannot be seen may be there
+    }
+
+    /** Records on the disk that this host has forgotten its votes or its log. */
+    void begin() throws IOException {
+        new StateFile(file).write(new byte[0]);
+        request = CurrentGroup.newId();
+        waiting = true;
     }
 
     /** Whether this host was restored, and its group has not taken it back yet. By any thread. */
@@ -72,9 +81,8 @@ final class RestoredHosts {
         if (!waiting) {
             return false;
         }
-        String bootId = presence.heard().get(self).bootId(); // as the leader hears it, which is not Host.bootId
-        if (!now.votes() && !voters.isRestoreConfirmed(now.state(), self, bootId)) {
-            presence.say(NAME, new byte[] {'1'});
+        if (!now.votes() && !voters.isRestoreConfirmed(now.state(), self, request)) {
+            presence.say(NAME, request.getBytes(StandardCharsets.US_ASCII));
             return true;
         }
         new StateFile(file).delete();
@@ -84,17 +92,14 @@ final class RestoredHosts {
         return false;
     }
 
-    /** The members that wait for a confirmation, with their boot ids. By any thread. */
+    /** The members that wait for a confirmation, with their request ids. By any thread. */
     Map<HostId, String> unconfirmed(GroupState state) {
         Map<HostId, String> hosts = new HashMap<>();
-        presence.heard().forEach((host, said) -> {
-            if (said.values().containsKey(NAME)
-                    && !host.equals(self)
-                    && state.has(host)
-                    && !voters.isRestoreConfirmed(state, host, said.bootId())) {
-                hosts.put(host, said.bootId());
-            }
-        });
+        presence.heard()
+                .forEach((host, said) -> said.text(NAME)
+                        .filter(id ->
+                                !host.equals(self) && state.has(host) && !voters.isRestoreConfirmed(state, host, id))
+                        .ifPresent(id -> hosts.put(host, id)));
         return hosts;
     }
 }

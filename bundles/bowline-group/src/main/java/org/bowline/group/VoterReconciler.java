@@ -104,7 +104,7 @@ final class VoterReconciler implements Closeable {
                 Set<HostId> others = raft.voters();
                 others.remove(host);
                 raft.keepVoters(others);
-                LOG.info("{} was restored from a backup, and is no voter until it has joined again", host);
+                LOG.info("{} was restored or has lost its Raft log, and is no voter until it has joined again", host);
             } else {
                 committer.commit(membership, Commit.of(Actor.SYSTEM, voters.confirmRestore(host, hosts.get(host))));
             }

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The group's own slice, {@code group}: under {@code wanted} the hosts that are to be voters, under {@code voters}
  * those that are, as the leader last settled it, both JSON lists of host ids; under {@code origin} the takeover by
- * which the group came to be, if it was not founded; under {@code restored/<host id>} the boot id of a host that was
+ * which the group came to be, if it was not founded; under {@code restored/<host id>} the request id of a host that was
  * restored, once it is no voter ({@link RestoredHosts}).
  */
 final class VoterSlice {
@@ -95,19 +95,22 @@ final class VoterSlice {
         return new Change[] {settle(Set.of(takeover.by())), new Change.Remove(SLICE, WANTED), put(ORIGIN, takeover)};
     }
 
-    /** How that group came to be, as far as the log says. */
-    Optional<Takeover> origin(GroupState state) {
-        return origin.in(state);
+    /** The takeover that created the group, as stored or as the log says; null if it was founded or is not known. */
+    @Nullable
+    Takeover origin(GroupState state, CurrentGroup current) {
+        return Optional.ofNullable(current.origin())
+                .or(() -> origin.in(state).filter(takeover -> takeover.group().equals(current.group())))
+                .orElse(null);
     }
 
     /** Says that the host is no voter now, so that none of its old votes counts. */
-    Change confirmRestore(HostId host, String bootId) {
-        return put(RESTORED + host.value(), bootId);
+    Change confirmRestore(HostId host, String request) {
+        return put(RESTORED + host.value(), request);
     }
 
-    boolean isRestoreConfirmed(GroupState state, HostId host, String bootId) {
+    boolean isRestoreConfirmed(GroupState state, HostId host, String request) {
         StoredValue stored = state.slice(SLICE).get(RESTORED + host.value());
-        return stored != null && Arrays.equals(stored.value(), Json.bytes(bootId));
+        return stored != null && Arrays.equals(stored.value(), Json.bytes(request));
     }
 
     private static Change put(String key, Object value) {

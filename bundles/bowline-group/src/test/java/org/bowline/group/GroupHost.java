@@ -181,7 +181,9 @@ final class GroupHost implements Closeable {
 
     /** From now on this one hears that the other waits as a restored host. */
     void hearsRestored(GroupHost other) {
-        new MemoryPresence(board, other.id(), other.host.bootId()).say(RestoredHosts.NAME, new byte[] {'1'});
+        byte[] request =
+                other.presence.heard().get(other.id()).values().getOrDefault(RestoredHosts.NAME, new byte[] {'1'});
+        new MemoryPresence(board, other.id(), other.host.bootId()).say(RestoredHosts.NAME, request);
     }
 
     /** The groups that its disk has something of. */
@@ -189,7 +191,7 @@ final class GroupHost implements Closeable {
         try (Stream<Path> all = Files.list(host.data().resolve("group"))) {
             return all.filter(Files::isDirectory)
                     .map(directory -> directory.getFileName().toString())
-                    .filter(name -> !name.equals("aside"))
+                    .filter(name -> CurrentGroup.isId(name))
                     .toList();
         }
     }

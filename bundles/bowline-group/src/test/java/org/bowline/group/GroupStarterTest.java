@@ -11,10 +11,12 @@ import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeoutException;
 import org.bowline.api.group.Group;
 import org.bowline.api.identity.Endpoint;
+import org.bowline.api.peers.HealthCheck;
+import org.bowline.api.peers.HealthCheck.Complaint;
 import org.bowline.testkit.LoopbackNetwork;
 import org.bowline.testkit.LoopbackPeers;
 import org.bowline.testkit.MemoryPresence;
@@ -26,12 +28,12 @@ import org.junit.jupiter.api.io.TempDir;
 import org.osgi.framework.BundleContext;
 
 class GroupStarterTest {
-    private static final Set<Thread.State> TRIED = Set.of(Thread.State.TIMED_WAITING, Thread.State.TERMINATED);
-
     @TempDir
     Path data;
 
     private final List<Object> offered = new CopyOnWriteArrayList<>();
+
+    private HealthCheck health;
 
     private record Settings(long election_timeout_ms) implements GroupStarter.Config {
         @Override
@@ -43,6 +45,9 @@ class GroupStarterTest {
     private BundleContext context() {
         return proxy(BundleContext.class, (self, method, arguments) -> {
             offered.add(arguments[0]);
+            if (arguments[0] == HealthCheck.class) {
+                health = (HealthCheck) arguments[1];
+            }
             return proxy(method.getReturnType(), (same, gone, nothing) -> null);
         });
     }
@@ -69,11 +74,12 @@ class GroupStarterTest {
                     new MemoryPresence(new MemoryPresence.Board(), identity.id(), host.bootId()),
                     new Settings(800));
             opening.start();
-            await().until(() -> TRIED.contains(opening.thread.getState()));
+            await().until(() -> health.complaint().isPresent());
 
             Files.delete(inTheWay);
 
             await().until(() -> offered.contains(Group.class));
+            assertThat(health.complaint()).isEmpty();
             opening.stop();
         }
     }
@@ -84,8 +90,18 @@ class GroupStarterTest {
         Path meta = data.resolve("group/raft-meta");
         Exception denied = new IOException(new AccessDeniedException(meta.toString()));
 
-        assertThat(GroupStarter.reason(denied, data.resolve("group")))
-                .contains(meta.toString(), "chown -R", data.resolve("group").toString())
-                .doesNotContain("delete");
+        Complaint complaint = GroupHealth.cannotOpen(denied, data.resolve("group"));
+
+        assertThat(complaint.reason()).contains(meta.toString());
+        assertThat(complaint.fix())
+                .contains("chown -R", data.resolve("group").toString())
+                .doesNotContain("host:restore");
+    }
+
+    @Test
+    void aTimeoutDoesNotAdviseGivingUpTheState() {
+        Exception timeout = new IOException("no answer in 30000 ms", new TimeoutException());
+
+        assertThat(GroupHealth.cannotOpen(timeout, data).fix()).doesNotContain(data.toString(), "host:restore");
     }
 }

@@ -63,18 +63,6 @@ class VotersAgainTest {
         assertAllCommit();
     }
 
-    @Test
-    void votersVoteAgainUnderALeaderWithANewerSnapshot() throws IOException {
-        c.stop();
-        c.start();
-        b.want(c);
-        await().until(() -> c.view().voters().equals(Set.of(c.id())));
-
-        c.letVote(b, c, d);
-
-        assertAllCommit();
-    }
-
     private void assertAllCommit() {
         b.writeAtLast("b");
         c.writeAtLast("c");

@@ -10,7 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
-import java.util.stream.Stream;
+import java.util.zip.CRC32C;
 
 /**
  * Writes a small file of Ratis anew: {@link #close} waits until it is whole and on the disk, and then puts it in the
@@ -35,8 +35,12 @@ public final class AtomicFileOutputStream extends OutputStream {
 
     private static final String COPY = ".copy";
 
+    /** The last line of a vote, with the CRC-32C of all bytes before it. Ratis reads it as a comment. */
+    private static final String CHECKSUM = "#crc32c=%08x\n";
+
     private final File file;
     private final FileOutputStream out;
+    private final CRC32C crc = new CRC32C();
     private boolean whole = true;
     private boolean closed;
 
@@ -66,6 +70,7 @@ public final class AtomicFileOutputStream extends OutputStream {
         boolean before = whole;
         whole = false; // whatever is thrown
         out.write(bytes, from, length);
+        crc.update(bytes, from, length);
         whole = before;
     }
 
@@ -77,6 +82,9 @@ public final class AtomicFileOutputStream extends OutputStream {
         closed = true;
         try {
             try (out) {
+                if (file.getName().equals(VOTE)) {
+                    out.write(CHECKSUM.formatted(crc.getValue()).getBytes(StandardCharsets.US_ASCII));
+                }
                 out.getFD().sync();
             }
             if (!whole) {
@@ -96,11 +104,21 @@ public final class AtomicFileOutputStream extends OutputStream {
                 path,
                 StandardCopyOption.ATOMIC_MOVE,
                 StandardCopyOption.REPLACE_EXISTING);
-        try (FileChannel entries = FileChannel.open(path.getParent(), StandardOpenOption.READ)) {
-            entries.force(true); // or a power cut brings back the vote before
+        force(path.getParent()); // or a power cut brings back the vote before
+        if (file.getName().equals(VOTE) || file.getName().equals(VOTERS)) {
+            copy(path, copyOf(path));
         }
-        if (file.getName().equals(VOTE)) {
-            Files.copy(path, copyOf(path), StandardCopyOption.REPLACE_EXISTING);
+    }
+
+    /** Waits for the disk: an outdated copy must not replace a vote that others already count on. */
+    private static void copy(Path from, Path to) throws IOException {
+        Files.copy(from, to, StandardCopyOption.REPLACE_EXISTING);
+        force(to);
+    }
+
+    private static void force(Path path) throws IOException {
+        try (FileChannel channel = FileChannel.open(path, StandardOpenOption.READ)) {
+            channel.force(true);
         }
     }
 
@@ -109,25 +127,41 @@ public final class AtomicFileOutputStream extends OutputStream {
     }
 
     /**
-     * Puts the copies of votes in the place of those that a power cut or the disk emptied.
+     * Verifies a {@code raft-meta} file and its copy, and replaces the one that is damaged or missing.
      *
-     * @param voter the directory of a voter, which may not be there yet
+     * @return false if neither can be trusted
      */
-    public static void mendVotes(Path voter) throws IOException {
-        if (!Files.isDirectory(voter)) {
-            return;
-        }
-        try (Stream<Path> all = Files.find(voter, 3, (path, is) -> path.endsWith(VOTE))) {
-            for (Path vote : all.toList()) {
-                if (!isWhole(vote) && Files.exists(copyOf(vote)) && isWhole(copyOf(vote))) {
-                    Files.copy(copyOf(vote), vote, StandardCopyOption.REPLACE_EXISTING);
-                }
+    public static boolean repairVote(Path vote) throws IOException {
+        String original = read(vote);
+        String copy = read(copyOf(vote));
+        if (hasValidChecksum(original)) {
+            if (!original.equals(copy)) {
+                copy(vote, copyOf(vote));
             }
+            return true;
         }
+        if (hasValidChecksum(copy)) {
+            copy(copyOf(vote), vote);
+            return true;
+        }
+        // Earlier builds wrote no checksum.
+        return original.equals(copy) && original.contains("term=") && !original.contains("#crc32c");
     }
 
-    private static boolean isWhole(Path vote) throws IOException {
-        return new String(Files.readAllBytes(vote), StandardCharsets.ISO_8859_1).contains("term=");
+    /** Whether the file and its copy both exist and differ, so that one of them is damaged or outdated. */
+    public static boolean differsFromCopy(Path file) throws IOException {
+        return Files.exists(file) && Files.exists(copyOf(file)) && Files.mismatch(file, copyOf(file)) >= 0;
+    }
+
+    private static String read(Path file) throws IOException {
+        return Files.notExists(file) ? "" : Files.readString(file, StandardCharsets.ISO_8859_1);
+    }
+
+    private static boolean hasValidChecksum(String vote) {
+        String content = vote.substring(0, Math.max(0, vote.lastIndexOf('#')));
+        CRC32C actual = new CRC32C();
+        actual.update(content.getBytes(StandardCharsets.ISO_8859_1));
+        return vote.equals(content + CHECKSUM.formatted(actual.getValue()));
     }
 
     private void giveUp(Exception cause) {

@@ -14,6 +14,7 @@ import java.nio.file.StandardOpenOption;
 import java.util.Arrays;
 import java.util.zip.CRC32C;
 import org.bowline.base.file.AtomicFiles;
+import org.bowline.base.file.StateFile;
 import org.bowline.group.state.GroupState;
 import org.bowline.group.state.LogEntry;
 import org.bowline.group.state.SnapshotCodec;
@@ -72,8 +73,9 @@ public final class FeedStorage implements Closeable {
         }
         try (InputStream in = new BufferedInputStream(Files.newInputStream(file))) {
             state = SnapshotCodec.read(in);
-        } catch (IOException e) {
+        } catch (IOException | RuntimeException e) {
             LOG.warn("The group's state in {} cannot be read, the feed sends it again", file, e);
+            AtomicFiles.move(file, directory.resolve("snapshot" + StateFile.DAMAGED));
             replace(first);
             return;
         }

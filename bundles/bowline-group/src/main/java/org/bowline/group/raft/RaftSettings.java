@@ -19,6 +19,9 @@ import org.apache.ratis.util.TimeDuration;
 
 /** Ratis tuned for small entries, few of them, and little memory. */
 final class RaftSettings {
+    /** The most that one request carries, and so the limit for one entry of the log. */
+    static final SizeInBytes LARGEST_BATCH = SizeInBytes.valueOf("640KB");
+
     private static final int LEAST_SPACE = 1 << 20; // bytes, as for the largest entry
 
     private static final Duration LEAST_STEP_DOWN = Duration.ofSeconds(5);
@@ -91,7 +94,7 @@ final class RaftSettings {
         Log.setQueueByteLimit(p, SizeInBytes.valueOf("8MB"));
         Log.setPurgeUptoSnapshotIndex(p, true);
         Log.setPurgeGap(p, 1);
-        Log.Appender.setBufferByteLimit(p, SizeInBytes.valueOf("640KB"));
+        Log.Appender.setBufferByteLimit(p, LARGEST_BATCH);
         Log.Appender.setSnapshotChunkSizeMax(p, SizeInBytes.valueOf("1MB"));
         RaftServerConfigKeys.Write.setByteLimit(p, SizeInBytes.valueOf("16MB"));
     }

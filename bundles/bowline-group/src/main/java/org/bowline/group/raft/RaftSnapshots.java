@@ -30,12 +30,21 @@ final class RaftSnapshots {
 
     private RaftSnapshots() {}
 
-    /**
-     * Cleans up after a power cut. Ratis installs a snapshot by two renames: the old folder aside, then the new one in
-     * its place. If only the first was done, the old folder is put back. What was being written is deleted.
-     */
+    /** Cleans up after a power cut: what was being written or installed is deleted. */
     static void recover(RaftStorage storage) throws IOException {
         Path directory = storage.getStorageDir().getStateMachineDir().toPath();
+        undoPartialInstall(directory);
+        for (Path cut : list(directory, "*.tmp")) {
+            Files.delete(cut);
+        }
+        AtomicFiles.deleteTree(storage.getStorageDir().getTmpDir().toPath());
+    }
+
+    /**
+     * Ratis installs a snapshot by two renames: the old folder aside, then the new one in its place. If only the first
+     * was done, the old folder is put back.
+     */
+    static void undoPartialInstall(Path directory) throws IOException {
         for (Path old : list(directory.getParent(), directory.getFileName() + ".tmp*")) {
             if (Files.exists(directory)) {
                 AtomicFiles.deleteTree(old);
@@ -43,10 +52,6 @@ final class RaftSnapshots {
                 AtomicFiles.move(old, directory);
             }
         }
-        for (Path cut : list(directory, "*.tmp")) {
-            Files.delete(cut);
-        }
-        AtomicFiles.deleteTree(storage.getStorageDir().getTmpDir().toPath());
     }
 
     private static List<Path> list(Path directory, String glob) throws IOException {

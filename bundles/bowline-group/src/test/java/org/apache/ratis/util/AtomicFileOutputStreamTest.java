@@ -10,6 +10,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class AtomicFileOutputStreamTest {
     private static final byte[] NEW = {'n', 'e', 'w'};
@@ -34,7 +36,7 @@ class AtomicFileOutputStreamTest {
             assertThat(vote).hasContent("old");
         }
 
-        assertThat(vote).hasContent("new");
+        assertThat(vote).content().startsWith("new");
         assertThat(directory).isDirectoryNotContaining("glob:**.tmp");
     }
 
@@ -48,17 +50,29 @@ class AtomicFileOutputStreamTest {
         assertThat(directory).isDirectoryNotContaining("glob:**.tmp");
     }
 
-    @Test
-    void aVoteThatWasEmptiedIsThatOfItsCopy() throws IOException {
-        Path vote = Files.createDirectories(directory.resolve("id/current")).resolve("raft-meta");
+    @ParameterizedTest
+    @ValueSource(strings = {"", "term=6\n", "term=6\n#crc32c=00000000\n"})
+    void aDamagedVoteIsReplacedByItsCopy(String damaged) throws IOException {
+        Path vote = directory.resolve("raft-meta");
         try (OutputStream out = new AtomicFileOutputStream(vote.toFile())) {
-            out.write("term=7".getBytes(StandardCharsets.US_ASCII));
+            out.write("term=7\n".getBytes(StandardCharsets.US_ASCII));
         }
-        Files.write(vote, new byte[0]);
+        Files.writeString(vote, damaged);
 
-        AtomicFileOutputStream.mendVotes(directory);
+        assertThat(AtomicFileOutputStream.repairVote(vote)).isTrue();
 
-        assertThat(vote).hasContent("term=7");
+        assertThat(vote).content().startsWith("term=7\n");
+    }
+
+    @Test
+    void aVoteWithoutAChecksumCountsOnlyIfItsCopyIsEqual() throws IOException {
+        Path vote = Files.writeString(directory.resolve("raft-meta"), "term=7\n");
+        Path copy = Files.writeString(directory.resolve("raft-meta.copy"), "term=7\n");
+        assertThat(AtomicFileOutputStream.repairVote(vote)).isTrue();
+
+        Files.writeString(copy, "term=6\n");
+
+        assertThat(AtomicFileOutputStream.repairVote(vote)).isFalse();
     }
 
     @Test

@@ -1,0 +1,100 @@
+package org.bowline.group;
+
+import java.nio.file.AccessDeniedException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.bowline.api.group.GroupView;
+import org.bowline.api.peers.HealthCheck;
+import org.bowline.base.file.StateFile;
+import org.bowline.group.raft.RaftStorageCheck;
+
+/** The health check {@code group-state}: fails while this host cannot open its group's state, or is recovering it. */
+final class GroupHealth implements HealthCheck {
+    /** A host that was just linked gets the state well within this time. */
+    private static final Duration FIRST_FEED = Duration.ofSeconds(5);
+
+    private final Supplier<Optional<Complaint>> complaint;
+
+    GroupHealth(Supplier<Optional<Complaint>> complaint) {
+        this.complaint = complaint;
+    }
+
+    @Override
+    public String name() {
+        return "group-state";
+    }
+
+    @Override
+    public List<String> tags() {
+        return List.of("storage");
+    }
+
+    @Override
+    public Optional<Complaint> complaint() {
+        return complaint.get();
+    }
+
+    /** Returns what is wrong with the state of a group that is open. */
+    static Optional<Complaint> of(Membership membership, boolean restoring, Path folder) {
+        GroupView view = membership.view();
+        String fix = view.leaderLost().isPresent()
+                ? "Start the leaders. If they are lost, or this host was the only leader, use Take over on a host that has the state."
+                : "Wait a moment. Check that most control-plane nodes are running.";
+        if (restoring) {
+            return Optional.of(new Complaint(
+                    "The group state of this host was damaged or restored from a backup, and the host has not rejoined yet",
+                    fix));
+        }
+        if (view.revision() == 0
+                && view.leaderLost()
+                        .filter(lost -> lost.compareTo(FIRST_FEED) > 0)
+                        .isPresent()) {
+            return Optional.of(new Complaint("This host has not received the state of its group", fix));
+        }
+        return membership.startFailure().map(failure -> cannotOpen(failure, folder));
+    }
+
+    /** Explains a failure to open the group. Only proven damage leads to the advice to give up the state. */
+    static Complaint cannotOpen(Throwable thrown, Path folder) {
+        Throwable cause = thrown;
+        while (cause.getCause() != null && cause.getCause().toString().equals(cause.getMessage())) {
+            cause = cause.getCause();
+        }
+        String reason = "The group cannot be opened: " + cause.getMessage();
+        if (isDamage(thrown)) {
+            return new Complaint(
+                    reason,
+                    "Stop the agent and move " + folder + " elsewhere. The host then starts unlinked, and you can"
+                            + " link it again or restore a backup with host:restore.");
+        }
+        if (isDenied(thrown) && !reason.contains("chown")) {
+            return new Complaint(reason, "The agent's user may not use that file; " + StateFile.ownerFix(folder));
+        }
+        return new Complaint(reason, "The agent keeps trying. Check the disk and the load of this host.");
+    }
+
+    private static boolean isDamage(Throwable thrown) {
+        return hasCause(
+                thrown,
+                cause -> cause instanceof StateFile.DamagedException
+                        || cause instanceof RaftStorageCheck.DataLossException);
+    }
+
+    /** As after an agent that was run as root once: nothing is damaged. */
+    private static boolean isDenied(Throwable thrown) {
+        return hasCause(
+                thrown,
+                cause -> cause instanceof AccessDeniedException
+                        || String.valueOf(cause.getMessage()).contains("Permission denied"));
+    }
+
+    private static boolean hasCause(Throwable thrown, Predicate<Throwable> test) {
+        return Stream.iterate(thrown, Objects::nonNull, Throwable::getCause).anyMatch(test);
+    }
+}

@@ -1,0 +1,223 @@
+package org.bowline.group.raft;
+
+import java.io.BufferedInputStream;
+import java.io.FileNotFoundException;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.FileSystemException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.apache.ratis.io.MD5Hash;
+import org.apache.ratis.server.RaftServerConfigKeys.Log.CorruptionPolicy;
+import org.apache.ratis.server.protocol.TermIndex;
+import org.apache.ratis.server.raftlog.segmented.LogSegment;
+import org.apache.ratis.server.raftlog.segmented.LogSegmentPath;
+import org.apache.ratis.server.raftlog.segmented.LogSegmentStartEnd;
+import org.apache.ratis.statemachine.impl.SimpleStateMachineStorage;
+import org.apache.ratis.util.AtomicFileOutputStream;
+import org.apache.ratis.util.MD5FileUtil;
+import org.bowline.group.state.SnapshotCodec;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Verifies the Raft directory of a voter before Ratis opens it, and repairs what can be repaired without loss: a vote
+ * from its copy, a snapshot from an older one and the log, and log segments that a snapshot covers.
+ *
+ * <p>Blocks on the disk. The voter must not be running.
+ */
+public final class RaftStorageCheck {
+    /** The voter has lost its vote or entries that it acknowledged. It must not start from this directory. */
+    public static final class DataLossException extends IOException {
+        private static final long serialVersionUID = 1L;
+
+        DataLossException(String message) {
+            super(message);
+        }
+    }
+
+    /** Takes the damaged files that the voter does not need. */
+    public interface Aside {
+        /** Moves the file out of the Raft directory, and keeps it. */
+        void move(Path damaged) throws IOException;
+    }
+
+    /**
+     * A file of the log.
+     *
+     * @param end the index of the last entry; {@code Long.MAX_VALUE} if damage hides it
+     * @param entries those that could be read
+     */
+    private record Segment(Path file, long start, long end, boolean intact, List<TermIndex> entries) {}
+
+    private static final Logger LOG = LoggerFactory.getLogger(RaftStorageCheck.class);
+
+    private RaftStorageCheck() {}
+
+    /**
+     * Checks the directory. If data is lost, no snapshot or segment is moved.
+     *
+     * @param directory as in {@link RaftVoter.Options}; need not exist
+     * @param used whether this voter is known to have stored entries, so that an empty directory is a loss
+     * @throws DataLossException if the vote or entries are lost; the message names the file
+     * @throws IOException if a file cannot be opened, which is no evidence of damage
+     */
+    public static void run(Path directory, String group, boolean used, Aside aside) throws IOException {
+        Path division = directory.resolve(RaftVoter.uuid(group).toString());
+        if (Files.exists(division)) {
+            RaftSnapshots.undoPartialInstall(division.resolve("sm"));
+        }
+        List<Path> snapshots = snapshots(division.resolve("sm"));
+        List<Segment> log = segments(division.resolve("current"));
+        boolean empty = snapshots.isEmpty() && log.isEmpty();
+        if (empty && used) {
+            throw new DataLossException("The Raft log in " + directory + " is missing");
+        }
+        Path vote = division.resolve("current/raft-meta");
+        if ((!empty || Files.exists(vote)) && !AtomicFileOutputStream.repairVote(vote)) {
+            throw new DataLossException(vote + " and its copy are damaged");
+        }
+        List<Path> damaged = dispensable(snapshots, log);
+        Path voters = division.resolve("current/raft-meta.conf");
+        if (AtomicFileOutputStream.differsFromCopy(voters)) {
+            damaged.add(voters); // the log and group/current name the voters too
+        }
+        for (Path file : damaged) {
+            LOG.warn("Setting {} aside: it is damaged or superseded, and other files hold the same data", file);
+            aside.move(file);
+        }
+    }
+
+    /** Returns the files that must be moved aside so that the rest holds all entries without a gap. */
+    private static List<Path> dispensable(List<Path> snapshots, List<Segment> log) throws IOException {
+        int newestIntact = 0;
+        while (newestIntact < snapshots.size() && !isIntact(snapshots.get(newestIntact))) {
+            newestIntact++;
+        }
+        long covered = newestIntact < snapshots.size()
+                ? termIndex(snapshots.get(newestIntact)).getIndex()
+                : -1;
+        List<Segment> tail = intactTail(log);
+        boolean continues = tail.isEmpty() || tail.get(0).start() <= covered + 1;
+        if (newestIntact > 0) {
+            TermIndex last = termIndex(snapshots.get(0));
+            if (!continues
+                    || tail.stream().noneMatch(segment -> segment.entries().contains(last))) {
+                throw new DataLossException(snapshots.get(0) + " is damaged");
+            }
+        }
+        List<Path> files = new ArrayList<>(snapshots.subList(0, newestIntact));
+        for (Segment segment : log.subList(0, log.size() - tail.size())) {
+            if (segment.end() > covered) {
+                throw new DataLossException("The Raft log is damaged at or after " + segment.file());
+            }
+            files.add(segment.file());
+        }
+        if (!continues) {
+            throw new DataLossException("The Raft log before " + tail.get(0).file() + " is missing");
+        }
+        return files;
+    }
+
+    /** Returns the newest segments, as far back as they are intact and without a gap. */
+    private static List<Segment> intactTail(List<Segment> log) {
+        int first = log.size();
+        while (first > 0
+                && log.get(first - 1).intact()
+                && (first == log.size()
+                        || log.get(first - 1).end() + 1 == log.get(first).start())) {
+            first--;
+        }
+        return log.subList(first, log.size());
+    }
+
+    /** Lists the snapshots, the newest first. */
+    private static List<Path> snapshots(Path directory) throws IOException {
+        return list(directory).stream()
+                .filter(file -> SimpleStateMachineStorage.SNAPSHOT_REGEX
+                        .matcher(file.getFileName().toString())
+                        .matches())
+                .sorted(Comparator.comparingLong((Path file) -> -termIndex(file).getIndex()))
+                .toList();
+    }
+
+    private static TermIndex termIndex(Path snapshot) {
+        return SimpleStateMachineStorage.getTermIndexFromSnapshotFile(snapshot.toFile());
+    }
+
+    /** Compares the MD5 first, so that a snapshot in the format of a later release does not count as damaged. */
+    private static boolean isIntact(Path snapshot) throws IOException {
+        MD5Hash actual = MD5FileUtil.computeMd5ForFile(snapshot.toFile());
+        Path stored = MD5FileUtil.getDigestFileForFile(snapshot.toFile()).toPath();
+        String expected = actual + " *" + snapshot.getFileName() + "\n";
+        if (Files.exists(stored)
+                && Files.readString(stored, StandardCharsets.ISO_8859_1).equals(expected)) {
+            return true;
+        }
+        try (InputStream in = new BufferedInputStream(Files.newInputStream(snapshot))) {
+            SnapshotCodec.read(in);
+        } catch (IOException | RuntimeException e) {
+            LOG.warn("Cannot read the snapshot {}: {}", snapshot, e.toString());
+            return false;
+        }
+        MD5FileUtil.saveMD5File(snapshot.toFile(), actual); // the snapshot's own SHA-256 holds
+        return true;
+    }
+
+    /** Reads the segments, the oldest first. Skips an open one without entries, which Ratis deletes. */
+    private static List<Segment> segments(Path directory) throws IOException {
+        List<LogSegmentPath> paths = list(directory).stream()
+                .map(LogSegmentPath::matchLogSegment)
+                .filter(Objects::nonNull)
+                .sorted(Comparator.comparing(LogSegmentPath::getStartEnd))
+                .toList();
+        List<Segment> segments = new ArrayList<>();
+        for (LogSegmentPath path : paths) {
+            Segment segment = read(path.getPath(), path.getStartEnd());
+            if (!segment.intact() || !segment.entries().isEmpty()) {
+                segments.add(segment);
+            }
+        }
+        return segments;
+    }
+
+    private static Segment read(Path file, LogSegmentStartEnd range) throws IOException {
+        List<TermIndex> entries = new ArrayList<>();
+        String[] bounds = file.getFileName().toString().split("[_-]"); // log_7-9 or log_inprogress_10
+        boolean open = bounds[1].equals("inprogress");
+        long start = Long.parseLong(bounds[open ? 2 : 1]);
+        long namedEnd = open ? Long.MAX_VALUE : Long.parseLong(bounds[2]);
+        try {
+            LogSegment.readSegmentFile(
+                    file.toFile(),
+                    range,
+                    RaftSettings.LARGEST_BATCH,
+                    CorruptionPolicy.EXCEPTION,
+                    null,
+                    entry -> entries.add(TermIndex.valueOf(entry)));
+        } catch (FileSystemException | FileNotFoundException e) {
+            throw e; // it could not be opened
+        } catch (IOException | RuntimeException e) {
+            LOG.warn("Cannot read the log segment {}: {}", file, e.toString());
+            return new Segment(file, start, namedEnd, false, entries);
+        }
+        long last = start + entries.size() - 1;
+        long end = open ? last : namedEnd;
+        return new Segment(file, start, end, last == end, entries);
+    }
+
+    private static List<Path> list(Path directory) throws IOException {
+        if (Files.notExists(directory)) { // otherwise listing it reports why it cannot be read
+            return List.of();
+        }
+        try (Stream<Path> files = Files.list(directory)) {
+            return files.toList();
+        }
+    }
+}
