@@ -16,6 +16,9 @@ record GroupsInPresence(Map<HostId, PresenceReport> heard) {
     /** What the group says under this key in presence. */
     static final String KEY = "group";
 
+    /** A host has this key in presence while it waits to rejoin after a restore, or after its Raft log was damaged. */
+    static final String RESTORED = "restored";
+
     /** One host's group, its generation, and how far it holds what was decided there. */
     record HeardGroup(String id, long generation, long revision) {}
 

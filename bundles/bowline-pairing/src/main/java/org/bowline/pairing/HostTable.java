@@ -117,8 +117,20 @@ final class HostTable {
         if (otherGroup.isPresent()) {
             return otherGroup.get();
         }
-        HealthReport report = said.flatMap(healths::of).orElse(HealthReport.HEALTHY);
-        return new Cell(report.state().name().toLowerCase(Locale.ROOT), 100, report.reason(), report.fix());
+        Optional<HealthReport> report = said.flatMap(healths::of);
+        if (report.isPresent() && report.get().state() == HealthReport.State.UNHEALTHY) {
+            return new Cell(
+                    "unhealthy", 100, report.get().reason(), report.get().fix());
+        }
+        // Health reports are up to five seconds old, so they may not mention the group yet.
+        Set<String> keys = said.map(one -> one.values().keySet()).orElse(Set.of());
+        if (keys.contains(GroupsInPresence.RESTORED)) {
+            return new Cell("unhealthy", 100, "The host is recovering the state of its group", WAIT);
+        }
+        if (!self && !keys.contains(GroupsInPresence.KEY)) {
+            return new Cell("unhealthy", 100, "The host has not opened the state of its group yet", WAIT);
+        }
+        return new Cell("healthy", 100, "", "");
     }
 
     private static Instant before(Instant now, Duration age) {

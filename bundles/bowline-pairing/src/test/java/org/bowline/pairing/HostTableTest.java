@@ -112,6 +112,24 @@ class HostTableTest {
     }
 
     @Test
+    void aHostThatHasNotOpenedItsGroupIsUnhealthy() {
+        say(b, "health", "{\"state\":\"healthy\",\"reason\":\"\",\"fix\":\"\"}");
+        assertThat(row(a, "beta").health().state()).isEqualTo("healthy");
+
+        say(b, "group", "");
+
+        assertThat(row(a, "beta").health().state()).isEqualTo("unhealthy");
+    }
+
+    @Test
+    void aHostThatIsRecoveringItsStateIsUnhealthyOnAllTables() {
+        say(b, "restored", "request");
+
+        assertThat(row(a, "beta").health().state()).isEqualTo("unhealthy");
+        assertThat(row(b, "beta").health().state()).isEqualTo("unhealthy");
+    }
+
+    @Test
     void aHostThatNobodyReachesIsUnreachableSince() {
         lan.board.reachable(b.id(), false);
 
