@@ -22,6 +22,8 @@ final class RaftSettings {
     /** The most that one request carries, and so the limit for one entry of the log. */
     static final SizeInBytes LARGEST_BATCH = SizeInBytes.valueOf("640KB");
 
+    private static final long SNAPSHOT_EVERY = 2000; // entries
+
     private static final int LEAST_SPACE = 1 << 20; // bytes, as for the largest entry
 
     private static final Duration LEAST_STEP_DOWN = Duration.ofSeconds(5);
@@ -63,7 +65,7 @@ final class RaftSettings {
         Rpc.setRequestTimeout(p, time(Duration.ofSeconds(3)));
         setLog(p);
         Snapshot.setAutoTriggerEnabled(p, true);
-        Snapshot.setAutoTriggerThreshold(p, 2000);
+        Snapshot.setAutoTriggerThreshold(p, SNAPSHOT_EVERY);
         Snapshot.setCreationGap(p, 1);
         Snapshot.setRetentionFileNum(p, 2);
         ThreadPool.setProxyCached(p, true);
@@ -94,6 +96,8 @@ final class RaftSettings {
         Log.setQueueByteLimit(p, SizeInBytes.valueOf("8MB"));
         Log.setPurgeUptoSnapshotIndex(p, true);
         Log.setPurgeGap(p, 1);
+        // The log reaches back to the previous snapshot, so that both can replace a damaged newest one.
+        Log.setPurgePreservationLogNum(p, SNAPSHOT_EVERY + SNAPSHOT_EVERY / 4);
         Log.Appender.setBufferByteLimit(p, LARGEST_BATCH);
         Log.Appender.setSnapshotChunkSizeMax(p, SizeInBytes.valueOf("1MB"));
         RaftServerConfigKeys.Write.setByteLimit(p, SizeInBytes.valueOf("16MB"));
