@@ -31,6 +31,10 @@ function ChallengedBy({ challenge }: { challenge: Challenge }) {
             ? 'This host accepts no changes until it follows or takes over.'
             : `This host leads on. Follow ${name}, take over, or unlink ${name} below.`}
         </p>
+        <p>
+          Follow {name} only if you know who took over: a leader can run programs on every host.
+          Otherwise unlink {name} and revoke your join tokens.
+        </p>
         <div class="notice-actions">
           <Button
             kind="primary"

@@ -73,6 +73,7 @@ public final class MemoryGroup implements Group {
     private final Trust trust;
     private volatile MemoryReplicatedState state;
     private volatile boolean restoring;
+    private volatile Set<HostId> stranded = Set.of();
     private volatile Optional<Duration> leaderLost = Optional.empty();
     private volatile boolean heedsClaims = true;
     private volatile Optional<Takeover> challenge = Optional.empty();
@@ -301,6 +302,16 @@ public final class MemoryGroup implements Group {
             throw new RefusedException(Refusal.NOT_CHALLENGED, "Nobody took over");
         }
         moveTo(world.states.get(wanted.group()));
+    }
+
+    @Override
+    public boolean wasDownFor(HostId member) {
+        return stranded.contains(member);
+    }
+
+    /** From now on this host reports that these members lost it because it was down. */
+    public void returnFromOutage(HostId... members) {
+        stranded = Set.of(members);
     }
 
     /** What {@link #setAside} was told last: a group in memory sets nothing aside by itself. */

@@ -4,6 +4,7 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.util.Base64;
 import java.util.HashSet;
 import java.util.List;
@@ -62,6 +63,7 @@ public final class ReplicatedGroup implements Group, Closeable {
     private final MemberConnections connections;
     private final GroupStatusReporter statusReporter;
     private final TakeoverClaims claims;
+    private final OutageTracker outages;
     private final EntryCommitter committer;
     private final RestoredHosts restored;
     private final VoterReconciler voterReconciler;
@@ -92,6 +94,7 @@ public final class ReplicatedGroup implements Group, Closeable {
                 new MemberConnections(self, trust, presence, feedServer, timeouts.farewell(), System::nanoTime);
         this.statusReporter = new GroupStatusReporter(presence, System::nanoTime);
         this.claims = new TakeoverClaims(feedServer::hasLed, statusReporter::membersOf, timeouts.lost());
+        this.outages = new OutageTracker(self.id(), storage.directory(), InstantSource.system(), System::nanoTime);
         this.committer = new EntryCommitter(self.id(), changes);
         this.restored = new RestoredHosts(self.id(), presence, voterSlice, storage.directory());
         this.voterReconciler = new VoterReconciler(self.id(), voterSlice, committer, restored);
@@ -119,9 +122,11 @@ public final class ReplicatedGroup implements Group, Closeable {
      * @throws IOException if the disk fails or what it holds cannot be read; it may be tried again
      */
     public void open() throws IOException {
-        storage.read()
-                .filter(CurrentGroup::voter)
-                .ifPresent(now -> copyCheck.begin(now.group(), now.listeners(self.id())));
+        Optional<CurrentGroup> voting = storage.read().filter(CurrentGroup::voter);
+        if (voting.isPresent()) {
+            outages.resume(voting.get());
+            copyCheck.begin(voting.get().group(), voting.get().listeners(self.id()));
+        }
         memberships.open(() -> {
             presenceWatch.close(); // of an earlier try
             presenceWatch = presence.watch(reconciler::endIdling);
@@ -132,6 +137,15 @@ public final class ReplicatedGroup implements Group, Closeable {
 
     private void reconcile() throws IOException {
         copyCheck.isCopy(); // others would take this start for the host's latest as soon as it speaks
+        CurrentGroup current = current().current();
+        try {
+            outages.update(current, () -> statusReporter.membersOf(current.group()));
+        } finally {
+            reconcileMembership(); // on a full disk, too
+        }
+    }
+
+    private void reconcileMembership() throws IOException {
         if (TakeoverRules.isRestoredAlone(current())) {
             takeovers.takeOver(Actor.SYSTEM);
         }
@@ -300,6 +314,11 @@ public final class ReplicatedGroup implements Group, Closeable {
     @Override
     public void yieldTo(Takeover challenge) throws IOException {
         takeovers.yieldTo(challenge);
+    }
+
+    @Override
+    public boolean wasDownFor(HostId member) {
+        return outages.wasDownFor(current().current().group(), member);
     }
 
     @Override

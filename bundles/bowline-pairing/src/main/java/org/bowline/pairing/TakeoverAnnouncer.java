@@ -6,7 +6,6 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -29,8 +28,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * How a takeover becomes known: who took over shows it to every member that does not follow yet; the leader of before
- * asks its members whom they follow, and follows too once most of them do. Its rounds wait for other hosts; the rest
- * does not.
+ * asks its members whom they follow, and follows too if it was down and most of them do. Its rounds wait for other
+ * hosts; the rest does not.
  */
 final class TakeoverAnnouncer {
     private static final Logger LOG = LoggerFactory.getLogger(TakeoverAnnouncer.class);
@@ -51,7 +50,6 @@ final class TakeoverAnnouncer {
     // Used by the rounds alone.
     private final Map<HostId, Backoff> shown = new HashMap<>();
     private final Map<HostId, Long> said = new HashMap<>(); // which hosts follow the challenger, and since when
-    private final Set<String> led = new HashSet<>(); // groups that somebody followed here
     private long countedAt;
 
     private final Set<Integer> refusals = ConcurrentHashMap.newKeySet(); // hashes of the recorded
@@ -89,9 +87,6 @@ final class TakeoverAnnouncer {
     private Duration lead(GroupView view) {
         GroupsInPresence groups = services.groups();
         List<HostId> others = others(view, groups);
-        if (view.voter() && others.stream().anyMatch(host -> groups.follows(host, view.id()))) {
-            led.add(view.id());
-        }
         if (view.origin().isPresent() && view.voter()) {
             List<HostId> missing = others.stream()
                     .filter(host -> !groups.follows(host, view.id()))
@@ -156,7 +151,7 @@ final class TakeoverAnnouncer {
             if (services.nanos().getAsLong() - now < BUDGET.toNanos() && follows(host, view.id(), challenge.group())) {
                 said.put(host, now);
             }
-            if (isMost(view, challenge, others)) {
+            if (followsAutomatically(view, challenge, others)) {
                 yieldTo(challenge, Actor.SYSTEM, said.size() + " of " + others.size() + " members follow it");
                 return COUNT_AGAIN;
             }
@@ -166,14 +161,19 @@ final class TakeoverAnnouncer {
     }
 
     /**
-     * Most members, and not on the word of the challenger alone: with nobody else to ask, only a leader that was away
-     * itself yields without its operator.
+     * Whether this leader follows without asking its operator. A majority of the members is not enough: whoever holds a
+     * join token can link any number of hosts. This host must also have been down, or another leader must vouch for the
+     * takeover. One of several leaders was not missed while the others had a quorum.
      */
-    private boolean isMost(GroupView view, Takeover challenge, List<HostId> others) {
+    private boolean followsAutomatically(GroupView view, Takeover challenge, List<HostId> others) {
         said.keySet().retainAll(others);
-        boolean wasAway = others.size() == 1 && !led.contains(view.id());
-        boolean somebodyElse = said.keySet().stream().anyMatch(host -> !host.equals(challenge.by()));
-        return said.size() * 2 > others.size() && (somebodyElse || wasAway);
+        boolean leaderFollows = said.keySet().stream().anyMatch(view.voters()::contains);
+        boolean noQuorum = view.leaderLost()
+                .filter(lost -> lost.compareTo(Group.LOST) >= 0)
+                .isPresent();
+        boolean wasDown =
+                services.group().wasDownFor(challenge.by()) && (view.voters().size() == 1 || noQuorum);
+        return said.size() * 2 > others.size() && (wasDown || leaderFollows);
     }
 
     private boolean follows(HostId host, String group, String successor) {

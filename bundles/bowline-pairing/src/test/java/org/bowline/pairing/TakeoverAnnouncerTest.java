@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.Set;
 import org.bowline.api.Reason;
 import org.bowline.api.Refusal;
 import org.bowline.api.operation.Operation.Status;
@@ -66,6 +67,7 @@ class TakeoverAnnouncerTest extends TwoHosts {
 
         await().until(() -> shown(b) && follows(c, b));
         assertThat(a.pairing().leader().leading()).as("it knows nothing yet").isTrue();
+        a.group.returnFromOutage(b.id(), c.id());
         lan.network.heal();
         await().until(() -> shown(b) && follows(a, b));
         assertThat(a.pairing().leader().leading()).isFalse();
@@ -73,6 +75,64 @@ class TakeoverAnnouncerTest extends TwoHosts {
         await().untilAsserted(() -> assertThat(a.recorded()).contains("leader.challenged done", "leader.yield done"));
         assertThat(c.recorded()).contains("group.follow done");
         assertThat(b.pairing().hosts()).extracting(HostRow::name).containsExactly("b", "a", "c");
+    }
+
+    @Test
+    void aLeaderThatKeptRunningAsksItsOperatorThoughAllMembersFollow() throws IOException {
+        takeOverWithAllFollowers();
+
+        assertAsksItsOperator();
+
+        a.pairing().yield(TestAgent.OPERATOR);
+        assertThat(a.pairing().link().leader()).contains(b.id());
+    }
+
+    @Test
+    void anOutageDoesNotCountForAChallengerThatWasHidingBeforeIt() throws IOException {
+        a.group.returnFromOutage(c.id());
+
+        takeOverWithAllFollowers();
+
+        assertAsksItsOperator();
+    }
+
+    @Test
+    void oneOfSeveralLeadersDoesNotFollowWorkersWhileItHasAQuorum() throws IOException {
+        TestAgent d = lan.host("d");
+        assertThat(d.link(a.token()).status()).isEqualTo(Status.COMPLETED);
+        await().until(() -> joiningIsOver(d));
+        a.group.wantVoters(Set.of(a.id(), d.id()));
+        a.group.returnFromOutage(b.id(), c.id());
+        lan.network.isolate(d.id());
+        b.group.loseLeader(LONG);
+        c.group.loseLeader(LONG);
+        b.pairing().takeOver(TestAgent.OPERATOR);
+
+        assertAsksItsOperator();
+
+        a.group.loseLeader(LONG);
+        await().until(() -> follows(a, b));
+    }
+
+    private void takeOverWithAllFollowers() throws IOException {
+        lan.network.isolate(a.id());
+        b.group.loseLeader(LONG);
+        c.group.loseLeader(LONG);
+        b.pairing().takeOver(TestAgent.OPERATOR);
+        await().until(() -> shown(b) && follows(c, b));
+        lan.network.heal();
+    }
+
+    /** The count is published only after the leader has decided not to follow. */
+    private void assertAsksItsOperator() {
+        await().until(() -> shown(b)
+                && !follows(a, b)
+                && a.pairing()
+                        .leader()
+                        .challenge()
+                        .filter(one -> one.following() == 2)
+                        .isPresent());
+        assertThat(a.group.view().generation()).isOne();
     }
 
     @Test
@@ -122,31 +182,13 @@ class TakeoverAnnouncerTest extends TwoHosts {
     }
 
     @Test
-    void theWordOfTheChallengerAloneMovesNoLeaderThatLed() throws IOException {
-        c.pairing().unlink(TestAgent.OPERATOR);
-        await().until(() -> a.pairing().hosts().size() == 2);
-        follow(b, a);
-        a.pairing().followerRound();
-        b.group.loseLeader(LONG);
-
-        b.pairing().takeOver(TestAgent.OPERATOR);
-        await().until(() -> shown(b) && a.pairing().leader().challenge().isPresent());
-        await().until(() -> {
-            a.time.pass(3);
-            a.pairing().followerRound();
-            return a.pairing().leader().challenge().orElseThrow().following() == 1;
-        });
-
-        assertThat(a.pairing().leader().leading()).as("its operator decides").isTrue();
-    }
-
-    @Test
     void aLeaderOfTwoThatWasAwayItselfFollowsByItself() throws IOException {
         c.pairing().unlink(TestAgent.OPERATOR);
         await().until(() -> a.pairing().hosts().size() == 2);
         b.group.loseLeader(LONG);
         b.pairing().takeOver(TestAgent.OPERATOR);
 
+        a.group.returnFromOutage(b.id());
         a.restart();
 
         await().until(() -> {
@@ -192,13 +234,6 @@ class TakeoverAnnouncerTest extends TwoHosts {
         assertThat(a.group.view().id()).isNotEqualTo(b.group.view().id());
     }
 
-    /** That host says in presence that it is in the group of that leader. */
-    private static void follow(TestAgent host, TestAgent leader) {
-        String heardGroup = "{\"id\":\"%s\",\"generation\":1,\"revision\":1}";
-        host.presence.say(
-                "group", heardGroup.formatted(leader.group.view().id()).getBytes(StandardCharsets.UTF_8));
-    }
-
     @Test
     void aChallengedLeaderMayTakeOverAgainAndIsFollowed() throws IOException {
         b.group.loseLeader(LONG);
@@ -211,7 +246,9 @@ class TakeoverAnnouncerTest extends TwoHosts {
         assertThat(a.group.view().generation()).isEqualTo(3);
         assertThat(a.pairing().leader().token()).isPresent();
         await().until(() -> shown(a) && follows(c, a));
-        await().until(() -> shown(a) && follows(b, a));
+        await().until(() -> shown(a) && b.pairing().leader().challenge().isPresent());
+        b.pairing().yield(TestAgent.OPERATOR);
+        assertThat(b.pairing().link().leader()).contains(a.id());
     }
 
     @Test

@@ -146,7 +146,7 @@ class NetnsIT {
 
     @Test
     @Order(6)
-    void afterASplitAllHostsFollowTheHigherGeneration() throws Exception {
+    void afterASplitTheOperatorLetsAllHostsFollowTheHigherGeneration() throws Exception {
         List<VirtualNetwork.Host> left = lan.hosts(a, d);
         List<VirtualNetwork.Host> right = lan.hosts(b, c);
         try (GenerationWatch seen = new GenerationWatch(List.of(b, c))) {
@@ -166,6 +166,12 @@ class NetnsIT {
             assertThat(generation(c)).isEqualTo(2);
 
             lan.heal();
+            Site.await(
+                    "alpha, which kept running, asks its operator although most members follow beta",
+                    HEALED,
+                    () -> rest(a).get("/leader").at("/challenge/following").asInt() == 2);
+            assertThat(generation(a)).isEqualTo(1);
+            rest(a).post("/leader/yield", Map.of());
             for (Agent agent : lan.agents()) {
                 awaitRow(agent, "beta", row -> row.path("leader").asBoolean(), HEALED);
                 assertThat(generation(agent)).isEqualTo(2);

@@ -106,6 +106,15 @@ public interface Group {
     void yieldTo(Takeover challenge) throws IOException;
 
     /**
+     * Whether that member lost this voter because this host was down. That is so if the agent was stopped or frozen for
+     * at least {@link #LOST}, the member was in contact until then, and it has not been back in this group since. A
+     * member cannot make this true by cutting itself off. False on a follower. Does not wait.
+     *
+     * @since 1.4
+     */
+    boolean wasDownFor(HostId member);
+
+    /**
      * What was set aside on this host, the newest first. What cannot be read is there without items: it is not gone,
      * and may be dropped.
      *

@@ -1,6 +1,6 @@
 /** Membership, and the small facts that every member agrees on. */
 @NullMarked
-@Version("1.3.0")
+@Version("1.4.0")
 package org.bowline.api.group;
 
 import org.jspecify.annotations.NullMarked;

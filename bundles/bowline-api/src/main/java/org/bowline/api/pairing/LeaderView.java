@@ -52,9 +52,8 @@ public record LeaderView(
     }
 
     /**
-     * A takeover of the group that this host leads. It follows by itself once most of its members do. Until then, or
-     * until it takes over itself, it accepts no changes if {@code cannotStart} says so; else it was there all the time
-     * and leads on.
+     * A takeover of the group that this host leads. This host follows automatically only if it was down and most of its
+     * members follow; otherwise its operator decides. Until then it accepts no changes if {@code cannotStart} says so.
      *
      * @param by who took over
      * @param name what that host calls itself

@@ -103,6 +103,7 @@ public final class LinkStatusCommand extends DetailCommand {
                 leads
                         ? "This host leads on. Follow it (link:follow), take over (link:takeover) or unlink it."
                         : "No changes are accepted until this host follows it (link:follow) or takes over (link:takeover).");
+        out.line("Follow only if you know who took over. Otherwise unlink that host and revoke your join tokens.");
     }
 
     private static String state(Status status, Optional<Reason> reason) {
