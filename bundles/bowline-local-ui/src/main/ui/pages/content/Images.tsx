@@ -12,7 +12,7 @@ const SHOWN = 3; // names in a row of the list
 /** The first names of the images in a bundle, as a button that shows all. */
 export function ImageNames({ item }: { item: ContentItem }) {
   const [open, setOpen] = useState(false);
-  if (item.images.length === 0) return null;
+  if (item.images.length === 0) return item.note ? <small class="image-note">{item.note}</small> : null;
   const names = item.images.flatMap(({ names, digest }) =>
     names.length > 0 ? names : [shortDigest(digest)],
   );

@@ -83,7 +83,8 @@ public final class TestImages {
         return manifest(INDEX, Map.of("manifests", List.of(images)));
     }
 
-    private ObjectNode manifest(String type, Map<String, Object> fields) {
+    /** Adds a manifest with any fields, and returns its descriptor. */
+    public ObjectNode manifest(String type, Map<String, Object> fields) {
         Map<String, Object> all = new TreeMap<>(fields);
         all.putAll(Map.of("schemaVersion", 2, "mediaType", type));
         return blob(type, json(all));
@@ -91,8 +92,13 @@ public final class TestImages {
 
     /** Lists a manifest in {@code index.json}; the name may be empty. Answers the manifest's digest. */
     public String list(String name, ObjectNode descriptor) {
+        return list(Map.of("org.opencontainers.image.ref.name", name), descriptor);
+    }
+
+    /** Lists a manifest in {@code index.json} with these annotations, and returns its digest. */
+    public String list(Map<String, String> annotations, ObjectNode descriptor) {
         ObjectNode named = descriptor.deepCopy();
-        named.putObject("annotations").put("org.opencontainers.image.ref.name", name);
+        named.set("annotations", JSON.valueToTree(annotations));
         listed.add(named);
         return descriptor.path("digest").asText();
     }
@@ -121,6 +127,11 @@ public final class TestImages {
 
     /** The archive, with its lists last. */
     public byte[] tar() {
+        return tar(layout(""));
+    }
+
+    /** All files of the archive, with its lists last, and with a prefix before each path. */
+    public Map<String, byte[]> layout(String prefix) {
         Map<String, byte[]> all = new LinkedHashMap<>(files);
         if (!listed.isEmpty()) {
             all.put("index.json", json(new TreeMap<>(Map.of("schemaVersion", 2, "manifests", listed))));
@@ -129,7 +140,9 @@ public final class TestImages {
         if (!saved.isEmpty()) {
             all.put("manifest.json", json(saved));
         }
-        return tar(all);
+        Map<String, byte[]> moved = new LinkedHashMap<>();
+        all.forEach((path, bytes) -> moved.put(prefix + path, bytes));
+        return moved;
     }
 
     /** A tar of any files. */

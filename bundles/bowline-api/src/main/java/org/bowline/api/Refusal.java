@@ -162,12 +162,17 @@ public enum Refusal {
             400,
             2,
             "The archive cannot be unpacked",
-            "Send all of what tar --format=gnu -h --hard-dereference -cf - FOLDER writes, not compressed."),
+            "Send a complete, uncompressed tar archive of files and folders: tar -h --hard-dereference -cf - FOLDER."),
     IMAGE_INVALID(
             400,
             2,
             "The archive of images cannot be used",
             "Save the images again, as with podman save --format oci-archive, and upload that file."),
+    IMAGES_TOO_MANY(
+            413,
+            2,
+            "The catalog has no room for more images",
+            "Remove image archives that you no longer need, and try again."),
     MIRROR_NOT_WRITTEN(
             409,
             5,

@@ -25,7 +25,7 @@ import org.bowline.api.identity.HostId;
 import org.bowline.api.pairing.LinkParticipant;
 import org.bowline.base.archive.BoundedGzipInputStream;
 import org.bowline.content.catalog.ContentSlice;
-import org.bowline.content.image.ImageArchive;
+import org.bowline.content.catalog.ImageBudget;
 import org.bowline.content.store.ContentJson;
 import org.bowline.content.store.ContentReference;
 import org.bowline.content.store.DiskContentStore;
@@ -169,7 +169,7 @@ public final class ContentLinkParticipant implements LinkParticipant {
                 && item.size() >= 0
                 && item.size() <= MAX_SIZE
                 && item.revision() >= 1
-                && ImageArchive.fitInCatalog(item.images())
+                && ImageBudget.fitsInItem(item.images())
                 && item.addedBy().via().length() <= MAX_VIA
                 && !item.addedAt().isBefore(Instant.EPOCH)
                 && !item.addedAt().isAfter(MAX_TIME);

@@ -23,6 +23,7 @@ import org.bowline.api.content.Kind;
 import org.bowline.api.content.Uploads;
 import org.bowline.api.group.Entry;
 import org.bowline.base.archive.TarHeader;
+import org.bowline.testkit.TestTar;
 import org.junit.jupiter.api.Test;
 
 /** Many files in one upload. */
@@ -263,6 +264,21 @@ class FolderTest extends ContentSiteFixture {
     }
 
     @Test
+    void aPaxArchiveIsUnpacked() throws Exception {
+        String name = "K\u00fcste/" + "b".repeat(150);
+        byte[] archive = new TestTar()
+                .pax("mtime", "1700000000.5")
+                .pax("path", name)
+                .file("truncated", SMALL)
+                .file("plain", Site.random(700, 2))
+                .end();
+
+        unpack(a, archive);
+
+        assertThat(a.catalog.items()).map(CatalogItem::name).containsExactly(name, "plain");
+    }
+
+    @Test
     void oneBadNameRefusesAllFiles() {
         for (String name : List.of("../b", "/etc/b", "c//b", "c/./b", "b\nc", "x".repeat(201))) {
             byte[] archive = new Tar().file("a", SMALL).file(name, SMALL).end();
@@ -276,7 +292,7 @@ class FolderTest extends ContentSiteFixture {
 
     @Test
     void whatIsNoArchiveOfFilesIsRefused() {
-        assertRefused(a, SMALL, Refusal.ARCHIVE_INVALID, "is not one that tar -cf makes");
+        assertRefused(a, SMALL, Refusal.ARCHIVE_INVALID, "is not an uncompressed tar archive");
         assertRefused(a, new Tar().end(), Refusal.ARCHIVE_INVALID, "has no file");
     }
 

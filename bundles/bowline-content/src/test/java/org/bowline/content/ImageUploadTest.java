@@ -241,7 +241,6 @@ class ImageUploadTest extends ContentSiteFixture {
 
         assertRefused(Arrays.copyOf(whole, 300_000), "ends too early");
         assertRefused(Arrays.copyOf(TestImages.gzip(whole), 300_000), "cannot be decompressed");
-        assertRefused(TestImages.gzip(TestImages.tar(archive.files())), "upload it uncompressed");
         archive.files().remove(TestImages.path(TestImages.digest(APP)));
         assertRefused(archive.tar(), "lacks the blob " + TestImages.digest(APP));
     }

@@ -23,6 +23,7 @@ import org.bowline.api.identity.HostId;
  * @param otherNames under which the same bytes are listed too, in the order in which they came
  * @param images what is inside, if it is an archive of images
  * @param precedence among archives of images: where two have the same tag, the one with the higher number is served
+ * @param note a sentence on why images that it seems to contain are not served; usually empty
  */
 public record CatalogItem(
         Digest digest,
@@ -36,10 +37,42 @@ public record CatalogItem(
         Instant addedAt,
         List<OtherName> otherNames,
         List<Image> images,
-        @JsonInclude(JsonInclude.Include.NON_DEFAULT) long precedence) {
+        @JsonInclude(JsonInclude.Include.NON_DEFAULT) long precedence,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) String note) {
     public CatalogItem {
+        note = Objects.requireNonNullElse(note, "");
         otherNames = List.copyOf(Objects.requireNonNullElse(otherNames, List.of())); // an older release
         images = List.copyOf(Objects.requireNonNullElse(images, List.of()));
+    }
+
+    /** An item without a note. */
+    public CatalogItem(
+            Digest digest,
+            String name,
+            int revision,
+            long size,
+            Kind kind,
+            Digest manifest,
+            Actor addedBy,
+            HostId addedOn,
+            Instant addedAt,
+            List<OtherName> otherNames,
+            List<Image> images,
+            long precedence) {
+        this(
+                digest,
+                name,
+                revision,
+                size,
+                kind,
+                manifest,
+                addedBy,
+                addedOn,
+                addedAt,
+                otherNames,
+                images,
+                precedence,
+                "");
     }
 
     /** An item with the precedence 0. */
@@ -124,7 +157,8 @@ public record CatalogItem(
                         addedAt,
                         otherNames,
                         images,
-                        other);
+                        other,
+                        note);
     }
 
     private OtherName firstName() {
@@ -144,6 +178,7 @@ public record CatalogItem(
                 first.addedAt(),
                 others,
                 images,
-                precedence);
+                precedence,
+                note);
     }
 }

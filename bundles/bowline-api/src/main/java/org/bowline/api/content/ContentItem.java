@@ -1,11 +1,16 @@
 package org.bowline.api.content;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import org.bowline.api.identity.HostId;
 
-/** One name of a content bundle, as REST and the shell show it. */
+/**
+ * One name of a content bundle, as REST and the shell show it.
+ *
+ * @param note as {@link CatalogItem#note}; omitted from JSON if empty
+ */
 public record ContentItem(
         Digest digest,
         String name,
@@ -15,7 +20,8 @@ public record ContentItem(
         String addedBy,
         HostId addedOn,
         Instant addedAt,
-        List<Image> images) {
+        List<Image> images,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) String note) {
     /** The first name of that item. */
     public static ContentItem of(CatalogItem item) {
         return new ContentItem(
@@ -27,7 +33,8 @@ public record ContentItem(
                 item.addedBy().name(),
                 item.addedOn(),
                 item.addedAt(),
-                item.images());
+                item.images(),
+                item.note());
     }
 
     /** All content by name and revision. Content with several names is listed under each. */

@@ -1,6 +1,7 @@
 package org.bowline.api.content;
 
 import java.util.List;
+import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -25,7 +26,7 @@ public record Image(List<String> names, Digest digest, List<String> platforms, l
     public static final int MAX_NAME = 255;
 
     private static final Pattern NAME =
-            Pattern.compile("[a-z0-9][a-z0-9.-]*+(:[0-9]{1,5})?(/[a-z0-9][a-z0-9._-]*+)++(:\\w[\\w.-]{0,127})?");
+            Pattern.compile("[a-zA-Z0-9][a-zA-Z0-9.-]*+(:[0-9]{1,5})?(/[a-z0-9][a-z0-9._-]*+)++(:\\w[\\w.-]{0,127})?");
     private static final Pattern PLATFORM = Pattern.compile("[\\w./-]{1,60}");
 
     public Image {
@@ -57,10 +58,21 @@ public record Image(List<String> names, Digest digest, List<String> platforms, l
     public static String fullName(String name) {
         int slash = name.indexOf('/');
         String first = slash < 0 ? "" : name.substring(0, slash);
-        boolean isRegistry = first.contains(".") || first.contains(":") || first.equals("localhost");
+        boolean isRegistry = first.contains(".")
+                || first.contains(":")
+                || first.equals("localhost")
+                || !first.equals(first.toLowerCase(Locale.ROOT));
         String registry = isRegistry && !first.equals("index.docker.io") ? first : "docker.io";
         String path = isRegistry ? name.substring(slash + 1) : name;
         return registry + (registry.equals("docker.io") && !path.contains("/") ? "/library/" : "/") + path;
+    }
+
+    /**
+     * A full name with its registry in lower case, for comparisons: host names are not case-sensitive, but tags are.
+     */
+    public static String canonical(String name) {
+        int slash = name.indexOf('/') + 1;
+        return name.substring(0, slash).toLowerCase(Locale.ROOT) + name.substring(slash);
     }
 
     /** A name without its tag. */

@@ -31,17 +31,18 @@ public interface Images {
      */
     default Optional<Image> find(String name) throws IOException {
         String[] parts = name.split("@", 2);
-        String full = Image.fullName(parts[0]);
+        String full = Image.canonical(Image.fullName(parts[0]));
         String repository = Image.repository(full);
         String tagged = repository + ":" + Image.tag(full).orElse("latest");
         Optional<Image> withPart = Optional.empty();
         for (CatalogItem archive : archives()) {
             for (Image image : archive.images()) {
-                if (parts.length == 1 && image.names().contains(tagged)) {
+                List<String> names =
+                        image.names().stream().map(Image::canonical).toList();
+                if (parts.length == 1 && names.contains(tagged)) {
                     return Optional.of(image);
                 }
-                if (parts.length == 2
-                        && image.names().stream().map(Image::repository).anyMatch(repository::equals)) {
+                if (parts.length == 2 && names.stream().map(Image::repository).anyMatch(repository::equals)) {
                     if (image.digest().value().equals(parts[1])) {
                         return Optional.of(image);
                     }
@@ -78,7 +79,8 @@ public interface Images {
     }
 
     /**
-     * The manifests, configurations and layers of all images in an archive.
+     * The manifests, configurations and layers of all images in an archive. The map can take megabytes, so do not keep
+     * it.
      *
      * @throws org.bowline.api.RefusedException {@code CONTENT_NOT_HERE}
      */
@@ -103,8 +105,25 @@ public interface Images {
      *
      * @param size in bytes
      * @param manifestType the media type of a manifest or an index; empty for other blobs
+     * @param referrer present for a manifest that is attached to another one
      */
-    record Blob(Digest digest, long size, Optional<String> manifestType) {}
+    record Blob(Digest digest, long size, Optional<String> manifestType, Optional<Referrer> referrer) {
+
+        /** A blob that is not attached to another manifest. */
+        public Blob(Digest digest, long size, Optional<String> manifestType) {
+            this(digest, size, manifestType, Optional.empty());
+        }
+    }
+
+    /**
+     * What the referrers API reports about a manifest with a subject. Annotations can be megabytes long, so only their
+     * location is kept.
+     *
+     * @param artifactType a media type, or empty text
+     * @param annotationsOffset the byte offset of the JSON object {@code annotations} in the manifest
+     * @param annotationsLength its length in bytes; 0 if the manifest has no annotations
+     */
+    record Referrer(Digest subject, String artifactType, long annotationsOffset, long annotationsLength) {}
 
     /** @param shared bytes of the image that another image has too */
     record ImageSharing(Image image, long shared) {}

@@ -3,6 +3,7 @@ package org.bowline.base.archive;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.regex.Pattern;
 
 /** The 512 bytes before each member of a tar archive, as POSIX.1-1988 (ustar) and GNU tar have them. */
 public final class TarHeader {
@@ -12,10 +13,17 @@ public final class TarHeader {
     /** Bytes that a member can have in ustar: what 11 octal digits hold. */
     public static final long LARGEST = (1L << 33) - 1;
 
-    static final char FILE = '0';
-    static final char HARD_LINK = '1';
-    static final char SYMBOLIC_LINK = '2';
-    static final char FOLDER = '5';
+    private static final char FILE = '0';
+    private static final char SPARSE_FILE = 'S';
+
+    /** A pax header (POSIX.1-2001): its content overrides fields of the next member. */
+    static final char PAX = 'x';
+
+    /** As {@link #LONG_NAME}, for the target of a link. */
+    static final char LONG_LINK = 'K';
+
+    /** In each block of an old GNU sparse map, the flag for whether another block follows. */
+    static final int SPARSE_MAP_CONTINUES_AT = 504;
 
     /** GNU's way to write a name that does not fit: it is the content of a member before. */
     static final char LONG_NAME = 'L';
@@ -35,6 +43,8 @@ public final class TarHeader {
     private static final int MAGIC_AT = 257;
     private static final int PREFIX_AT = 345;
     private static final int PREFIX = 155;
+    private static final int SPARSE_MAP_FOLLOWS_AT = 482;
+    private static final Pattern OCTAL = Pattern.compile("[0-7]{1,12}");
     private static final String USTAR = "ustar\00000";
     private static final String GNU = "ustar  \0";
 
@@ -148,7 +158,7 @@ public final class TarHeader {
 
     /** The target of a link. */
     String link() {
-        return word(LINK_AT, NAME);
+        return new String(word(LINK_AT, NAME).getBytes(StandardCharsets.ISO_8859_1), StandardCharsets.UTF_8);
     }
 
     /** Permissions; -1 if they cannot be read. */
@@ -161,9 +171,35 @@ public final class TarHeader {
         return kind == 0 ? FILE : kind;
     }
 
+    /** Whether the content describes the next member: a local or global pax header, or a GNU long name or link. */
+    boolean isExtension() {
+        return "xgLK".indexOf(kind()) >= 0;
+    }
+
+    TarReader.Type type() {
+        return switch (kind()) {
+            case FILE, '7' -> TarReader.Type.FILE;
+            case '1' -> TarReader.Type.HARD_LINK;
+            case '2' -> TarReader.Type.SYMBOLIC_LINK;
+            case '5' -> TarReader.Type.FOLDER;
+            case SPARSE_FILE -> TarReader.Type.SPARSE_FILE;
+            default -> TarReader.Type.OTHER;
+        };
+    }
+
+    /** Links, devices, folders and FIFOs have no content, whatever their size field contains. */
+    boolean hasContent() {
+        return kind() < '1' || kind() > '6';
+    }
+
+    /** Whether blocks of an old GNU sparse map follow this header. */
+    boolean hasSparseMap() {
+        return kind() == SPARSE_FILE && bytes[SPARSE_MAP_FOLLOWS_AT] != 0;
+    }
+
     private long number(int at, int length) {
         String digits = word(at, length).strip();
-        return digits.matches("[0-7]{1,12}") ? Long.parseLong(digits, 8) : -1;
+        return OCTAL.matcher(digits).matches() ? Long.parseLong(digits, 8) : -1;
     }
 
     private String word(int at, int length) {

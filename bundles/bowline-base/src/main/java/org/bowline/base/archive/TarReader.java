@@ -13,9 +13,13 @@ import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
 /**
- * Reads a tar archive as {@code tar -cf} makes it. Only files and folders are accepted, whose paths stay below the
- * folder into which they are unpacked; everything else is refused, and so is an archive that is damaged, has too many
- * members or something behind its end. Libraries for tar pass over such things in silence.
+ * Reads a tar archive in the ustar, GNU or pax format from an untrusted source.
+ *
+ * <p>Use {@link #next} to unpack an archive. It accepts only files and folders whose paths stay below the target
+ * folder, and it refuses duplicate paths, too many members and data after the end mark, which tar libraries ignore. Use
+ * {@link #nextEntry} to inspect an archive without unpacking it.
+ *
+ * <p>The work is proportional to the bytes read: sparse files are never expanded. Not thread-safe.
  */
 public final class TarReader {
     private static final String WORD = "(?!\\.{1,2}(/|$))[\\x20-\\x2e\\x30-\\x7e]{1,200}";
@@ -23,14 +27,22 @@ public final class TarReader {
     /** A path that a member may have: printable ASCII between slashes, and nothing that leads elsewhere. */
     public static final Pattern PATH = Pattern.compile("(?!.{1001})" + WORD + "(/" + WORD + "){0,30}");
 
-    private static final int LONGEST_NAME = 1024; // bytes
-    private static final int MOST_MEMBERS = 10_000;
+    private static final Pattern PAX_SIZE = Pattern.compile("[0-9]{1,15}"); // so that sums of sizes cannot overflow
+    private static final String SPARSE = "GNU.sparse."; // prefix of pax keywords
+    private static final int MAX_EXTENSION = 64 << 10; // bytes of one pax header or GNU long name
+    private static final int MAX_EXTENSIONS = 8; // before one member; real archives have up to three
+    private static final int MAX_PATH = 1024; // characters
+    private static final int MAX_MEMBERS = 10_000;
+    private static final int MAX_PATHS = 2_000_000; // characters of all paths that are kept to detect duplicates
+    private static final int MAX_TRAILER = 16 << 20; // bytes of zeros after the end mark; tar writes up to 10 KiB
 
     private final InputStream in;
     private final Function<String, ? extends IOException> refusal;
     private final Predicate<String> allowed;
     private final Map<String, Boolean> taken = new HashMap<>(); // paths; whether by a folder
-    private long size; // of the member that was found last
+    private int takenLength;
+    private long position; // bytes consumed from the stream
+    private long contentEnd; // offset after the content of the current member
     private boolean endMark;
     private boolean counts = true;
 
@@ -41,6 +53,26 @@ public final class TarReader {
      * @param executable whether its owner may run it
      */
     public record Member(String path, boolean folder, long size, boolean executable) {}
+
+    /** The type of an entry. {@code OTHER} is a device, a FIFO or a vendor extension. */
+    public enum Type {
+        FILE,
+        FOLDER,
+        HARD_LINK,
+        SYMBOLIC_LINK,
+        SPARSE_FILE,
+        OTHER
+    }
+
+    /**
+     * A member of any type, with its extended headers applied.
+     *
+     * @param path unchecked, up to 64 KiB
+     * @param link the target of a link, unchecked; otherwise usually empty
+     * @param offset of the first content byte in the archive
+     * @param size bytes of content in the archive
+     */
+    public record Entry(String path, Type type, String link, long offset, long size, boolean executable) {}
 
     /**
      * @param in from the first byte on; what is not asked for is skipped; the caller closes it
@@ -64,42 +96,126 @@ public final class TarReader {
         return this;
     }
 
-    /** The next member; empty at the end. The content of the one before must have been copied or skipped. */
+    /** Returns the next file or folder, or empty at the end. Skips any unread content of the previous member. */
     public Optional<Member> next() throws IOException {
-        String longName = "";
-        while (true) {
-            byte[] block = in.readNBytes(TarHeader.BLOCK);
-            TarHeader header = new TarHeader(block);
-            if (header.isEnd()) {
-                endMark = block.length == TarHeader.BLOCK;
-                requireNothingMore();
-                return Optional.empty();
-            }
-            require(block.length == TarHeader.BLOCK, "ends too early");
-            require(header.isValid(), "is not one that tar -cf makes");
-            boolean folder = header.kind() == TarHeader.FOLDER;
-            size = folder ? 0 : header.size();
-            require(size >= 0 && header.mode() >= 0, "has a header that cannot be read");
-            if (header.kind() != TarHeader.LONG_NAME) {
-                return Optional.of(member(header, folder, longName.isEmpty() ? header.name() : longName));
-            }
-            require(size <= LONGEST_NAME, "has a name of " + size + " bytes");
-            longName = new String(in.readNBytes((int) size), StandardCharsets.UTF_8).replace("\0", "");
-            in.readNBytes(TarHeader.padding(size));
+        Optional<Entry> next = nextEntry();
+        if (next.isEmpty()) {
+            requireOnlyZeros();
+            return Optional.empty();
         }
-    }
-
-    private Member member(TarHeader header, boolean folder, String name) throws IOException {
-        String path = folder ? name.replaceFirst("/+$", "") : name;
-        require(header.kind() != 'x' && header.kind() != 'g', "has pax headers; make it with tar --format=ustar -cf");
+        Entry entry = next.get();
+        boolean folder = entry.type() == Type.FOLDER;
+        require(entry.path().length() <= MAX_PATH, "has a name of more than " + MAX_PATH + " characters");
+        String path = folder ? entry.path().replaceFirst("(?<!/)/++$", "") : entry.path();
+        require(entry.type() != Type.SPARSE_FILE, "has a sparse file: " + printable(path));
         require(
-                folder || header.kind() == TarHeader.FILE,
+                folder || entry.type() == Type.FILE,
                 "has something that is neither file nor folder: " + printable(path));
         require(allowed.test(path), "has a name that is not allowed: " + printable(path));
         if (counts) {
             take(path, folder);
         }
-        return new Member(path, folder, size, (header.mode() & 0100) != 0);
+        return Optional.of(new Member(path, folder, entry.size(), entry.executable()));
+    }
+
+    /**
+     * Returns the next member of any type and with any path, or empty at the end. Skips any unread content of the
+     * previous member. The caller limits the number of members.
+     */
+    public Optional<Entry> nextEntry() throws IOException {
+        Map<String, String> extended = new HashMap<>(); // by pax keyword
+        for (int count = 0; count <= MAX_EXTENSIONS; count++) {
+            skip();
+            byte[] block = in.readNBytes(TarHeader.BLOCK);
+            position += block.length;
+            contentEnd = position;
+            TarHeader header = new TarHeader(block);
+            if (header.isEnd()) {
+                require(count == 0 || extended.isEmpty(), "ends too early");
+                endMark = block.length == TarHeader.BLOCK;
+                return Optional.empty();
+            }
+            require(block.length == TarHeader.BLOCK, "ends too early");
+            requireIntact(header.isValid());
+            if (!header.isExtension()) {
+                return Optional.of(entry(header, extended));
+            }
+            readExtension(header, extended);
+        }
+        throw refusal.apply("has more than " + MAX_EXTENSIONS + " extended headers for one member");
+    }
+
+    private void readExtension(TarHeader header, Map<String, String> extended) throws IOException {
+        long size = header.size();
+        requireIntact(size >= 0);
+        require(size <= MAX_EXTENSION, "has an extended header of more than 64 KiB");
+        contentEnd = position + size;
+        byte[] bytes = content().readNBytes((int) size);
+        switch (header.kind()) {
+            case TarHeader.PAX -> readPaxRecords(bytes, extended);
+            case TarHeader.LONG_NAME -> extended.put("path", beforeNul(bytes));
+            case TarHeader.LONG_LINK -> extended.put("linkpath", beforeNul(bytes));
+            default -> {} // a global pax header has only comments and defaults for owners and times
+        }
+    }
+
+    private static String beforeNul(byte[] bytes) {
+        return new String(bytes, StandardCharsets.UTF_8).split("\0", 2)[0];
+    }
+
+    /** A record is {@code LENGTH KEYWORD=VALUE\n}. Only the length delimits it: a value may contain any byte. */
+    private void readPaxRecords(byte[] bytes, Map<String, String> extended) throws IOException {
+        int start = 0;
+        while (start < bytes.length && bytes[start] != 0) {
+            int at = start;
+            int length = 0;
+            while (at < bytes.length && bytes[at] >= '0' && bytes[at] <= '9' && length <= bytes.length) {
+                length = 10 * length + bytes[at++] - '0';
+            }
+            int end = start + length;
+            require(
+                    at + 1 < end && end <= bytes.length && bytes[at] == ' ' && bytes[end - 1] == '\n',
+                    "has a damaged pax header");
+            String[] record = new String(bytes, at + 1, end - at - 2, StandardCharsets.UTF_8).split("=", 2);
+            require(record.length == 2, "has a damaged pax header");
+            if (record[0].startsWith(SPARSE)) {
+                extended.put(SPARSE, "");
+            } else if (!record[1].isEmpty()) {
+                switch (record[0]) {
+                    case "path", "linkpath", "size" -> extended.put(record[0], record[1]);
+                    default -> {} // owners, times and extended attributes are not used
+                }
+            }
+            start = end;
+        }
+    }
+
+    private Entry entry(TarHeader header, Map<String, String> extended) throws IOException {
+        Type type = extended.containsKey(SPARSE) ? Type.SPARSE_FILE : header.type();
+        String paxSize = extended.get("size");
+        requireIntact(paxSize == null || PAX_SIZE.matcher(paxSize).matches());
+        long size = !header.hasContent() ? 0 : paxSize == null ? header.size() : Long.parseLong(paxSize);
+        requireIntact(size >= 0 && header.mode() >= 0);
+        if (header.hasSparseMap()) {
+            skipSparseMap();
+        }
+        contentEnd = position + size;
+        return new Entry(
+                extended.getOrDefault("path", header.name()),
+                type,
+                extended.getOrDefault("linkpath", header.link()),
+                position,
+                size,
+                (header.mode() & 0100) != 0);
+    }
+
+    /** In the old GNU format, the map of a sparse file continues in blocks between the header and the content. */
+    private void skipSparseMap() throws IOException {
+        byte[] block;
+        do {
+            contentEnd = position + TarHeader.BLOCK;
+            block = content().readNBytes(TarHeader.BLOCK);
+        } while (block[TarHeader.SPARSE_MAP_CONTINUES_AT] != 0);
     }
 
     /** Two files must not have one path, nor a file and a folder; folders may be named again. */
@@ -109,12 +225,18 @@ public final class TarReader {
             take(path.substring(0, slash), true);
         }
         Boolean before = taken.put(path, folder);
+        takenLength += before == null ? path.length() : 0;
         require(before == null || before && folder, "has two members in one place: " + printable(path));
-        require(taken.size() <= MOST_MEMBERS, "has more than " + MOST_MEMBERS + " members");
+        require(taken.size() <= MAX_MEMBERS, "has more than " + MAX_MEMBERS + " members");
+        require(takenLength <= MAX_PATHS, "has paths of more than " + MAX_PATHS + " characters in total");
     }
 
     private static String printable(String path) {
-        return path.substring(0, Math.min(path.length(), 100)).replaceAll("[^\\x20-\\x7e]", "?");
+        char[] shown = path.substring(0, Math.min(path.length(), 100)).toCharArray();
+        for (int i = 0; i < shown.length; i++) {
+            shown[i] = shown[i] < ' ' || shown[i] > '~' ? '?' : shown[i];
+        }
+        return new String(shown);
     }
 
     /** Whether the archive has ended with a block of zeros. If not, it may have been cut off between two members. */
@@ -127,14 +249,12 @@ public final class TarReader {
         content().transferTo(out);
     }
 
-    /** The content of the member that was found last; the caller reads it to its end. */
+    /** Returns the unread content of the current member. The stream is valid until the next member is read. */
     public InputStream content() {
         return new Content();
     }
 
     private final class Content extends InputStream {
-        private long left = size;
-
         @Override
         public int read() throws IOException {
             byte[] one = new byte[1];
@@ -143,34 +263,44 @@ public final class TarReader {
 
         @Override
         public int read(byte[] into, int offset, int length) throws IOException {
-            if (left == 0) {
-                return -1;
+            if (length == 0 || position >= contentEnd) {
+                return length == 0 ? 0 : -1;
             }
-            int read = in.read(into, offset, (int) Math.min(left, length));
+            int read = in.read(into, offset, (int) Math.min(contentEnd - position, length));
             require(read >= 0, "ends too early");
-            left -= read;
-            if (left == 0) {
-                in.readNBytes(TarHeader.padding(size));
-            }
+            position += read;
             return read;
         }
     }
 
-    /** Skips the content of the member that was found last. */
+    /** Skips the unread content of the current member. */
     public void skip() throws IOException {
+        int padding = TarHeader.padding(contentEnd);
         try {
-            in.skipNBytes(size + TarHeader.padding(size));
+            in.skipNBytes(contentEnd - position);
         } catch (EOFException e) {
             throw refusal.apply("ends too early");
         }
+        // The padding is read, not skipped, so that a caller that reads every member can hash the whole stream.
+        require(in.readNBytes(padding).length == padding, "ends too early");
+        contentEnd += padding;
+        position = contentEnd;
     }
 
-    /** Tar fills its last record with zeros; nothing else is hidden there. */
-    private void requireNothingMore() throws IOException {
-        byte[] more = in.readNBytes(TarHeader.BLOCK);
-        while (more.length > 0) {
-            require(new TarHeader(more).isEnd(), "has something behind its end");
-            more = in.readNBytes(TarHeader.BLOCK);
+    /** Tar fills its last record with zeros; nothing else may be hidden there. */
+    private void requireOnlyZeros() throws IOException {
+        int length = 0;
+        for (byte[] more = in.readNBytes(TarHeader.BLOCK); more.length > 0; more = in.readNBytes(TarHeader.BLOCK)) {
+            length += more.length;
+            require(new TarHeader(more).isEnd() && length <= MAX_TRAILER, "has something behind its end");
+        }
+    }
+
+    private void requireIntact(boolean holds) throws IOException {
+        if (!holds) {
+            long header = position - TarHeader.BLOCK;
+            throw refusal.apply(
+                    header == 0 ? "is not an uncompressed tar archive" : "has a damaged header at byte " + header);
         }
     }
 

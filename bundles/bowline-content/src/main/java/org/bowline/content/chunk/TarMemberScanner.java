@@ -4,7 +4,8 @@ import org.bowline.base.archive.TarHeader;
 
 /**
  * Follows the headers of a tar archive to find the data of its large members. It refuses nothing: behind a header whose
- * size it cannot read, such as the end mark, it finds no more members. One thread.
+ * size it cannot read, such as the end mark, it finds no more members. It only chooses chunk boundaries from the size
+ * fields of bytes that are pushed to it, and interprets no names or extended headers. One thread.
  */
 final class TarMemberScanner {
     /** Bytes from which a member is large. */

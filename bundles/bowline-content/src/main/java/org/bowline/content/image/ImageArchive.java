@@ -7,19 +7,17 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.Set;
-import java.util.regex.Pattern;
 import org.bowline.api.content.Digest;
 import org.bowline.api.content.Image;
 import org.bowline.api.content.Images;
-import org.bowline.base.archive.TarIndex;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
+import org.bowline.content.catalog.ImageBudget;
 
 /**
  * The images in one tar archive, and where their blobs lie in it. Only headers, manifests and configurations are read
@@ -27,14 +25,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class ImageArchive {
 
-    private static final Logger LOG = LoggerFactory.getLogger(ImageArchive.class);
-    private static final int MAX_TEXT = 100_000; // characters of all names and platforms; the group's log has them
-    private static final Pattern FIRST_FILE = Pattern.compile("oci-layout|(blobs/sha256/|sha256:)[0-9a-f]{64}"
-            + "|[0-9a-f]{64}(\\.json|\\.tar|\\.tar\\.gz|/VERSION|/json|/layer\\.tar)");
-    private static final Map<String, Pattern> FIRST_LIST = Map.of(
-            "index.json", Pattern.compile("\"manifests\".*\"application/vnd\\.", Pattern.DOTALL),
-            "manifest.json", Pattern.compile("\\A\\s*\\[.*\"(RepoTags|Layers)\"", Pattern.DOTALL),
-            "repositories", Pattern.compile("\\A\\{.*\"[0-9a-f]{64}\"", Pattern.DOTALL));
+    private static final int REFERENCE_WEIGHT = 400; // bytes of heap: a blob, its digest, its file and map entries
 
     /** Reads the bytes of an archive. */
     public interface Source {
@@ -43,49 +34,31 @@ public final class ImageArchive {
     }
 
     private final Source source;
-    private final Map<Digest, ImageParts> found;
+    private final int weight;
     private final List<Image> images = new ArrayList<>();
+    private final Map<Digest, List<Digest>> blobsByImage = new HashMap<>();
     private final Map<Digest, ImageParts.Part> parts = new HashMap<>();
     private final Map<Digest, Images.Blob> blobs = new HashMap<>();
-
-    /** Whether a tar that begins with these bytes is an archive of images. The lists of images often come last. */
-    public static boolean beginsWith(byte[] begin) {
-        InputStream in = new ByteArrayInputStream(begin);
-        try {
-            Optional<TarIndex.File> first = new TarIndex(in, IOException::new).next();
-            String path = first.map(TarIndex.File::path).orElse("");
-            Pattern list = FIRST_LIST.get(path);
-            if (list == null) {
-                return FIRST_FILE.matcher(path).matches();
-            }
-            byte[] text = in.readNBytes((int) Math.min(first.orElseThrow().size(), 2048));
-            return list.matcher(new String(text, StandardCharsets.UTF_8)).find();
-        } catch (IOException e) {
-            LOG.trace("The file is no tar archive", e);
-            return false;
-        }
-    }
 
     /**
      * Reads an archive and hashes all blobs; waits for the disk.
      *
      * @param name of the file; an image without a name is named after it
-     * @return none if the archive has no list of images, so that it only begins like one
-     * @throws RefusedException {@code IMAGE_INVALID}
+     * @return none if the archive lists no image
+     * @throws org.bowline.api.RefusedException {@code IMAGE_INVALID}
      */
     public static List<Image> verify(String name, long size, Source source) throws IOException {
         ArchiveFiles files = new ArchiveFiles(name, size, source);
-        if (files.find("index.json").or(() -> files.find("manifest.json")).isEmpty()) {
-            return List.of();
-        }
         ImageArchive archive = new ImageArchive(name, files, source);
-        for (ImageParts image : archive.found.values()) {
-            for (ImageParts.Part part : image.parts.values()) {
-                TarIndex.File file = part.file();
-                if (file != null && !part.blob().digest().equals(files.hash(file))) {
-                    throw files.invalid("has other bytes in %s than those of %s"
-                            .formatted(ArchiveFiles.shown(file), part.blob().digest()));
-                }
+        files.hashAll(archive.parts.values().stream()
+                .map(ImageParts.Part::file)
+                .filter(Objects::nonNull)
+                .toList());
+        for (ImageParts.Part part : archive.parts.values()) {
+            ArchiveFiles.File file = part.file();
+            if (file != null && !part.blob().digest().equals(files.hash(file))) {
+                throw files.invalid("has other bytes in %s than those of %s"
+                        .formatted(ArchiveFiles.shown(file), part.blob().digest()));
             }
         }
         return List.copyOf(archive.images);
@@ -98,7 +71,7 @@ public final class ImageArchive {
 
     private ImageArchive(String name, ArchiveFiles files, Source source) throws IOException {
         this.source = source;
-        found = read(files, repository(name));
+        Map<Digest, ImageParts> found = read(files, name);
         if (found.values().stream().allMatch(image -> image.names.isEmpty())) {
             String own = repository(name) + (found.size() == 1 ? ":latest" : ""); // several are pulled by digest
             found.values().forEach(image -> image.names.add(own));
@@ -108,37 +81,56 @@ public final class ImageArchive {
         } catch (IllegalArgumentException e) {
             throw files.invalid("has something that is " + e.getMessage());
         }
-        if (!fitInCatalog(images)) {
-            throw files.invalid("has more than " + Image.MAX_PER_ARCHIVE + " images, or too many names for them");
+        if (!ImageBudget.fitsInItem(images)) {
+            throw files.invalid("has too many image names or platforms");
         }
+        found.forEach((digest, image) -> blobsByImage.put(digest, List.copyOf(image.parts.keySet())));
         found.values().forEach(image -> parts.putAll(image.parts));
         parts.forEach((digest, part) -> blobs.put(digest, part.blob()));
+        weight = REFERENCE_WEIGHT * files.references()
+                + (int) ImageBudget.size(images)
+                + parts.values().stream().mapToInt(ImageParts.Part::textLength).sum();
     }
 
-    /** Whether one item of the catalog may have that many images and names. */
-    public static boolean fitInCatalog(List<Image> images) {
-        return images.size() <= Image.MAX_PER_ARCHIVE && images.toString().length() <= MAX_TEXT;
-    }
-
-    /** Docker 25 writes both lists, and leaves the first one empty for an image without a name. */
-    private static Map<Digest, ImageParts> read(ArchiveFiles files, String defaultRepository) throws IOException {
-        Map<Digest, ImageParts> found =
-                files.find("index.json").isPresent() ? new OciLayout(files, defaultRepository).read() : Map.of();
-        if (found.isEmpty() && files.find("manifest.json").isPresent()) {
-            found = new DockerArchive(files).read();
-        }
-        if (found.isEmpty()) {
-            throw files.invalid("lists no image in index.json or manifest.json");
+    /**
+     * Reads all layouts. Docker 25 writes both lists, and leaves {@code index.json} empty for an image without a name;
+     * in sorted order, {@code index.json} comes before the {@code manifest.json} of the same folder.
+     */
+    private static Map<Digest, ImageParts> read(ArchiveFiles files, String name) throws IOException {
+        Map<Digest, ImageParts> found = new LinkedHashMap<>();
+        Set<String> done = new HashSet<>();
+        DockerArchive docker = new DockerArchive(files);
+        boolean several =
+                files.lists().stream().map(ArchiveFiles::folder).distinct().count() > 1;
+        for (String list : files.lists()) {
+            String folder = ArchiveFiles.folder(list);
+            if (list.endsWith(OciLayout.LIST)) {
+                String repository = repository(name) + (several && !folder.isEmpty() ? "/" + slug(folder) : "");
+                if (files.find(list).isPresent() && new OciLayout(files, folder).read(repository, found)) {
+                    done.add(folder);
+                }
+            } else if (!done.contains(folder)) {
+                docker.read(folder, found);
+            }
         }
         return found;
     }
 
     /** {@code localhost/my-app} for {@code images/My App.tar}. */
     private static String repository(String fileName) {
-        String stem = fileName.substring(fileName.lastIndexOf('/') + 1).replaceFirst("\\.(tar|oci)\\b.*", "");
+        return "localhost/"
+                + slug(fileName.substring(fileName.lastIndexOf('/') + 1).replaceFirst("\\.(tar|oci)\\b.*", ""));
+    }
+
+    private static String slug(String text) {
         String words =
-                stem.toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9]+", " ").strip();
-        return "localhost/" + (words.isEmpty() ? "image" : words.replace(' ', '-'));
+                text.toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9]+", " ").strip();
+        return words.isEmpty() ? "image" : words.replace(' ', '-');
+    }
+
+    /** An estimate of the heap that this object keeps, in bytes. */
+    int weight() {
+        return weight;
     }
 
     Map<Digest, Images.Blob> blobs() {
@@ -146,10 +138,8 @@ public final class ImageArchive {
     }
 
     /** The blobs of each image, by the image's digest. */
-    Map<Digest, Set<Digest>> blobsByImage() {
-        Map<Digest, Set<Digest>> all = new HashMap<>();
-        found.forEach((digest, image) -> all.put(digest, image.parts.keySet()));
-        return all;
+    Map<Digest, List<Digest>> blobsByImage() {
+        return Collections.unmodifiableMap(blobsByImage);
     }
 
     /** Opens one of the {@link #blobs}; the caller closes it. */
@@ -158,7 +148,7 @@ public final class ImageArchive {
         if (part == null || offset < 0 || offset > part.blob().size()) {
             throw new IllegalArgumentException("no byte " + offset + " of " + blob);
         }
-        TarIndex.File file = part.file();
+        ArchiveFiles.File file = part.file();
         if (file == null) {
             String rest = Objects.requireNonNull(part.written()).substring((int) offset);
             return new ByteArrayInputStream(rest.getBytes(StandardCharsets.US_ASCII));

@@ -6,14 +6,15 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.bowline.api.RefusedException;
 import org.bowline.api.content.Digest;
 import org.bowline.api.content.Image;
 import org.bowline.api.content.Images;
-import org.bowline.base.archive.TarIndex;
 import org.bowline.content.chunk.Digests;
 import org.jspecify.annotations.Nullable;
 
@@ -23,20 +24,31 @@ final class ImageParts {
     /** A blob is either a file in the archive, or a manifest that Bowline has written. */
     record Part(
             Images.Blob blob,
-            TarIndex.@Nullable File file,
-            @Nullable String written) {}
+            ArchiveFiles.@Nullable File file,
+            @Nullable String written) {
+
+        /** Characters of the texts that it keeps, besides its digest. */
+        int textLength() {
+            return (file == null ? Objects.requireNonNull(written) : file.path()).length()
+                    + blob.manifestType().orElse("").length()
+                    + blob.referrer()
+                            .map(Images.Referrer::artifactType)
+                            .orElse("")
+                            .length();
+        }
+    }
 
     final Set<String> names = new LinkedHashSet<>();
     final Set<String> platforms = new LinkedHashSet<>();
     final Map<Digest, Part> parts = new LinkedHashMap<>();
 
     /** Adds a configuration or a layer. */
-    void add(Digest digest, TarIndex.File file) {
+    void add(Digest digest, ArchiveFiles.File file) {
         parts.putIfAbsent(digest, new Part(new Images.Blob(digest, file.size(), Optional.empty()), file, null));
     }
 
-    void addManifest(Digest digest, TarIndex.File file, String type) {
-        parts.put(digest, new Part(new Images.Blob(digest, file.size(), Optional.of(type)), file, null));
+    void addManifest(Digest digest, ArchiveFiles.File file, String type, Optional<Images.Referrer> referrer) {
+        parts.put(digest, new Part(new Images.Blob(digest, file.size(), Optional.of(type), referrer), file, null));
     }
 
     /** Adds a manifest in ASCII that is not in the archive; answers its digest. */
@@ -47,13 +59,15 @@ final class ImageParts {
     }
 
     /** Adds the platform that an image's configuration names. Signatures have none, and attestations "unknown". */
-    void addPlatform(JsonNode config) {
+    void addPlatform(JsonNode config, ArchiveFiles files) throws RefusedException {
         if (!config.path("architecture").asText("").isEmpty()
                 && !config.path("os").asText().equals("unknown")) {
-            platforms.add(Stream.of("os", "architecture", "variant")
+            String platform = Stream.of("os", "architecture", "variant")
                     .map(field -> config.path(field).asText(""))
                     .filter(text -> !text.isEmpty())
-                    .collect(Collectors.joining("/")));
+                    .collect(Collectors.joining("/"));
+            files.countNames(List.of(platform));
+            platforms.add(platform);
         }
     }
 
@@ -61,6 +75,15 @@ final class ImageParts {
         names.addAll(other.names);
         platforms.addAll(other.platforms);
         parts.putAll(other.parts);
+    }
+
+    /** Merges this into the images of an archive, and refuses the archive as soon as it has too many. */
+    void addTo(Map<Digest, ImageParts> images, Digest digest, ArchiveFiles files) throws RefusedException {
+        images.computeIfAbsent(digest, first -> new ImageParts()).addAll(this);
+        if (images.size() > Image.MAX_PER_ARCHIVE) {
+            throw files.invalid("has more than " + Image.MAX_PER_ARCHIVE + " images");
+        }
+        files.countNames(names);
     }
 
     /** @throws IllegalArgumentException if a name or a platform is not valid */

@@ -2,14 +2,12 @@ package org.bowline.content.image;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
-import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import org.bowline.api.content.Digest;
-import org.bowline.api.content.Image;
-import org.bowline.base.archive.TarIndex;
+import org.bowline.api.content.Images;
 
 /**
  * Reads an archive with the OCI Image Layout (image-spec 1.1), as podman, skopeo, ctr and Docker from 25 on write it.
@@ -17,18 +15,17 @@ import org.bowline.base.archive.TarIndex;
  */
 final class OciLayout {
 
+    static final String LIST = "index.json";
     static final String MANIFEST = "application/vnd.oci.image.manifest.v1+json";
     static final String CONFIG = "application/vnd.oci.image.config.v1+json";
 
     private static final String INDEX = "application/vnd.oci.image.index.v1+json";
     private static final Set<String> CONFIGS = Set.of(CONFIG, "application/vnd.docker.container.image.v1+json");
-    private static final Pattern MEDIA_TYPE = Pattern.compile("[\\w.+-]{1,100}/[\\w.+-]{1,100}");
+    private static final Pattern MEDIA_TYPE = Pattern.compile("[\\w!#$&^.+-]{1,127}/[\\w!#$&^.+;= -]{1,127}");
     private static final int MAX_DEPTH = 4; // of indexes in indexes
-    private static final int MAX_MANIFESTS = 5000; // that are read; indexes may name each other many times
 
     private final ArchiveFiles files;
-    private final String defaultRepository;
-    private int manifests;
+    private final String folder;
 
     /** The archive lacks a blob. That is normal for the other platforms of an index. */
     private static final class MissingBlobException extends IOException {
@@ -40,56 +37,71 @@ final class OciLayout {
         }
     }
 
-    /** @param defaultRepository for images that have only a tag */
-    OciLayout(ArchiveFiles files, String defaultRepository) {
+    /** @param folder of the layout in the archive: empty text, or with a trailing slash */
+    OciLayout(ArchiveFiles files, String folder) {
         this.files = files;
-        this.defaultRepository = defaultRepository;
+        this.folder = folder;
     }
 
-    /** The images by their digests. */
-    Map<Digest, ImageParts> read() throws IOException {
-        Map<Digest, ImageParts> images = new LinkedHashMap<>();
-        for (JsonNode descriptor : files.json(files.require("index.json")).path("manifests")) {
+    /**
+     * Adds the images of the layout by their digests.
+     *
+     * @param defaultRepository for images that have only a tag
+     * @return whether the layout lists any image
+     */
+    boolean read(String defaultRepository, Map<Digest, ImageParts> images) throws IOException {
+        JsonNode descriptors = files.json(files.require(folder + LIST)).root().path("manifests");
+        boolean zarf = files.find(folder + "../zarf.yaml").isPresent();
+        ImageNames names = new ImageNames(descriptors, defaultRepository, zarf);
+        for (JsonNode descriptor : descriptors) {
             ImageParts image;
             try {
                 image = manifest(descriptor, 0);
             } catch (MissingBlobException e) {
                 throw files.invalid("lacks the blob " + e.getMessage());
             }
-            name(descriptor.path("annotations")).ifPresent(image.names::add);
-            images.computeIfAbsent(files.digest(descriptor.path("digest")), digest -> new ImageParts())
-                    .addAll(image);
+            names.of(descriptor).ifPresent(image.names::add);
+            image.addTo(images, files.digest(descriptor.path("digest")), files);
         }
-        return images;
-    }
-
-    /** containerd and Docker write the whole name and the tag apart; podman writes one of both as the reference. */
-    private Optional<String> name(JsonNode annotations) {
-        String whole = annotations.path("io.containerd.image.name").asText("");
-        String reference = annotations.path("org.opencontainers.image.ref.name").asText("");
-        if (whole.isEmpty() && !reference.contains("/") && !reference.contains(":")) {
-            return reference.isEmpty() ? Optional.empty() : Optional.of(defaultRepository + ":" + reference);
-        }
-        String name = whole.isEmpty() ? reference : whole;
-        boolean untagged = !name.contains("@") && Image.tag(name).isEmpty();
-        return Optional.of(Image.fullName(untagged ? name + ":latest" : name.replaceFirst("@.*", "")));
+        return !descriptors.isEmpty();
     }
 
     private ImageParts manifest(JsonNode descriptor, int depth) throws IOException {
-        if (depth > MAX_DEPTH || ++manifests > MAX_MANIFESTS) {
-            throw files.invalid("has too many manifests");
+        if (depth > MAX_DEPTH) {
+            throw files.invalid("has indexes that are nested more than " + MAX_DEPTH + " deep");
         }
-        TarIndex.File file = blob(descriptor);
-        JsonNode manifest = files.json(file);
+        ArchiveFiles.File file = blob(descriptor);
+        ImageJson json = files.json(file);
+        JsonNode manifest = json.root();
         ImageParts image = manifest.has("manifests") ? index(manifest, depth) : image(manifest, file);
         String usual = manifest.has("manifests") ? INDEX : MANIFEST;
         String type =
                 manifest.path("mediaType").asText(descriptor.path("mediaType").asText(usual));
+        image.addManifest(files.digest(descriptor.path("digest")), file, mediaType(type, file), referrer(json, file));
+        return image;
+    }
+
+    private String mediaType(String type, ArchiveFiles.File file) throws IOException {
         if (!MEDIA_TYPE.matcher(type).matches()) {
             throw files.invalid("has no valid media type in " + ArchiveFiles.shown(file));
         }
-        image.addManifest(files.digest(descriptor.path("digest")), file, type);
-        return image;
+        return type;
+    }
+
+    /** A subject with another digest algorithm is ignored, because the registry cannot be asked for it. */
+    private Optional<Images.Referrer> referrer(ImageJson json, ArchiveFiles.File file) throws IOException {
+        JsonNode manifest = json.root();
+        JsonNode subject = manifest.at("/subject/digest");
+        if (!subject.asText().startsWith(Digest.PREFIX)) {
+            return Optional.empty();
+        }
+        String own = manifest.path("artifactType").asText("");
+        String type = own.isEmpty() ? manifest.at("/config/mediaType").asText("") : own;
+        return Optional.of(new Images.Referrer(
+                files.digest(subject),
+                type.isEmpty() ? type : mediaType(type, file),
+                json.annotationsOffset(),
+                json.annotationsLength()));
     }
 
     /** One complete platform is enough: {@code docker save} keeps the whole index, but only the layers it has. */
@@ -109,15 +121,16 @@ final class OciLayout {
         return image;
     }
 
-    private ImageParts image(JsonNode manifest, TarIndex.File file) throws IOException {
+    private ImageParts image(JsonNode manifest, ArchiveFiles.File file) throws IOException {
         JsonNode config = manifest.path("config");
         if (!config.isObject()) {
             throw files.invalid("has a manifest without a configuration: " + ArchiveFiles.shown(file));
         }
         ImageParts image = new ImageParts();
-        image.add(files.digest(config.path("digest")), blob(config));
+        ArchiveFiles.File configFile = blob(config);
+        image.add(files.digest(config.path("digest")), configFile);
         if (CONFIGS.contains(config.path("mediaType").asText())) {
-            image.addPlatform(files.json(blob(config)));
+            image.addPlatform(files.json(configFile).root(), files);
         }
         for (JsonNode layer : manifest.path("layers")) {
             Digest digest = files.digest(layer.path("digest"));
@@ -128,13 +141,14 @@ final class OciLayout {
         return image;
     }
 
-    private Optional<TarIndex.File> find(Digest digest) {
-        return files.find("blobs/sha256/" + digest.hex());
+    private Optional<ArchiveFiles.File> find(Digest digest) {
+        return files.find(folder + "blobs/sha256/" + digest.hex());
     }
 
-    private TarIndex.File blob(JsonNode descriptor) throws IOException {
+    private ArchiveFiles.File blob(JsonNode descriptor) throws IOException {
+        files.countReference();
         Digest digest = files.digest(descriptor.path("digest"));
-        TarIndex.File file = find(digest).orElseThrow(() -> new MissingBlobException(digest));
+        ArchiveFiles.File file = find(digest).orElseThrow(() -> new MissingBlobException(digest));
         long announced = descriptor.path("size").asLong(-1);
         if (file.size() != announced) {
             throw files.invalid("has %d bytes of %s, but a manifest says %d".formatted(file.size(), digest, announced));

@@ -47,7 +47,9 @@ public final class OuterCompression {
             return begin;
         }
         ByteArrayOutputStream plain = new ByteArrayOutputStream();
-        try (InputStream in = decoder(begin, new ByteArrayInputStream(begin), MAX_WINDOW_LOG)) {
+        Compressed compressed = new Compressed(new ByteArrayInputStream(begin));
+        try (InputStream in =
+                new Decompressed("The file", compressed, decoder(begin, compressed, MAX_WINDOW_LOG), Long.MAX_VALUE)) {
             byte[] block = new byte[512];
             for (int n = in.read(block); n > 0 && plain.size() < most; n = in.read(block)) {
                 plain.write(block, 0, n);
@@ -59,31 +61,72 @@ public final class OuterCompression {
     }
 
     /**
-     * Decompresses an archive of images. The result refuses damaged data with {@code IMAGE_INVALID}; the caller closes
-     * it, which leaves {@code in} open.
+     * Decompresses an archive. Reading the result fails with {@code IMAGE_INVALID} if the data is damaged or exceeds
+     * the limit. The caller closes it, which leaves {@code in} open.
      *
      * @param begin the first bytes of {@code in}, which still has them
+     * @param limit bytes after decompression
      */
-    public static InputStream open(String name, byte[] begin, InputStream in) throws IOException {
+    public static InputStream open(String name, byte[] begin, InputStream in, long limit) throws IOException {
         Compressed compressed = new Compressed(in);
-        return new FilterInputStream(decoder(begin, compressed, WINDOW_LOG)) {
-            @Override
-            public int read(byte[] into, int off, int len) throws IOException {
-                try {
-                    return super.read(into, off, len);
-                } catch (IOException e) {
-                    if (compressed.failed) {
-                        throw e;
-                    }
-                    boolean window = String.valueOf(e.getMessage()).contains("too much memory");
-                    throw ArchiveFiles.invalid(
-                            name,
-                            window
-                                    ? "was compressed with zstd --long above 27, which needs too much memory"
-                                    : "cannot be decompressed: " + e.getMessage());
-                }
+        return new Decompressed(name, compressed, decoder(begin, compressed, WINDOW_LOG), limit);
+    }
+
+    /** Skipping also goes through {@link #read(byte[], int, int)}, so the limit covers skipped bytes. */
+    private static final class Decompressed extends InputStream {
+
+        private final String name;
+        private final Compressed compressed;
+        private final InputStream decoder;
+        private final long limit;
+        private long count;
+
+        Decompressed(String name, Compressed compressed, InputStream decoder, long limit) {
+            this.name = name;
+            this.compressed = compressed;
+            this.decoder = decoder;
+            this.limit = limit;
+        }
+
+        @Override
+        public int read() throws IOException {
+            byte[] one = new byte[1];
+            return read(one, 0, 1) < 0 ? -1 : one[0] & 0xff;
+        }
+
+        @Override
+        public int read(byte[] into, int off, int len) throws IOException {
+            int read = decode(into, off, len);
+            count += Math.max(0, read);
+            if (count > limit) {
+                throw ArchiveFiles.invalid(
+                        name, "decompresses to more than " + (limit >> 20) + " MiB; upload it uncompressed");
             }
-        };
+            return read;
+        }
+
+        private int decode(byte[] into, int off, int len) throws IOException {
+            try {
+                return decoder.read(into, off, len);
+            } catch (IOException e) {
+                if (compressed.failed) {
+                    throw e;
+                }
+                boolean window = String.valueOf(e.getMessage()).contains("too much memory");
+                throw ArchiveFiles.invalid(
+                        name,
+                        window
+                                ? "was compressed with zstd --long above 27, which needs too much memory"
+                                : "cannot be decompressed: " + e.getMessage());
+            } catch (StackOverflowError e) { // in Java 17, GZIPInputStream recurses for each empty member
+                throw ArchiveFiles.invalid(name, "cannot be decompressed: it has too many empty gzip members");
+            }
+        }
+
+        @Override
+        public void close() throws IOException {
+            decoder.close();
+        }
     }
 
     private static InputStream decoder(byte[] begin, InputStream in, int windowLog) throws IOException {

@@ -4,11 +4,13 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.stream.Collectors;
+import org.bowline.api.Reason;
 import org.bowline.api.Refusal;
 import org.bowline.api.RefusedException;
 import org.bowline.api.content.CatalogItem;
@@ -18,21 +20,25 @@ import org.bowline.api.content.Image;
 import org.bowline.api.content.Images;
 import org.bowline.api.group.Entry;
 import org.bowline.content.catalog.ContentSlice;
+import org.jspecify.annotations.Nullable;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Reads an archive when it is first asked for, and remembers where its blobs lie for as long as it is on this disk. */
+/** Parses an archive when it is first needed, and caches the locations of its blobs. */
 @Component
 public final class StoredImages implements Images {
 
     private static final Logger LOG = LoggerFactory.getLogger(StoredImages.class);
+    private static final int MAX_CACHED = 16 << 20; // bytes of heap; about 35 000 layers
 
     private final ContentStore store;
     private final ContentSlice listing;
-    private final Map<Digest, ImageArchive> opened = new ConcurrentHashMap<>(); // changed under this
+    private final Map<Digest, ImageArchive> cache = new LinkedHashMap<>(16, 0.75f, true); // LRU; guarded by itself
+    private final Map<Digest, Reason> invalid = new HashMap<>(); // guarded by this
+    private final Object sharingLock = new Object();
 
     @Activate
     public StoredImages(@Reference ContentStore store, @Reference ContentSlice listing) {
@@ -63,55 +69,84 @@ public final class StoredImages implements Images {
         return archive(archive).open(blob.digest(), offset);
     }
 
+    /** One call at a time, because it keeps the parsed archive while it waits for the others. */
     @Override
     public List<ImageSharing> sharing(CatalogItem archive) throws IOException {
         if (archive.images().isEmpty()) {
             return List.of();
         }
-        ImageArchive own = archive(archive);
-        Map<Digest, Long> users = usersOfBlobs();
-        Map<Digest, Set<Digest>> blobs = own.blobsByImage();
-        List<ImageSharing> all = new ArrayList<>();
-        for (Image image : archive.images()) {
-            long shared = blobs.getOrDefault(image.digest(), Set.of()).stream()
-                    .filter(blob -> users.getOrDefault(blob, 0L) > 1)
-                    .mapToLong(blob -> own.blobs().get(blob).size())
-                    .sum();
-            all.add(new ImageSharing(image, shared));
+        synchronized (sharingLock) {
+            ImageArchive own = archive(archive);
+            Map<Digest, Integer> users = countUsers(own.blobs().keySet());
+            List<ImageSharing> all = new ArrayList<>();
+            for (Image image : archive.images()) {
+                long shared = own.blobsByImage().getOrDefault(image.digest(), List.of()).stream()
+                        .filter(blob -> users.getOrDefault(blob, 0) > 1)
+                        .mapToLong(blob -> own.blobs().get(blob).size())
+                        .sum();
+                all.add(new ImageSharing(image, shared));
+            }
+            return all;
         }
-        return all;
     }
 
-    /** How many images on this host have each blob. */
-    private Map<Digest, Long> usersOfBlobs() throws IOException {
-        List<Set<Digest>> images = new ArrayList<>();
+    /** Counts the images on this host that have each of these blobs. */
+    private Map<Digest, Integer> countUsers(Set<Digest> blobs) throws IOException {
+        Map<Digest, Integer> users = new HashMap<>();
         for (CatalogItem other : archives()) {
             try {
-                images.addAll(archive(other).blobsByImage().values());
+                archive(other).blobsByImage().values().stream()
+                        .flatMap(List::stream)
+                        .filter(blobs::contains)
+                        .forEach(blob -> users.merge(blob, 1, Integer::sum));
             } catch (RefusedException e) {
                 LOG.debug("The images of {} are not counted", other.name(), e);
             }
         }
-        return images.stream().flatMap(Set::stream).collect(Collectors.groupingBy(blob -> blob, Collectors.counting()));
+        return users;
     }
 
     private ImageArchive archive(CatalogItem item) throws IOException {
         if (store.size(item.digest()).isEmpty()) {
             throw new RefusedException(Refusal.CONTENT_NOT_HERE, item.name() + " is not whole on this host");
         }
-        ImageArchive known = opened.get(item.digest());
+        ImageArchive known = cached(item.digest());
         return known != null ? known : read(item);
     }
 
-    /** One at a time: an engine asks for several blobs at once. */
+    private @Nullable ImageArchive cached(Digest digest) {
+        synchronized (cache) {
+            return cache.get(digest);
+        }
+    }
+
+    /** One at a time: parsing may take 50 MiB, and an engine asks for several blobs at once. */
     private synchronized ImageArchive read(CatalogItem item) throws IOException {
-        opened.keySet().retainAll(store.held());
-        ImageArchive archive = opened.get(item.digest());
-        if (archive == null) {
+        ImageArchive archive = cached(item.digest());
+        if (archive != null) {
+            return archive;
+        }
+        Set<Digest> held = store.held();
+        invalid.keySet().retainAll(held);
+        RefusedException.throwIf(Optional.ofNullable(invalid.get(item.digest())));
+        try {
             archive = store.parse(
                     item.digest(),
                     () -> ImageArchive.open(item.name(), item.size(), offset -> store.open(item.digest(), offset)));
-            opened.put(item.digest(), archive);
+        } catch (RefusedException e) {
+            if (e.refusal() == Refusal.IMAGE_INVALID) { // a joining host can list an archive that no leader verified
+                invalid.put(item.digest(), e.reason());
+            }
+            throw e;
+        }
+        synchronized (cache) {
+            cache.keySet().retainAll(held);
+            long weight = archive.weight()
+                    + cache.values().stream().mapToLong(ImageArchive::weight).sum();
+            for (var oldest = cache.values().iterator(); weight > MAX_CACHED && oldest.hasNext(); oldest.remove()) {
+                weight -= oldest.next().weight();
+            }
+            cache.put(item.digest(), archive);
         }
         return archive;
     }

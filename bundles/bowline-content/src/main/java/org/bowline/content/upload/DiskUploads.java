@@ -26,7 +26,6 @@ import org.bowline.api.audit.Audit;
 import org.bowline.api.audit.AuditEvent;
 import org.bowline.api.content.CatalogItem;
 import org.bowline.api.content.Digest;
-import org.bowline.api.content.Kind;
 import org.bowline.api.content.UploadValidator;
 import org.bowline.api.content.Uploads;
 import org.bowline.api.group.Group;
@@ -264,12 +263,8 @@ public final class DiskUploads implements Uploads {
     }
 
     private CatalogItem publish(OpenUpload upload, OpenUpload.Whole bytes) throws IOException {
-        try {
-            byte[] begin = upload.begin();
-            Kind kind = FileTypeDetector.kind(begin);
-            return FileTypeDetector.isCompressedImages(kind, begin)
-                    ? store.parse(bytes.digest(), () -> publication.publishDecompressed(upload, newDirectory()))
-                    : publication.publish(upload, bytes, kind);
+        try (FolderUpload decompressed = new FolderUpload(store, newDirectory())) {
+            return publication.publish(upload, bytes, decompressed);
         } catch (RefusedException e) {
             if (e.refusal().status() == HttpURLConnection.HTTP_BAD_REQUEST) { // the same bytes would fail again
                 drop(upload);
@@ -316,21 +311,12 @@ public final class DiskUploads implements Uploads {
     private Unpacked unpackAll(InputStream archive, Actor actor) throws IOException {
         RefusedException.throwIf(group.view().cannotChange(Instant.now())); // before all the bytes are sent
         SenderStream sender = new SenderStream(archive, nanoTime);
-        UploadFiles directory = newDirectory();
-        directory.create();
-        boolean done = false;
-        try (OpenUpload.Claim slot = slots.next(actor.name(), sender)) {
-            FolderUpload folder = new FolderUpload(store, directory);
-            long added = folder.read(sender);
-            Unpacked unpacked = new Unpacked(publication.publish(folder.files(), directory, actor), added);
+        try (OpenUpload.Claim slot = slots.next(actor.name(), sender);
+                FolderUpload folder = new FolderUpload(store, newDirectory())) {
+            folder.read(sender);
+            Unpacked unpacked = new Unpacked(publication.publish(folder, actor), folder.added());
             LOG.info("Added {}", ContentSlice.text(unpacked.items()));
-            done = true;
             return unpacked;
-        } finally {
-            directory.delete();
-            if (!done) {
-                store.sweepSoon();
-            }
         }
     }
 

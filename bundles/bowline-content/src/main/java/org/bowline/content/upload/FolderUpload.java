@@ -1,9 +1,9 @@
 package org.bowline.content.upload;
 
 import java.io.ByteArrayInputStream;
+import java.io.Closeable;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.OutputStream;
 import java.io.SequenceInputStream;
 import java.security.MessageDigest;
 import java.util.ArrayList;
@@ -20,10 +20,10 @@ import org.bowline.api.content.Uploads;
 import org.bowline.base.archive.TarReader;
 import org.bowline.base.thread.NamedThreads;
 import org.bowline.content.catalog.ContentSlice;
+import org.bowline.content.chunk.ChunkList;
 import org.bowline.content.chunk.Chunker;
 import org.bowline.content.chunk.Digests;
 import org.bowline.content.chunk.Manifest;
-import org.bowline.content.image.OuterCompression;
 import org.bowline.content.store.ByteSizes;
 import org.bowline.content.store.DiskContentStore;
 
@@ -31,17 +31,25 @@ import org.bowline.content.store.DiskContentStore;
  * Cuts each file of a tar archive into chunks and stores them. The chunks of all files go into one list, as those of a
  * single upload do, so they are forced to the disk together. One thread.
  */
-final class FolderUpload {
+final class FolderUpload implements Closeable {
     private static final int SHOWN = 100; // characters of a name that is refused
 
-    /** A file whose chunks are stored; they follow those of the file before in the upload's list. */
-    record File(String name, Kind kind, Manifest manifest, boolean decompressed) {}
+    /**
+     * A file whose chunks are stored.
+     *
+     * @param offset bytes that precede it in the upload's list of chunks
+     * @param firstChunk chunks that precede it in that list
+     */
+    record File(String name, Kind kind, Manifest manifest, long offset, long firstChunk) {}
 
     private final DiskContentStore store;
     private final UploadFiles directory;
-    private final Chunker chunker = new Chunker();
     private final List<File> files = new ArrayList<>();
     private final Set<String> names = new HashSet<>();
+    private boolean created;
+    private long storedBytes;
+    private long storedChunks;
+    private long added;
 
     FolderUpload(DiskContentStore store, UploadFiles directory) {
         this.store = store;
@@ -49,43 +57,79 @@ final class FolderUpload {
     }
 
     /**
-     * Reads all of the archive; answers how many of its bytes the store did not have.
+     * Reads all of the archive.
      *
      * @throws RefusedException {@code ARCHIVE_INVALID}, {@code CONTENT_NAME_INVALID}, {@code FILES_TOO_MANY},
      *     {@code STORE_FULL}
      */
-    long read(InputStream archive) throws IOException {
+    void read(InputStream archive) throws IOException {
         TarReader tar = new TarReader(archive, FolderUpload::invalid, path -> true); // see name()
-        return store(writer -> readFiles(tar, writer));
+        store((chunker, writer) -> {
+            readFiles(tar, chunker, writer);
+            return files;
+        });
     }
 
-    /** Takes one file, as {@link #read} takes those of an archive. */
-    void readFile(String name, InputStream content) throws IOException {
-        store(writer -> add(name, content, writer));
+    /**
+     * Stores a decompressed image archive after the other files. It does not become one of the {@link #files}.
+     *
+     * @throws RefusedException {@code STORE_FULL}
+     */
+    File addDecompressed(String name, InputStream content) throws IOException {
+        long most = store.space().free() + store.space().used();
+        return store((chunker, writer) -> cut(name, Kind.IMAGE, content, most, chunker, writer));
     }
 
-    private interface Reading {
-        void into(ChunkWriter writer) throws IOException;
+    /** Reads a stored file from an offset; the caller closes the stream, which continues with the next file. */
+    InputStream open(File file, long offset) throws IOException {
+        return store.read(chunks(), file.offset() + offset);
     }
 
-    private long store(Reading reading) throws IOException {
+    /** The chunks of all stored files; the caller closes the list. */
+    ChunkList chunks() throws IOException {
+        return directory.chunks();
+    }
+
+    /** Bytes that the store did not have before. */
+    long added() {
+        return added;
+    }
+
+    /** Deletes the list of chunks, and schedules the removal of the chunks that were not published. */
+    @Override
+    public void close() throws IOException {
+        if (created) {
+            directory.delete();
+            store.sweepSoon();
+        }
+    }
+
+    private interface Reading<T> {
+        T into(Chunker chunker, ChunkWriter writer) throws IOException;
+    }
+
+    private <T> T store(Reading<T> reading) throws IOException {
+        if (!created) {
+            directory.create();
+            created = true;
+        }
         ExecutorService thread = Executors.newSingleThreadExecutor(new NamedThreads("bowline-content-upload"));
         try (ChunkWriter writer = new ChunkWriter(store, directory, thread, 0, chunk -> {})) {
             try {
-                reading.into(writer);
+                return reading.into(new Chunker(), writer);
             } finally {
                 writer.settle(); // also after a failure: no chunk may be written after the sweep
+                added += writer.added();
             }
-            return writer.added();
         } finally {
             thread.shutdown();
         }
     }
 
-    private void readFiles(TarReader tar, ChunkWriter writer) throws IOException {
+    private void readFiles(TarReader tar, Chunker chunker, ChunkWriter writer) throws IOException {
         for (var member = tar.next(); member.isPresent(); member = tar.next()) {
             if (!member.get().folder()) {
-                add(name(member.get().path()), tar.content(), writer);
+                add(name(member.get().path()), tar.content(), chunker, writer);
             }
         }
         if (!tar.hasEndMark()) {
@@ -96,32 +140,26 @@ final class FolderUpload {
         }
     }
 
-    private void add(String name, InputStream content, ChunkWriter writer) throws IOException {
+    private void add(String name, InputStream content, Chunker chunker, ChunkWriter writer) throws IOException {
         byte[] begin = content.readNBytes(FileTypeDetector.LENGTH);
         InputStream all = new SequenceInputStream(new ByteArrayInputStream(begin), content);
-        Kind kind = FileTypeDetector.kind(begin);
-        if (!FileTypeDetector.isCompressedImages(kind, begin)) {
-            files.add(new File(name, kind, cut(all, Long.MAX_VALUE, writer), false));
-            return;
-        }
-        try (InputStream plain = OuterCompression.open(name, begin, all)) {
-            String plainName = OuterCompression.plainName(name);
-            files.add(new File(
-                    ContentSlice.isName(plainName) ? plainName : name,
-                    Kind.IMAGE,
-                    cut(plain, store.space().free() + store.space().used(), writer),
-                    true));
-        }
-        all.transferTo(OutputStream.nullOutputStream()); // gzip ignores what follows its data
+        files.add(cut(name, FileTypeDetector.kind(begin), all, Long.MAX_VALUE, chunker, writer));
     }
 
     /** @param most bytes; a small file can decompress to terabytes of zeros, which would never fill the store */
-    private Manifest cut(InputStream content, long most, ChunkWriter writer) throws IOException {
+    private File cut(String name, Kind kind, InputStream content, long most, Chunker chunker, ChunkWriter writer)
+            throws IOException {
         Cutting cut = new Cutting(writer, most);
-        chunker.reset();
-        chunker.feed(content, cut);
-        chunker.finish(cut);
-        return new Manifest(Digests.named(cut.sha.digest()), cut.size, chunker.cutting(), cut.chunks);
+        try {
+            chunker.reset();
+            chunker.feed(content, cut);
+            chunker.finish(cut);
+            Manifest manifest = new Manifest(Digests.named(cut.sha.digest()), cut.size, chunker.cutting(), cut.chunks);
+            return new File(name, kind, manifest, storedBytes, storedChunks);
+        } finally { // the chunks of a file that failed stay in the list
+            storedBytes += cut.size;
+            storedChunks += cut.chunks;
+        }
     }
 
     /** The name of the next file; {@code tar -cf - .} begins each path with {@code ./}. */

@@ -4,6 +4,8 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -18,11 +20,11 @@ import org.bowline.api.Refusal;
 import org.bowline.api.RefusedException;
 import org.bowline.api.content.CatalogItem;
 import org.bowline.api.content.Digest;
-import org.bowline.api.content.Image;
 import org.bowline.api.content.Kind;
 import org.bowline.api.content.UploadValidator;
 import org.bowline.api.group.Group;
 import org.bowline.content.catalog.ContentSlice;
+import org.bowline.content.catalog.ImageBudget;
 import org.bowline.content.chunk.ChunkList;
 import org.bowline.content.chunk.Manifest;
 import org.bowline.content.image.ImageArchive;
@@ -30,6 +32,7 @@ import org.bowline.content.image.LimitedInput;
 import org.bowline.content.store.ContentReference;
 import org.bowline.content.store.DiskContentStore;
 import org.bowline.content.store.ManifestFiles;
+import org.bowline.content.upload.ContentInspector.Identified;
 
 /** Turns a complete upload into content: first on this disk, then in the group's catalog. */
 final class Publication {
@@ -37,22 +40,30 @@ final class Publication {
     private final ContentSlice listing;
     private final Group group;
     private final Supplier<List<UploadValidator>> validators;
+    private final ContentInspector inspector;
 
     Publication(DiskContentStore store, ContentSlice listing, Group group, Supplier<List<UploadValidator>> validators) {
         this.store = store;
         this.listing = listing;
         this.group = group;
+        this.inspector = new ContentInspector(store);
         this.validators = validators;
     }
 
     /**
      * Lists the upload as the newest revision of its name.
      *
+     * @param plain receives the plain archive if the upload is a compressed image archive
      * @throws RefusedException as the group's commit: then it is an upload again
      */
-    CatalogItem publish(OpenUpload upload, OpenUpload.Whole whole, Kind kind) throws IOException {
+    CatalogItem publish(OpenUpload upload, OpenUpload.Whole whole, FolderUpload plain) throws IOException {
         UploadDescription description = upload.description();
-        Identified file = identify(whole.digest(), description.name(), kind, upload.offset(), upload::read);
+        Kind kind = FileTypeDetector.kind(upload.begin());
+        Identified file = identify(whole.digest(), description.name(), kind, upload.offset(), upload::read, plain);
+        if (file.decompressed().isPresent()) {
+            return publish(Map.of(file.decompressed().get(), file), plain, description.actor())
+                    .get(0);
+        }
         Function<Digest, CatalogItem> item = manifest -> item(whole.digest(), file, manifest, description.actor());
         Optional<CatalogItem> held = store.refs().get(whole.digest()).map(ContentReference::item);
         CatalogItem draft = held.isPresent() && isListed(whole.digest())
@@ -66,35 +77,34 @@ final class Publication {
         }
     }
 
-    /**
-     * Lists the files of a folder, as {@link #publish(OpenUpload, OpenUpload.Whole, Kind)} does one.
-     *
-     * @param directory has the chunks of all files, in their order
-     */
-    List<CatalogItem> publish(List<FolderUpload.File> files, UploadFiles directory, Actor actor) throws IOException {
+    /** Lists the files of a folder, as {@link #publish(OpenUpload, OpenUpload.Whole, FolderUpload)} does one. */
+    List<CatalogItem> publish(FolderUpload folder, Actor actor) throws IOException {
+        Map<FolderUpload.File, Identified> files = new LinkedHashMap<>();
+        long imageBytes = 0;
+        for (FolderUpload.File file : folder.files()) {
+            Identified identified = identify(
+                    file.manifest().content(),
+                    file.name(),
+                    file.kind(),
+                    file.manifest().size(),
+                    at -> folder.open(file, at),
+                    folder);
+            imageBytes += ImageBudget.size(identified.images());
+            ImageBudget.requireRoom(imageBytes); // before the names of 2000 archives fill the heap
+            files.put(identified.decompressed().orElse(file), identified);
+        }
+        return publish(files, folder, actor);
+    }
+
+    private List<CatalogItem> publish(Map<FolderUpload.File, Identified> files, FolderUpload folder, Actor actor)
+            throws IOException {
         List<CatalogItem> named = new ArrayList<>();
         Map<Digest, ManifestFiles.Draft> manifests = new HashMap<>();
         List<CatalogItem> drafts;
-        try (ChunkList chunks = directory.chunks()) {
-            long offset = 0;
-            for (FolderUpload.File file : files) {
-                Manifest head = file.manifest();
-                long start = offset;
-                Identified identified = identify(
-                        head.content(),
-                        file.name(),
-                        file.kind(),
-                        head.size(),
-                        at -> store.read(directory.chunks(), start + at));
-                if (file.decompressed() && identified.images().isEmpty()) {
-                    throw new RefusedException(
-                            Refusal.IMAGE_INVALID,
-                            file.name()
-                                    + " begins like an archive of images, but lists none. If it is something else, upload it uncompressed");
-                }
-                named.add(item(head.content(), identified, write(head, chunks, manifests), actor));
-                offset += head.size();
-            }
+        try {
+            Map<FolderUpload.File, Digest> written = writeAll(files.keySet(), folder, manifests);
+            files.forEach(
+                    (file, inside) -> named.add(item(file.manifest().content(), inside, written.get(file), actor)));
             drafts = joined(named);
             store.manifests().keepAll(manifests, () -> store.refs().putAll(newReferences(drafts)));
         } finally {
@@ -105,21 +115,23 @@ final class Publication {
         return list(drafts, named, actor);
     }
 
-    /**
-     * Lists an upload of compressed images as the plain archive, whose layers can be served from where they lie. One at
-     * a time, because Zstandard may take 128 MiB.
-     */
-    synchronized CatalogItem publishDecompressed(OpenUpload upload, UploadFiles directory) throws IOException {
-        directory.create();
-        try (InputStream compressed = upload.read(0)) {
-            FolderUpload plain = new FolderUpload(store, directory);
-            plain.readFile(upload.description().name(), compressed);
-            return publish(plain.files(), directory, upload.description().actor())
-                    .get(0);
-        } finally {
-            directory.delete();
-            store.sweepSoon();
+    /** Writes the manifests in one pass over the chunks, skipping those of files that were decompressed. */
+    private Map<FolderUpload.File, Digest> writeAll(
+            Collection<FolderUpload.File> files, FolderUpload folder, Map<Digest, ManifestFiles.Draft> manifests)
+            throws IOException {
+        Map<FolderUpload.File, Digest> written = new HashMap<>();
+        try (ChunkList chunks = folder.chunks()) {
+            long total = chunks.left();
+            for (FolderUpload.File file : files.stream()
+                    .sorted(Comparator.comparingLong(FolderUpload.File::firstChunk))
+                    .toList()) {
+                for (long skip = file.firstChunk() - (total - chunks.left()); skip > 0; skip--) {
+                    chunks.next();
+                }
+                written.put(file, write(file.manifest(), chunks, manifests));
+            }
         }
+        return written;
     }
 
     /** Lists the drafts; answers the item of each name. */
@@ -189,20 +201,14 @@ final class Publication {
         return listing.get(digest).isPresent();
     }
 
-    /** A file, and what is inside. */
-    private record Identified(String name, long size, Kind kind, List<Image> images) {}
-
-    /** @throws RefusedException {@code IMAGE_INVALID}, or as {@link UploadValidator#validate} */
-    private Identified identify(Digest digest, String name, Kind kind, long size, ImageArchive.Source bytes)
+    /** @throws RefusedException as {@link ContentInspector#inspect} and {@link UploadValidator#validate} */
+    private Identified identify(
+            Digest digest, String name, Kind kind, long size, ImageArchive.Source bytes, FolderUpload plain)
             throws IOException {
         validate(digest, name, kind, size, bytes);
-        List<Image> images =
-                kind == Kind.IMAGE ? store.parse(digest, () -> ImageArchive.verify(name, size, bytes)) : List.of();
-        if (images.isEmpty()) {
-            return new Identified(name, size, kind == Kind.IMAGE ? Kind.FILE : kind, images);
-        }
-        boolean runs = images.stream().anyMatch(image -> !image.platforms().isEmpty());
-        return new Identified(name, size, runs ? Kind.IMAGE : Kind.ARTIFACT, images);
+        return kind == Kind.IMAGE
+                ? inspector.inspect(digest, name, size, bytes, plain)
+                : Identified.withoutImages(name, size, kind, "");
     }
 
     private void validate(Digest digest, String name, Kind kind, long size, ImageArchive.Source bytes)
@@ -235,7 +241,8 @@ final class Publication {
                 Instant.now(),
                 List.of(),
                 file.images(),
-                file.images().isEmpty() ? 0 : highestPrecedence() + 1);
+                file.images().isEmpty() ? 0 : highestPrecedence() + 1,
+                file.note());
     }
 
     private long highestPrecedence() {

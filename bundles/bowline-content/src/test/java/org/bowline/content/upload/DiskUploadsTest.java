@@ -27,6 +27,7 @@ import org.bowline.api.content.Digest;
 import org.bowline.api.content.Kind;
 import org.bowline.api.content.Uploads.Upload;
 import org.bowline.api.group.Member;
+import org.bowline.base.archive.TarHeader;
 import org.bowline.content.catalog.ContentSlice;
 import org.bowline.content.chunk.Chunk;
 import org.bowline.content.chunk.Digests;
@@ -35,6 +36,7 @@ import org.bowline.testkit.MemoryAudit;
 import org.bowline.testkit.MemoryGroup;
 import org.bowline.testkit.TestHost;
 import org.bowline.testkit.TestIdentity;
+import org.bowline.testkit.TestTar;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -335,15 +337,14 @@ class DiskUploadsTest {
     void aReleaseOfTheAgentIsKnownByItsFirstBytes() throws Exception {
         byte[] release = Arrays.copyOf(header("bowline-release.json"), 3 * MIB);
         byte[] longer = header("bowline-release.json.bak");
-        byte[] below = header("bowline-release.json");
-        below[345] = 'x';
-        byte[] gnu = header("bowline-release.json");
-        gnu[262] = ' ';
+        byte[] below = header("x/bowline-release.json");
+        byte[] damaged = header("bowline-release.json");
+        damaged[262] = ' ';
 
         assertThat(uploaded("holiday.jpg", release).kind()).isEqualTo(Kind.AGENT);
         assertThat(uploaded("bowline-release.json", longer).kind()).isEqualTo(Kind.FILE);
         assertThat(uploaded("below", below).kind()).isEqualTo(Kind.FILE);
-        assertThat(uploaded("gnu", gnu).kind()).isEqualTo(Kind.FILE);
+        assertThat(uploaded("damaged", damaged).kind()).isEqualTo(Kind.FILE);
         assertThat(uploaded("short", Arrays.copyOf(release, 511)).kind()).isEqualTo(Kind.FILE);
         assertThat(uploaded("empty", new byte[0]).kind()).isEqualTo(Kind.FILE);
     }
@@ -351,27 +352,21 @@ class DiskUploadsTest {
     @Test
     void aProviderIsKnownByItsFirstBytes() throws Exception {
         byte[] provider = header("provider.yaml");
-        byte[] gnu = header("provider.yaml");
-        gnu[262] = ' ';
-        gnu[263] = ' ';
-        gnu[264] = 0;
+        byte[] pax = new TestTar()
+                .pax("mtime", "1.5")
+                .file("provider.yaml", new byte[0])
+                .end();
         byte[] elsewhere = header("etc/provider.yaml");
         byte[] text = Arrays.copyOf("provider.yaml".getBytes(StandardCharsets.US_ASCII), 512);
 
         assertThat(uploaded("ustar", provider).kind()).isEqualTo(Kind.PROVIDER);
-        assertThat(uploaded("gnu", gnu).kind()).isEqualTo(Kind.PROVIDER);
+        assertThat(uploaded("pax", pax).kind()).isEqualTo(Kind.PROVIDER);
         assertThat(uploaded("elsewhere", elsewhere).kind()).isEqualTo(Kind.FILE);
         assertThat(uploaded("text", text).kind()).isEqualTo(Kind.FILE);
     }
 
-    /** As much of a ustar header as is looked at. */
     private static byte[] header(String name) {
-        byte[] header = new byte[512];
-        byte[] first = name.getBytes(StandardCharsets.US_ASCII);
-        System.arraycopy(first, 0, header, 0, first.length);
-        byte[] magic = "ustar\00000".getBytes(StandardCharsets.US_ASCII);
-        System.arraycopy(magic, 0, header, 257, magic.length);
-        return header;
+        return TarHeader.of(name, 0);
     }
 
     private CatalogItem uploaded(String name, byte[] bytes) throws IOException {

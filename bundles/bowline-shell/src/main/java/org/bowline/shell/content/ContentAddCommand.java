@@ -104,6 +104,7 @@ public final class ContentAddCommand extends DetailCommand {
         } finally {
             progress.end();
         }
+        unpacked.items().forEach(item -> warnOfNote(out, item));
         warn(out, unpacked.added());
         List<ContentItem> items = unpacked.items().stream().map(ContentItem::of).toList();
         print(out, Map.of("items", items), () -> out.line("Added %s, below %s/.", what, called));
@@ -159,8 +160,15 @@ public final class ContentAddCommand extends DetailCommand {
         if (!taken.item().images().isEmpty() && taken.item().size() != size) {
             out.warn(file.name() + " has images, so it is kept decompressed, with another digest.");
         }
+        warnOfNote(out, taken.item());
         warn(out, taken.added());
         return taken.item();
+    }
+
+    private static void warnOfNote(CommandOutput out, CatalogItem item) {
+        if (!item.note().isEmpty()) {
+            out.warn(item.note());
+        }
     }
 
     private void warn(CommandOutput out, long bytes) throws RefusedException {

@@ -43,6 +43,9 @@ public final class ContentInfoCommand extends DetailCommand {
         print(out, all, () -> {
             show(out, item, hosts, SyncedCount.of(catalog.holdings(), item.digest(), hostNames()));
             item.images().forEach(image -> show(out, image, sharing));
+            if (!item.note().isEmpty()) {
+                out.line("Note      %s", item.note());
+            }
         });
         return OK;
     }

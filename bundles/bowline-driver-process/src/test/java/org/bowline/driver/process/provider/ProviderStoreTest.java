@@ -102,8 +102,8 @@ class ProviderStoreTest {
                 Arguments.of("ends too early", text),
                 Arguments.of("ends too early", Arrays.copyOf(good, 520)),
                 Arguments.of("ends too early", good().file("a", "b".repeat(600)).cut(700)),
-                Arguments.of("is not one that tar -cf makes", headerChangedAt(100)),
-                Arguments.of("is not one that tar -cf makes", headerChangedAt(257)),
+                Arguments.of("is not an uncompressed tar archive", headerChangedAt(100)),
+                Arguments.of("is not an uncompressed tar archive", headerChangedAt(257)),
                 Arguments.of("not allowed: ../a", good().file("../a", "").bytes()),
                 Arguments.of(
                         "not allowed: a/../../b", good().file("a/../../b", "").bytes()),
@@ -120,13 +120,13 @@ class ProviderStoreTest {
                 Arguments.of(
                         "neither file nor folder: a",
                         good().member("a", '3', none).bytes()),
+                Arguments.of("sparse file: a", good().member("a", 'S', none).bytes()),
+                Arguments.of("damaged pax header", good().member("a", 'x', text).bytes()),
                 Arguments.of(
-                        "neither file nor folder: a",
-                        good().member("a", 'S', none).bytes()),
-                Arguments.of("pax headers", good().member("a", 'x', text).bytes()),
-                Arguments.of(
-                        "a name of 2000 bytes",
-                        good().member("a", 'L', new byte[2000]).bytes()),
+                        "a name of more than 1024",
+                        good().member("a", 'L', "a".repeat(2000).getBytes(StandardCharsets.US_ASCII))
+                                .file("a", "")
+                                .bytes()),
                 Arguments.of(
                         "one place: a", good().file("a", "1").file("a", "2").bytes()),
                 Arguments.of(

@@ -1,0 +1,82 @@
+package org.bowline.content.catalog;
+
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.bowline.api.Refusal;
+import org.bowline.api.RefusedException;
+import org.bowline.api.content.CatalogItem;
+import org.bowline.api.content.Digest;
+import org.bowline.api.content.Image;
+
+/**
+ * Limits the image names in the catalog. Every host keeps the whole catalog in memory, and a few compressed kilobytes
+ * can carry thousands of names. Sizes are estimates of heap, in bytes.
+ */
+public final class ImageBudget {
+
+    private static final int IMAGE = 200; // the record, its lists and its digest
+    private static final int TEXT = 50; // a string, besides its characters
+    private static final int MAX_ARCHIVE = 200_000; // one value in the group's log, whose entries have 512 KiB
+    private static final int MAX_CATALOG = 2 << 20; // about 6000 images with one name and one platform
+
+    private ImageBudget() {}
+
+    /** Whether one item of the catalog may have these images. */
+    public static boolean fitsInItem(List<Image> images) {
+        return images.size() <= Image.MAX_PER_ARCHIVE && size(images) <= MAX_ARCHIVE;
+    }
+
+    /** The estimated size of the images in a catalog item. */
+    public static long size(List<Image> images) {
+        return (long) IMAGE * images.size()
+                + images.stream()
+                        .flatMap(image -> Stream.concat(image.names().stream(), image.platforms().stream()))
+                        .mapToLong(text -> TEXT + text.length())
+                        .sum();
+    }
+
+    /**
+     * Checks that the catalog has room for more items. An archive counts once for each of its names, because it is
+     * listed under each.
+     *
+     * @throws RefusedException {@code IMAGES_TOO_MANY}
+     */
+    public static void requireRoom(Collection<CatalogItem> listed, Collection<CatalogItem> drafts)
+            throws RefusedException {
+        if (drafts.stream().allMatch(draft -> draft.images().isEmpty())) {
+            return;
+        }
+        Map<Digest, Set<String>> names = new HashMap<>();
+        Map<Digest, Long> sizes = new HashMap<>(); // a listed item keeps its images, whatever a draft claims
+        Stream.concat(listed.stream(), drafts.stream())
+                .filter(item -> !item.images().isEmpty())
+                .forEach(item -> {
+                    sizes.putIfAbsent(item.digest(), size(item.images()));
+                    item.named()
+                            .forEach(one -> names.computeIfAbsent(item.digest(), digest -> new HashSet<>())
+                                    .add(one.name()));
+                });
+        requireRoom(sizes.entrySet().stream()
+                .mapToLong(size -> size.getValue() * names.get(size.getKey()).size())
+                .sum());
+    }
+
+    /**
+     * Checks that images of this total {@link #size} fit into the catalog.
+     *
+     * @throws RefusedException {@code IMAGES_TOO_MANY}
+     */
+    public static void requireRoom(long size) throws RefusedException {
+        if (size > MAX_CATALOG) {
+            throw new RefusedException(
+                    Refusal.IMAGES_TOO_MANY,
+                    "The list of all images and their names would take %d KiB; the limit is %d KiB"
+                            .formatted(size >> 10, MAX_CATALOG >> 10));
+        }
+    }
+}

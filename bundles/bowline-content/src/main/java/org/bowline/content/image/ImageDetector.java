@@ -1,0 +1,65 @@
+package org.bowline.content.image;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.bowline.base.archive.TarReader;
+
+/** Finds out whether a tar archive contains container images, in constant memory. */
+public final class ImageDetector {
+
+    private static final int SAMPLE = 2048; // bytes at the start of a list that are examined
+    private static final Pattern LAYOUT_FILE =
+            Pattern.compile("(|.*/)(oci-layout|blobs/sha256/[0-9a-f]{64}|[0-9a-f]{64}/layer\\.tar)");
+
+    /** These names are too common to count anywhere but at the start of an archive. */
+    private static final Pattern FIRST_FILE =
+            Pattern.compile("sha256:[0-9a-f]{64}|[0-9a-f]{64}(\\.json|\\.tar|\\.tar\\.gz|/VERSION|/json)");
+
+    private static final Map<String, Pattern> LISTS = Map.of(
+            OciLayout.LIST, Pattern.compile("\"manifests\".*\"application/vnd\\.", Pattern.DOTALL),
+            DockerArchive.LIST, Pattern.compile("\\A\\s*+\\[.*\"(RepoTags|Layers)\"", Pattern.DOTALL));
+
+    private ImageDetector() {}
+
+    /**
+     * Reads an archive up to the first file that belongs to an image layout.
+     *
+     * @return the folder of that layout: empty text for the top level, otherwise with a trailing slash
+     * @throws IOException if the stream fails, or the reader refuses the archive before such a file is found
+     */
+    public static Optional<String> findLayout(TarReader tar) throws IOException {
+        boolean first = true;
+        for (var next = tar.nextEntry(); next.isPresent(); next = tar.nextEntry()) {
+            TarReader.Entry entry = next.get();
+            if (entry.type() != TarReader.Type.FILE || entry.path().length() > ArchiveFiles.MAX_PATH) {
+                continue;
+            }
+            String path = ArchiveFiles.normalize(entry.path());
+            Matcher layout = LAYOUT_FILE.matcher(path);
+            if (layout.matches()) {
+                return Optional.of(layout.group(1));
+            }
+            if (first && FIRST_FILE.matcher(path).matches()) {
+                return Optional.of("");
+            }
+            if (isList(path, tar.content())) {
+                return Optional.of(ArchiveFiles.folder(path));
+            }
+            first = false;
+        }
+        return Optional.empty();
+    }
+
+    /** Whether a file has the name of an image list and starts like one. Other programs use the same names. */
+    static boolean isList(String path, InputStream content) throws IOException {
+        Pattern list = LISTS.get(path.substring(path.lastIndexOf('/') + 1));
+        return list != null
+                && list.matcher(new String(content.readNBytes(SAMPLE), StandardCharsets.UTF_8))
+                        .find();
+    }
+}

@@ -1,0 +1,158 @@
+package org.bowline.content.upload;
+
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.util.List;
+import java.util.Optional;
+import org.bowline.api.Refusal;
+import org.bowline.api.RefusedException;
+import org.bowline.api.content.Digest;
+import org.bowline.api.content.Image;
+import org.bowline.api.content.Kind;
+import org.bowline.base.archive.TarReader;
+import org.bowline.content.catalog.ContentSlice;
+import org.bowline.content.image.ImageArchive;
+import org.bowline.content.image.ImageDetector;
+import org.bowline.content.image.LimitedInput;
+import org.bowline.content.image.OuterCompression;
+import org.bowline.content.store.DiskContentStore;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Finds the container images in an uploaded tar archive.
+ *
+ * <p>Thread-safe. Tar archives are inspected one at a time, because each may take 50 MiB of heap and a Zstandard window
+ * of 128 MiB outside the heap.
+ */
+final class ContentInspector {
+    private static final Logger LOG = LoggerFactory.getLogger(ContentInspector.class);
+    private static final long MAX_SEARCH = 2L << 30; // decompressed bytes that are searched for images; some seconds
+    private static final long MAX_RATIO = 200; // image archives compress by a factor of 1 to 5
+    private static final long MIN_DECOMPRESSED = 32L << 20; // bytes that are allowed at any ratio
+
+    private final DiskContentStore store;
+
+    ContentInspector(DiskContentStore store) {
+        this.store = store;
+    }
+
+    /**
+     * A file, and what is inside.
+     *
+     * @param note why images that it seems to contain are not served; usually empty
+     * @param decompressed the plain archive that is listed instead of the uploaded file, with this name and size
+     */
+    record Identified(
+            String name,
+            long size,
+            Kind kind,
+            List<Image> images,
+            String note,
+            Optional<FolderUpload.File> decompressed) {
+
+        static Identified withoutImages(String name, long size, Kind kind, String note) {
+            return new Identified(name, size, kind, List.of(), note, Optional.empty());
+        }
+    }
+
+    /**
+     * Inspects a tar archive, which may be compressed; blocks on disk I/O.
+     *
+     * @param digest of the file, which is quarantined if it crashes the agent
+     * @param target receives the plain archive if the file is a compressed image archive
+     * @throws RefusedException {@code IMAGE_INVALID}, {@code STORE_FULL}, or as {@link DiskContentStore#parse}
+     */
+    synchronized Identified inspect(
+            Digest digest, String name, long size, ImageArchive.Source bytes, FolderUpload target) throws IOException {
+        return store.parse(
+                digest, () -> inspectTar(name, size, at -> new LimitedInput(bytes.open(at), size - at), target));
+    }
+
+    /**
+     * A broken layout at the top level or one folder down is refused. A deeper one is probably test data in a source
+     * archive, which is still useful as a file.
+     */
+    private static Identified inspectTar(String name, long size, ImageArchive.Source bytes, FolderUpload target)
+            throws IOException {
+        byte[] begin;
+        try (InputStream in = bytes.open(0)) {
+            begin = in.readNBytes(FileTypeDetector.LENGTH);
+        }
+        Optional<String> layout = findLayout(name, begin, size, bytes);
+        if (layout.isEmpty()) {
+            return Identified.withoutImages(name, size, Kind.FILE, "");
+        }
+        String reason = name + " has files of an image layout, but no index.json or manifest.json that lists an image";
+        try {
+            Identified found = OuterCompression.isCompressed(begin)
+                    ? decompress(name, begin, size, bytes, target)
+                    : verify(name, size, bytes, Optional.empty());
+            if (!found.images().isEmpty()) {
+                return found;
+            }
+        } catch (RefusedException e) {
+            boolean deep = layout.get().indexOf('/') != layout.get().lastIndexOf('/');
+            if (e.refusal() != Refusal.IMAGE_INVALID || !deep) {
+                throw e;
+            }
+            reason = e.detail();
+        }
+        return Identified.withoutImages(name, size, Kind.FILE, "Not served as images: " + reason + ".");
+    }
+
+    /** The first bytes are searched separately, because they can be decompressed even if the window is too large. */
+    private static Optional<String> findLayout(String name, byte[] begin, long size, ImageArchive.Source bytes)
+            throws IOException {
+        try (InputStream in = bytes.open(0)) {
+            if (!OuterCompression.isCompressed(begin)) {
+                return findLayout(name, in);
+            }
+            Optional<String> early =
+                    findLayout(name, new ByteArrayInputStream(OuterCompression.peek(begin, FileTypeDetector.PEEKED)));
+            if (early.isPresent()) {
+                return early;
+            }
+            long limit = Math.min(MAX_SEARCH, maxDecompressed(size));
+            try (InputStream plain = OuterCompression.open(name, begin, in, limit)) {
+                return findLayout(name, plain);
+            }
+        }
+    }
+
+    /** An archive that is damaged or too long before any sign of images is an ordinary file. */
+    private static Optional<String> findLayout(String name, InputStream tar) throws IOException {
+        try {
+            return ImageDetector.findLayout(
+                    new TarReader(tar, wrong -> new RefusedException(Refusal.ARCHIVE_INVALID, name + " " + wrong)));
+        } catch (RefusedException e) {
+            LOG.debug("Stopped searching for images: {}", e.detail());
+            return Optional.empty();
+        }
+    }
+
+    private static long maxDecompressed(long size) {
+        return MIN_DECOMPRESSED + MAX_RATIO * size;
+    }
+
+    /** Layers cannot be served from the middle of a compressed file. */
+    private static Identified decompress(
+            String name, byte[] begin, long size, ImageArchive.Source bytes, FolderUpload target) throws IOException {
+        String plainName = OuterCompression.plainName(name);
+        FolderUpload.File file;
+        try (InputStream in = bytes.open(0);
+                InputStream plain = OuterCompression.open(name, begin, in, maxDecompressed(size))) {
+            file = target.addDecompressed(ContentSlice.isName(plainName) ? plainName : name, plain);
+        }
+        return verify(file.name(), file.manifest().size(), at -> target.open(file, at), Optional.of(file));
+    }
+
+    private static Identified verify(
+            String name, long size, ImageArchive.Source bytes, Optional<FolderUpload.File> decompressed)
+            throws IOException {
+        List<Image> images = ImageArchive.verify(name, size, bytes);
+        boolean runs = images.stream().anyMatch(image -> !image.platforms().isEmpty());
+        return new Identified(name, size, runs ? Kind.IMAGE : Kind.ARTIFACT, images, "", decompressed);
+    }
+}

@@ -1,0 +1,4 @@
+@NullMarked
+package org.bowline.content.image;
+
+import org.jspecify.annotations.NullMarked;
