@@ -170,6 +170,13 @@ class RegistrySlowIT {
     }
 
     @Test
+    void theCatalogListsTheRepositories() throws Exception {
+        assertThat(json("/v2/_catalog").path("repositories"))
+                .map(JsonNode::asText)
+                .contains("docker.io/library/web", "hub_5000/db", "quay.io/team/app");
+    }
+
+    @Test
     void referrersAreListedAndFiltered() throws Exception {
         assertThat(json(APP + "/manifests/" + signature).at("/subject/digest").asText())
                 .isEqualTo(image);

@@ -4,15 +4,14 @@ import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.concurrent.Semaphore;
+import java.util.function.Function;
 import org.bowline.api.ConditionWait;
 import org.bowline.api.RefusedException;
-import org.bowline.api.content.Catalog;
+import org.bowline.api.Subscription;
 import org.bowline.api.content.CatalogItem;
 import org.bowline.api.content.ContentStore;
 import org.bowline.api.content.Digest;
@@ -31,14 +30,15 @@ final class BlobLookup {
 
     private final Images images;
     private final ContentStore store;
-    private final Catalog catalog;
+    private final Function<Runnable, Subscription> watch;
     private final Duration maxWait;
     private final Semaphore waiting = new Semaphore(MAX_WAITING);
 
-    BlobLookup(Images images, ContentStore store, Catalog catalog, Duration maxWait) {
+    /** @param watch subscribes to changes of the content on this host */
+    BlobLookup(Images images, ContentStore store, Function<Runnable, Subscription> watch, Duration maxWait) {
         this.images = images;
         this.store = store;
-        this.catalog = catalog;
+        this.watch = watch;
         this.maxWait = maxWait;
     }
 
@@ -77,18 +77,8 @@ final class BlobLookup {
         return Optional.empty();
     }
 
-    /** All manifests that are here now, each once. */
-    Collection<Found> manifests(Repository repository) throws IOException {
-        Map<Digest, Found> all = new TreeMap<>();
-        for (CatalogItem archive : repository.archives()) {
-            blobs(archive).values().stream()
-                    .filter(blob -> blob.manifestType().isPresent())
-                    .forEach(blob -> all.putIfAbsent(blob.digest(), new Found(archive, blob)));
-        }
-        return all.values();
-    }
-
-    private Map<Digest, Images.Blob> blobs(CatalogItem archive) throws IOException {
+    /** The blobs of an archive; none if it is not on this host or is invalid. */
+    Map<Digest, Images.Blob> blobs(CatalogItem archive) throws IOException {
         try {
             return images.blobs(archive);
         } catch (RefusedException e) {
@@ -106,7 +96,7 @@ final class BlobLookup {
             throw new RegistryException(429, "TOOMANYREQUESTS", "Too many requests wait for images that are syncing.");
         }
         try {
-            return ConditionWait.until(catalog::watch, () -> coming.stream().anyMatch(this::isHere), limit);
+            return ConditionWait.until(watch::apply, () -> coming.stream().anyMatch(this::isHere), limit);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new InterruptedIOException("the registry stops");

@@ -16,6 +16,8 @@ final class EngineConfigs {
 
     private static final List<String> USUAL = List.of("docker.io", "ghcr.io", "quay.io", "registry.k8s.io");
 
+    private static final int MAX_REGISTRIES = 100; // in podman's file, from the newest archives
+
     private EngineConfigs() {}
 
     /** Puts a comment with a hash before the text, so that a change by the operator shows. */
@@ -44,7 +46,10 @@ final class EngineConfigs {
         archives.stream()
                 .flatMap(archive -> archive.images().stream())
                 .flatMap(image -> image.names().stream())
-                .forEach(name -> registries.add(name.substring(0, name.indexOf('/'))));
+                .map(name -> name.substring(0, name.indexOf('/')))
+                .distinct()
+                .limit(MAX_REGISTRIES)
+                .forEach(registries::add);
         String block = """
 
                 [[registry]]

@@ -91,9 +91,11 @@ public final class HostRegistry implements ImageRegistry {
         List<String> addresses = ownLoopback || bind.isAnyLocalAddress()
                 ? List.of(config.bind())
                 : List.of(config.bind(), RegistryServer.LOOPBACK);
-        BlobLookup lookup = new BlobLookup(images, store, catalog, MAX_WAIT);
-        RegistryHandler handler = new RegistryHandler(images, lookup, new RegistryAccess(() -> tokens));
-        server = new RegistryServer(addresses, config.port(), identity, handler);
+        BlobLookup lookup = new BlobLookup(images, store, catalog::watch, MAX_WAIT);
+        RegistryConnections connections = new RegistryConnections();
+        RegistryHandler handler =
+                new RegistryHandler(images, lookup, new RegistryAccess(() -> tokens), connections::onAuthorized);
+        server = new RegistryServer(addresses, config.port(), identity, connections, handler);
     }
 
     @Activate

@@ -1,16 +1,14 @@
 package org.bowline.registry;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.bowline.api.content.Digest;
@@ -31,14 +29,18 @@ final class RegistryHandler extends Handler.Abstract {
     private static final Logger LOG = LoggerFactory.getLogger(RegistryHandler.class);
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final Pattern ROUTE = Pattern.compile("/v2/(.+)/(manifests|blobs|referrers|tags)/([^/]+)");
-    private static final String INDEX = "application/vnd.oci.image.index.v1+json";
     private static final int BUFFER = 64 << 10; // bytes
 
     private final Images images;
     private final BlobLookup lookup;
     private final RegistryAccess access;
+    private final Consumer<Request> onAuthorized;
+    private final Referrers referrers;
 
-    RegistryHandler(Images images, BlobLookup lookup, RegistryAccess access) {
+    /** @param onAuthorized called for each request that may pull, before it is answered */
+    RegistryHandler(Images images, BlobLookup lookup, RegistryAccess access, Consumer<Request> onAuthorized) {
+        this.onAuthorized = onAuthorized;
+        this.referrers = new Referrers(images, lookup);
         this.images = images;
         this.lookup = lookup;
         this.access = access;
@@ -49,6 +51,7 @@ final class RegistryHandler extends Handler.Abstract {
         request.addIdleTimeoutListener(timeout -> false); // it waits for an image; a write that stalls still fails
         response.getHeaders().put("Docker-Distribution-API-Version", "registry/2.0");
         response.getHeaders().put("X-Content-Type-Options", "nosniff");
+        response.getHeaders().put("Content-Security-Policy", "sandbox"); // a manifest can claim to be text/html
         try {
             try {
                 answer(request, response);
@@ -72,7 +75,7 @@ final class RegistryHandler extends Handler.Abstract {
     }
 
     private void answer(Request request, Response response) throws IOException {
-        access.require(request);
+        authorize(request, response);
         if (!request.getMethod().equals("GET") && !request.getMethod().equals("HEAD")) {
             response.getHeaders().put(HttpHeader.ALLOW, "GET, HEAD");
             throw new RegistryException(
@@ -81,6 +84,10 @@ final class RegistryHandler extends Handler.Abstract {
         String path = request.getHttpURI().getDecodedPath();
         if (path.equals("/v2/") || path.equals("/v2")) {
             send(response, "application/json", Map.of());
+            return;
+        }
+        if (path.equals("/v2/_catalog")) {
+            catalog(response);
             return;
         }
         Matcher route = ROUTE.matcher(path);
@@ -92,9 +99,20 @@ final class RegistryHandler extends Handler.Abstract {
         switch (route.group(2)) {
             case "manifests" -> manifest(response, repository, reference);
             case "blobs" -> blob(response, lookup.await(repository, digest(reference), "BLOB_UNKNOWN"));
-            case "referrers" -> referrers(response, repository, digest(reference));
+            case "referrers" -> referrers.send(response, repository, digest(reference), query(request, "artifactType"));
             default -> tags(response, repository, route.group(1));
         }
+    }
+
+    /** A refusal closes the connection. Otherwise a client could block a thread with requests that it never reads. */
+    private void authorize(Request request, Response response) throws RegistryException {
+        try {
+            access.require(request);
+        } catch (RegistryException e) {
+            response.getHeaders().put(HttpHeader.CONNECTION, "close");
+            throw e;
+        }
+        onAuthorized.accept(request);
     }
 
     private static Optional<String> query(Request request, String name) {
@@ -139,52 +157,18 @@ final class RegistryHandler extends Handler.Abstract {
     }
 
     private static void tags(Response response, Repository repository, String name) throws IOException {
-        Request request = response.getRequest();
-        String last = query(request, "last").orElse("");
-        List<String> tags = repository.tags().stream()
-                .filter(tag -> tag.compareTo(last) > 0)
-                .toList();
-        String asked = query(request, "n").orElse(Integer.toString(tags.size()));
-        if (!asked.matches("[0-9]{1,9}")) {
-            throw new RegistryException(400, "UNSUPPORTED", "n is the number of tags.");
-        }
-        int count = Math.min(Integer.parseInt(asked), tags.size());
-        if (count > 0 && count < tags.size()) {
-            String namespace = query(request, "ns").map(ns -> "&ns=" + ns).orElse("");
-            String next = "/v2/%s/tags/list?n=%d&last=%s%s".formatted(name, count, tags.get(count - 1), namespace);
-            response.getHeaders().put("Link", "<" + next + ">; rel=\"next\"");
-        }
-        send(response, "application/json", Map.of("name", name, "tags", tags.subList(0, count)));
+        Page<String> page = new Page<>(response);
+        repository.tags().forEach(tag -> page.offer(tag, tag));
+        send(response, "application/json", Map.of("name", name, "tags", page.finish()));
     }
 
-    private void referrers(Response response, Repository repository, Digest subject) throws IOException {
-        Optional<String> wanted = query(response.getRequest(), "artifactType");
-        List<JsonNode> referrers = new ArrayList<>();
-        for (BlobLookup.Found found : lookup.manifests(repository)) {
-            JsonNode manifest;
-            try (InputStream in = images.open(found.archive(), found.blob(), 0)) {
-                manifest = JSON.readTree(in);
-            }
-            String type = manifest.path("artifactType")
-                    .asText(manifest.at("/config/mediaType").asText());
-            if (manifest.at("/subject/digest").asText().equals(subject.value())
-                    && wanted.orElse(type).equals(type)) {
-                referrers.add(descriptor(found.blob(), type, manifest.path("annotations")));
-            }
-        }
-        wanted.ifPresent(type -> response.getHeaders().put("OCI-Filters-Applied", "artifactType"));
-        send(response, INDEX, Map.of("schemaVersion", 2, "mediaType", INDEX, "manifests", referrers));
-    }
-
-    private static JsonNode descriptor(Images.Blob manifest, String artifactType, JsonNode annotations) {
-        ObjectNode descriptor = JSON.createObjectNode()
-                .put("mediaType", manifest.manifestType().orElseThrow())
-                .put("digest", manifest.digest().value())
-                .put("size", manifest.size());
-        if (!artifactType.isEmpty()) {
-            descriptor.put("artifactType", artifactType);
-        }
-        return annotations.isObject() ? descriptor.set("annotations", annotations) : descriptor;
+    /**
+     * Not part of the OCI specification, but of Docker's, and used by {@code crane catalog} and {@code oras repo ls}.
+     */
+    private void catalog(Response response) throws IOException {
+        Page<String> page = new Page<>(response);
+        Repository.paths(images).forEach(path -> page.offer(path, path));
+        send(response, "application/json", Map.of("repositories", page.finish()));
     }
 
     private static void send(Response response, String type, Object value) throws IOException {

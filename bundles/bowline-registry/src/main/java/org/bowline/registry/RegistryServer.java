@@ -1,19 +1,12 @@
 package org.bowline.registry;
 
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.security.GeneralSecurityException;
-import java.util.Collections;
-import java.util.HashMap;
+import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManager;
 import org.bowline.api.identity.Identity;
 import org.bowline.base.connection.HostKeyManagers;
-import org.eclipse.jetty.io.Connection;
-import org.eclipse.jetty.io.EndPoint;
-import org.eclipse.jetty.io.SocketChannelEndPoint;
 import org.eclipse.jetty.server.DetectorConnectionFactory;
 import org.eclipse.jetty.server.Handler;
 import org.eclipse.jetty.server.HttpConfiguration;
@@ -22,6 +15,7 @@ import org.eclipse.jetty.server.SecureRequestCustomizer;
 import org.eclipse.jetty.server.Server;
 import org.eclipse.jetty.server.ServerConnector;
 import org.eclipse.jetty.server.SslConnectionFactory;
+import org.eclipse.jetty.server.handler.QoSHandler;
 import org.eclipse.jetty.util.ssl.SslContextFactory;
 import org.eclipse.jetty.util.thread.QueuedThreadPool;
 
@@ -31,14 +25,14 @@ final class RegistryServer {
     static final String LOOPBACK = "127.0.0.1";
 
     private static final int MAX_THREADS = 64;
-    private static final int MAX_REMOTE = 32; // connections; they leave threads to the engine on this host
-    private static final int MAX_PER_ADDRESS = 12; // podman pulls six layers at once
+    private static final int MAX_REMOTE = 32; // concurrent requests; they leave threads to the engine on this host
     private static final int IDLE = 30_000; // ms
 
     private final Server server;
 
     /** @param addresses IP addresses to listen on */
-    RegistryServer(List<String> addresses, int port, Identity identity, Handler handler) {
+    RegistryServer(
+            List<String> addresses, int port, Identity identity, RegistryConnections connections, Handler handler) {
         QueuedThreadPool threads = new QueuedThreadPool(MAX_THREADS, addresses.size() + 1);
         threads.setName("bowline-registry");
         threads.setReservedThreads(0);
@@ -46,11 +40,15 @@ final class RegistryServer {
         threads.setMaxEvictCount(MAX_THREADS);
         threads.setStopTimeout(1000);
         server = new Server(threads);
-        server.setHandler(handler);
+        QoSHandler queue = new QoSHandler(handler); // further remote requests wait without a thread
+        queue.setMaxRequestCount(MAX_REMOTE);
+        queue.setMaxSuspend(Duration.ofMillis(IDLE));
+        queue.exclude(request ->
+                RegistryAccess.isLocal(request.getConnectionMetaData().getRemoteSocketAddress()));
+        server.setHandler(queue);
         HttpConfiguration http = new HttpConfiguration();
         http.setSendServerVersion(false);
         http.addCustomizer(new SecureRequestCustomizer(false)); // the certificate names a key, and no address
-        RemoteLimit limit = new RemoteLimit();
         for (String address : addresses) {
             HttpConnectionFactory plain = new HttpConnectionFactory(http);
             var tls = new DetectorConnectionFactory(new SslConnectionFactory(tls(identity), plain.getProtocol()));
@@ -58,7 +56,8 @@ final class RegistryServer {
             connector.setHost(address);
             connector.setPort(port);
             connector.setIdleTimeout(IDLE);
-            connector.addEventListener(limit);
+            connector.addEventListener(connections);
+            connector.getSelectorManager().addEventListener(connections);
             server.addConnector(connector);
         }
     }
@@ -81,36 +80,13 @@ final class RegistryServer {
         server.start();
     }
 
+    /** The port that was opened; useful if 0 was requested. */
+    int port() {
+        return ((ServerConnector) server.getConnectors()[0]).getLocalPort();
+    }
+
     /** Closes all connections. */
     void stop() throws Exception {
         server.stop();
-    }
-
-    /** Closes connections from other hosts beyond the limit. Jetty reports each protocol on a socket apart. */
-    private static final class RemoteLimit implements Connection.Listener {
-
-        private final Map<EndPoint, InetAddress> open = new HashMap<>(); // guarded by itself
-
-        @Override
-        public void onOpened(Connection connection) {
-            if (connection.getEndPoint() instanceof SocketChannelEndPoint socket
-                    && socket.getRemoteSocketAddress() instanceof InetSocketAddress remote
-                    && !RegistryAccess.isLocal(remote)
-                    && !admit(socket, remote.getAddress())) {
-                socket.close();
-            }
-        }
-
-        private boolean admit(EndPoint socket, InetAddress source) {
-            synchronized (open) {
-                open.keySet().removeIf(other -> other == socket || !other.isOpen());
-                boolean fits =
-                        open.size() < MAX_REMOTE && Collections.frequency(open.values(), source) < MAX_PER_ADDRESS;
-                if (fits) {
-                    open.put(socket, source);
-                }
-                return fits;
-            }
-        }
     }
 }

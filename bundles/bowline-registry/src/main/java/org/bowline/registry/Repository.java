@@ -1,6 +1,7 @@
 package org.bowline.registry;
 
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.bowline.api.DisplayName;
@@ -14,9 +15,10 @@ import org.bowline.api.content.Images;
  * signatures and other attachments have no name of their own.
  *
  * @param name with the registry that it came from, such as {@code docker.io/library/nginx}
+ * @param path the name {@linkplain #asPath as a path}
  * @param archives by falling precedence
  */
-record Repository(String name, List<CatalogItem> archives) {
+record Repository(String name, String path, List<CatalogItem> archives) {
 
     /**
      * Finds the repository that a request means. Podman is configured to put the original registry into the path,
@@ -29,21 +31,29 @@ record Repository(String name, List<CatalogItem> archives) {
                 namespace.map(registry -> List.of(registry + "/" + path)).orElse(List.of(path, Image.fullName(path)));
         List<CatalogItem> all = images.archives();
         for (String name : meant) {
-            Repository repository = new Repository(name, List.of());
+            Repository repository = new Repository(name, asPath(name), List.of());
             List<CatalogItem> archives = all.stream()
                     .filter(archive -> repository.names(archive).findAny().isPresent())
                     .toList();
             if (!archives.isEmpty()) {
-                return new Repository(name, archives);
+                return new Repository(name, asPath(name), archives);
             }
         }
         String name = DisplayName.shown(meant.get(meant.size() - 1), Image.MAX_NAME);
         throw new RegistryException(404, "NAME_UNKNOWN", "Bowline has no image " + name + ". Upload it on the leader.");
     }
 
-    /** A path cannot have a colon, so the registry {@code hub:5000} is {@code hub_5000} there. */
+    /** The path of every repository, in any order and with duplicates. */
+    static Stream<String> paths(Images images) {
+        return images.archives().stream()
+                .flatMap(archive -> archive.images().stream())
+                .flatMap(image -> image.names().stream())
+                .map(name -> asPath(Image.repository(name)));
+    }
+
+    /** A path can have neither colons nor capitals, so the registry {@code Hub:5000} is {@code hub_5000} there. */
     static String asPath(String name) {
-        return name.replace(':', '_');
+        return name.replace(':', '_').toLowerCase(Locale.ROOT);
     }
 
     private Stream<String> names(CatalogItem archive) {
@@ -52,17 +62,12 @@ record Repository(String name, List<CatalogItem> archives) {
 
     private Stream<String> names(Image image) {
         return image.names().stream()
-                .filter(one -> asPath(Image.repository(one)).equals(asPath(name)));
+                .filter(one -> asPath(Image.repository(one)).equals(path));
     }
 
-    /** In lexical order. */
-    List<String> tags() {
-        return archives.stream()
-                .flatMap(this::names)
-                .flatMap(one -> Image.tag(one).stream())
-                .distinct()
-                .sorted()
-                .toList();
+    /** By falling precedence of their archives, with duplicates. */
+    Stream<String> tags() {
+        return archives.stream().flatMap(this::names).flatMap(one -> Image.tag(one).stream());
     }
 
     /**
@@ -83,6 +88,6 @@ record Repository(String name, List<CatalogItem> archives) {
                                 .formatted(
                                         DisplayName.shown(tag, Image.MAX_NAME),
                                         name,
-                                        tags().stream().limit(10).toList())));
+                                        tags().distinct().limit(10).toList())));
     }
 }
