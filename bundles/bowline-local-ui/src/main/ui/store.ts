@@ -119,9 +119,17 @@ export const leaderOf = (state: State) =>
 export const nameOf = (state: State, id: string) =>
   state.hosts.find((host) => host.id === id)?.name ?? `${id.slice(0, 10)} …`;
 
+const ROLES = ['viewer', 'operator', 'deployer', 'admin'] as const;
+export type UserRole = (typeof ROLES)[number];
+
+/** Why the signed-in user cannot do what needs that role; null if they can. */
+export function needsRole(state: State, needed: UserRole): string | null {
+  const own = ROLES.findIndex((role) => role === state.session?.role);
+  return own >= ROLES.indexOf(needed) ? null : `This needs the role ${needed}. Ask an admin.`;
+}
+
 /** Whether this user may bring code to the hosts, and take it back. */
-export const mayDeploy = (state: State) =>
-  ['deployer', 'admin'].includes(state.session?.role ?? '');
+export const mayDeploy = (state: State) => needsRole(state, 'deployer') === null;
 
 /** Hosts action on each other under their ids. */
 export const actorName = (state: State, name: string) =>

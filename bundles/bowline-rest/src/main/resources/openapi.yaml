@@ -8,7 +8,9 @@ info:
     `X-Bowline-Csrf` with everything that changes something, and `X-Bowline-Unattended` with what
     nobody asked for, so that it does not keep them signed in. Errors are RFC 9457 problems with a
     `fix`. Roles: viewer < operator < deployer < admin; `x-bowline-role` is the least that a route
-    needs. While a part of the agent starts or is being updated its routes answer 503 with `Retry-After`.
+    needs. An API token can also have the role `metrics`, which is included in viewer, or `pull`, which
+    is included in operator and allows only pulls from the registry.
+    While a part of the agent starts or is being updated its routes answer 503 with `Retry-After`.
     `?dryRun=true` is refused, never ignored, where a route has no dry run.
 servers:
   - url: /api/v1
@@ -350,7 +352,7 @@ paths:
               required: [name, role]
               properties:
                 name: {type: string, minLength: 1, maxLength: 64}
-                role: {enum: [viewer, operator, deployer, admin]}
+                role: {enum: [metrics, pull, viewer, operator, deployer, admin]}
                 days: {type: [integer, 'null'], minimum: 1, maximum: 3660}
       responses:
         '201':
@@ -699,7 +701,7 @@ paths:
         The bytes, whole or one range of them. Those of a content bundle that was set aside on this
         host are for admins alone.
       operationId: downloadContent
-      x-bowline-role: viewer
+      x-bowline-role: operator
       parameters:
         - {name: Range, in: header, schema: {type: string}}
       responses:
@@ -1412,7 +1414,7 @@ paths:
     get:
       summary: Metrics in Prometheus' text format; docs/monitoring.md lists them.
       operationId: showMetrics
-      x-bowline-role: viewer
+      x-bowline-role: metrics
       responses:
         '200': {description: Those of a module that is away are left out., content: {text/plain: {}}}
         default: {$ref: '#/components/responses/Problem'}
@@ -1707,7 +1709,7 @@ components:
         inFile: {type: boolean, description: It is in etc/bowline.yaml and can only be revoked there.}
         id: {type: string}
         name: {type: string}
-        role: {enum: [viewer, operator, deployer, admin]}
+        role: {enum: [metrics, pull, viewer, operator, deployer, admin]}
         expiresAt: {type: [string, 'null'], format: date-time}
     NewApiToken:
       type: object
@@ -1715,7 +1717,7 @@ components:
       properties:
         id: {type: string}
         name: {type: string}
-        role: {enum: [viewer, operator, deployer, admin]}
+        role: {enum: [metrics, pull, viewer, operator, deployer, admin]}
         expiresAt: {type: [string, 'null'], format: date-time}
         token: {type: string}
     Cell:

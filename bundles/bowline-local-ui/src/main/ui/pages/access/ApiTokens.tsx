@@ -78,7 +78,7 @@ function MakeToken({ onMade, onClose }: { onMade: (token: NewApiToken) => void; 
   return (
     <FormDialog title="Make an API token" verb="Make" action={action} onClose={onClose}>
       <Field label="Name" value={name} onInput={setName} hint="The audit log names the script by it." autofocus />
-      <RoleChoice role={role} onPick={setRole} />
+      <RoleChoice role={role} onPick={setRole} forToken />
       <Choice label="Expires" value={life} options={DAYS} onPick={setLife} hint="By the clock of this host." />
     </FormDialog>
   );
@@ -98,9 +98,13 @@ function ShowToken({ made, onClose }: { made: NewApiToken; onClose: () => void }
     >
       <p>Copy it now. It is not shown again.</p>
       <code class="token">{made.token}</code>
-      <p class="hint">
-        Send it in the header <code>Authorization: Bearer …</code>
-      </p>
+      {made.role === 'pull' ? (
+        <p class="hint">Log in to the registry with any user name and this token as the password.</p>
+      ) : (
+        <p class="hint">
+          Send it in the header <code>Authorization: Bearer …</code>
+        </p>
+      )}
     </Dialog>
   );
 }

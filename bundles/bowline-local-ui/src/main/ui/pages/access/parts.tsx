@@ -109,12 +109,15 @@ export function FormDialog({ title, verb, reason, action, onClose, children }: F
 }
 
 const ROLES = {
-  viewer: 'viewer: reads',
-  operator: 'operator: also links hosts and uploads content',
+  viewer: 'viewer: reads status and settings',
+  operator: 'operator: also admits hosts and manages content',
   deployer: 'deployer: also installs code, for clusters and for Bowline',
-  admin: 'admin: also changes settings and users',
+  admin: 'admin: also changes settings, users and leaders',
 };
 
-export function RoleChoice({ role, onPick }: { role: string; onPick: (role: string) => void }) {
-  return <Choice label="Role" value={role} options={ROLES} onPick={onPick} />;
+const TOKEN_ROLES = { metrics: 'metrics: only reads metrics', pull: 'pull: only pulls images', ...ROLES };
+
+export function RoleChoice(props: { role: string; onPick: (role: string) => void; forToken?: boolean }) {
+  const options = props.forToken ? TOKEN_ROLES : ROLES;
+  return <Choice label="Role" value={props.role} options={options} onPick={props.onPick} />;
 }

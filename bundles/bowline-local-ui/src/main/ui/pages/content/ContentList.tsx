@@ -8,7 +8,7 @@ import { Confirm } from '../../parts/Dialog';
 import { Icon } from '../../parts/Icon';
 import { Menu, type Entry } from '../../parts/Menu';
 import { TableHead } from '../../parts/TableHead';
-import { self, useStore, type State } from '../../store';
+import { needsRole, self, useStore, type State } from '../../store';
 import { cannotUpload } from './Content';
 import { ImageNames } from './Images';
 
@@ -41,7 +41,7 @@ function Row({ item, ask }: { item: ContentItem; ask: (asked: Asked) => void }) 
   const state = useStore();
   const on = state.hosts.find((host) => host.id === item.addedOn)?.name;
   const closed = cannotUpload(state);
-  const missing = notHere(state, item);
+  const missing = needsRole(state, 'operator') ?? notHere(state, item);
   const removal = (text: string, asked: Asked): Entry => ({
     text,
     icon: 'trash',

@@ -47,7 +47,9 @@ final class RegistryAccess {
         Optional<String> password = password(request.getHeaders().get(HttpHeader.AUTHORIZATION));
         if (password.isEmpty() || !now.get(0).isValid(password.get(), Request.getRemoteAddr(request))) {
             throw new RegistryException(
-                    401, "UNAUTHORIZED", "Log in with any user name, and an API token as the password.");
+                    401,
+                    "UNAUTHORIZED",
+                    "Log in with any user name. The password is an API token with the role pull, or operator or above.");
         }
     }
 

@@ -43,7 +43,7 @@ public final class ContentServlet extends ApiServlet {
                 Route.of("DELETE", "/content", Role.OPERATOR, this::retireFolder),
                 Route.of("GET", "/content/{digest}", Role.VIEWER, this::show),
                 Route.of("DELETE", "/content/{digest}", Role.OPERATOR, this::retire),
-                Route.of("GET", "/content/{digest}/data", Role.VIEWER, this::download),
+                Route.of("GET", "/content/{digest}/data", Role.OPERATOR, this::download),
                 Route.of("GET", "/sync", Role.VIEWER, this::matrix),
                 Route.of("POST", "/sync/retry", Role.OPERATOR, this::retry));
     }

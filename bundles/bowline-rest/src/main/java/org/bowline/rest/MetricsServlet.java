@@ -26,7 +26,7 @@ public final class MetricsServlet extends ApiServlet {
 
     @Override
     public List<Route> routes() {
-        return List.of(Route.of("GET", "/metrics", Role.VIEWER, this::scrape));
+        return List.of(Route.of("GET", "/metrics", Role.METRICS, this::scrape));
     }
 
     private void scrape(Exchange exchange) throws IOException {

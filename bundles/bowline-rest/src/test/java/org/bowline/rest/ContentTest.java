@@ -46,7 +46,7 @@ class ContentTest {
 
     private HttpResponse<String> download(String range) throws Exception {
         Digest digest = api.content.list("a b.tar", BYTES).digest();
-        return api.send(api.as("viewer", "/content/" + digest + "/data").header("Range", range));
+        return api.send(api.as("operator", "/content/" + digest + "/data").header("Range", range));
     }
 
     @Test
@@ -110,7 +110,7 @@ class ContentTest {
 
         assertThat(TestApi.problem(api.get("viewer", "/content/abc"))).isEqualTo("content-digest-invalid");
         assertThat(TestApi.problem(api.get("viewer", "/content/" + unknown))).isEqualTo("content-unknown");
-        assertThat(TestApi.problem(api.get("viewer", "/content/" + unknown + "/data")))
+        assertThat(TestApi.problem(api.get("operator", "/content/" + unknown + "/data")))
                 .isEqualTo("content-unknown");
     }
 
@@ -118,7 +118,7 @@ class ContentTest {
     void downloadsAllOfIt() throws Exception {
         Digest digest = api.content.list("a b.tar", BYTES).digest();
 
-        HttpResponse<String> all = api.get("viewer", "/content/" + digest + "/data");
+        HttpResponse<String> all = api.get("operator", "/content/" + digest + "/data");
 
         assertThat(all.statusCode()).isEqualTo(200);
         assertThat(all.body()).isEqualTo("0123456789");
@@ -173,7 +173,7 @@ class ContentTest {
         Digest digest = api.content.list("bundle", BYTES).digest();
         api.content.stored.clear();
 
-        assertThat(TestApi.problem(api.get("viewer", "/content/" + digest + "/data")))
+        assertThat(TestApi.problem(api.get("operator", "/content/" + digest + "/data")))
                 .isEqualTo("content-not-here");
     }
 

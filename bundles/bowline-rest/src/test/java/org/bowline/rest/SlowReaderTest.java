@@ -56,7 +56,7 @@ class SlowReaderTest {
         reader.setReceiveBufferSize(4 << 10);
         reader.connect(new InetSocketAddress("127.0.0.1", api.port()));
         String request = "%s /api/v1%s HTTP/1.1\r\nHost: localhost\r\nAuthorization: Bearer %s\r\n%s\r\n"
-                .formatted(method, path, TestRestSettings.token("viewer"), header);
+                .formatted(method, path, TestRestSettings.token("operator"), header);
         reader.getOutputStream().write(request.getBytes(StandardCharsets.US_ASCII));
         return new String(reader.getInputStream().readNBytes(12), StandardCharsets.US_ASCII);
     }
@@ -97,7 +97,7 @@ class SlowReaderTest {
     void whatIsLargeComesWhole() throws Exception {
         Digest digest = api.content.list("large", LARGE).digest();
 
-        HttpResponse<String> answer = api.get("viewer", "/content/" + digest + "/data");
+        HttpResponse<String> answer = api.get("operator", "/content/" + digest + "/data");
 
         assertThat(FakeContent.digest(answer.body().getBytes(StandardCharsets.US_ASCII)))
                 .isEqualTo(digest);
@@ -107,9 +107,9 @@ class SlowReaderTest {
     void anAnswerThatCannotGoOnIsNoWholeOne() throws Exception {
         String path = "/content/" + api.content.list("large", LARGE).digest() + "/data";
         api.content.readable = LARGE.length / 2;
-        assertThatThrownBy(() -> api.get("viewer", path)).isInstanceOf(IOException.class);
+        assertThatThrownBy(() -> api.get("operator", path)).isInstanceOf(IOException.class);
 
         api.content.readable = 0;
-        assertThat(TestApi.problem(api.get("viewer", path))).isEqualTo("internal");
+        assertThat(TestApi.problem(api.get("operator", path))).isEqualTo("internal");
     }
 }

@@ -58,7 +58,7 @@ import org.eclipse.jetty.util.thread.QueuedThreadPool;
 /** The whole module in a real Jetty on a loopback port, above modules in memory. */
 public final class TestApi implements AutoCloseable {
     /** The API tokens provisioned on it: one for each role. */
-    static final String[] ROLES = {"viewer", "operator", "deployer", "admin"};
+    static final String[] ROLES = {"metrics", "pull", "viewer", "operator", "deployer", "admin"};
 
     final FakePairing pairing = new FakePairing();
     final FakeContent content = new FakeContent();

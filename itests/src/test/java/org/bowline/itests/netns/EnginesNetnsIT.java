@@ -143,6 +143,13 @@ class EnginesNetnsIT {
         }
     }
 
+    private static String token(String role) throws Exception {
+        return follower.rest()
+                .post("/tokens", Map.of("name", role, "role", role))
+                .path("token")
+                .asText();
+    }
+
     @Test
     void anotherHostNeedsHttpsAndAToken() throws Exception {
         String registry = site.host(follower).ip() + ":5081";
@@ -160,7 +167,9 @@ class EnginesNetnsIT {
                 .contains("DENIED");
         assertThat(ExternalProgram.run(on(follower, "curl", "-sH", "Host: evil.example", "http://127.0.0.1:5081/v2/")))
                 .contains("DENIED");
-        ExternalProgram.run(login.apply(follower.token()));
+        String viewer = token("viewer");
+        assertThatThrownBy(() -> ExternalProgram.run(login.apply(viewer))).hasMessageContaining("ended with 1");
+        ExternalProgram.run(login.apply(token("pull")));
         ExternalProgram.run(pull);
 
         String original = ExternalProgram.run("skopeo", "inspect", "--raw", "oci-archive:" + files + "/kept.tar");

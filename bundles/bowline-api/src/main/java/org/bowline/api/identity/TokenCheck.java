@@ -7,7 +7,8 @@ import org.osgi.annotation.versioning.ProviderType;
 public interface TokenCheck {
 
     /**
-     * Whether the text is an API token that is valid now, with any role. A wrong one is written into the audit log.
+     * Whether the text is an API token that is valid now and whose role may pull images. Any other text is recorded in
+     * the audit log, with the reason.
      *
      * @param source the IP address that sent it
      */

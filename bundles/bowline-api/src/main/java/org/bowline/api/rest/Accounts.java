@@ -12,7 +12,7 @@ import org.osgi.annotation.versioning.ProviderType;
 /**
  * Who may use the Local UI and REST of this host: users, their sessions, and API tokens. The caller checks that it acts
  * for an admin. Every change and every refusal is audited. A role is {@code viewer}, {@code operator}, {@code deployer}
- * or {@code admin}.
+ * or {@code admin}; an API token may also have the role {@code pull} or {@code metrics}.
  *
  * <p>Safe for use by any thread. What reads never waits. A change waits for the disk; a change of a user of the group
  * waits and is refused like any {@link org.bowline.api.group.Group#commit commit}. It ends the sessions of that user.

@@ -28,7 +28,7 @@ final class BowlineYaml {
     private static final Pattern JOIN_TOKEN =
             Pattern.compile("(" + JoinConfig.NAME + ")\\.(" + JoinConfig.SECRET + ")");
     private static final Pattern SIZE = Pattern.compile("(\\d{1,18})\\s*(|[KMGT]iB)");
-    private static final Set<String> ROLES = Set.of("viewer", "operator", "deployer", "admin");
+    private static final Set<String> ROLES = Set.of("metrics", "pull", "viewer", "operator", "deployer", "admin");
     private static final Map<String, Integer> SHIFTS = Map.of("", 0, "KiB", 10, "MiB", 20, "GiB", 30, "TiB", 40);
 
     private final YamlFile file;
@@ -228,7 +228,7 @@ final class BowlineYaml {
         for (YamlFile part : file.parts("apiTokens")) {
             String role = part.text("role").orElse("");
             if (!ROLES.contains(role)) {
-                throw part.wrong("role", "expected viewer, operator, deployer or admin");
+                throw part.wrong("role", "expected metrics, pull, viewer, operator, deployer or admin");
             }
             String sha256 = part.text("sha256").orElse("");
             if (!SHA256.matcher(sha256).matches()) {

@@ -3,6 +3,7 @@ package org.bowline.rest.auth;
 import org.bowline.api.Refusal;
 import org.bowline.api.RefusedException;
 import org.bowline.api.identity.TokenCheck;
+import org.bowline.rest.http.Role;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
@@ -22,11 +23,21 @@ public final class ApiTokenCheck implements TokenCheck {
 
     @Override
     public boolean isValid(String token, String source) {
-        boolean valid = access.tokens.check(token).isPresent();
-        if (!valid) {
-            var refused = new RefusedException(Refusal.SIGN_IN_REQUIRED, "The API token is unknown or has expired");
-            records.refusedAnonymous("session.refused", "", refused, source);
+        try {
+            ApiTokens.ApiToken found = access.tokens
+                    .check(token)
+                    .orElseThrow(() ->
+                            new RefusedException(Refusal.SIGN_IN_REQUIRED, "The API token is unknown or has expired"));
+            if (!found.role().covers(Role.PULL)) {
+                String detail = "The API token %s has the role %s, which cannot pull images";
+                throw new RefusedException(
+                        Refusal.FORBIDDEN,
+                        detail.formatted(found.name(), found.role().word()));
+            }
+            return true;
+        } catch (RefusedException e) {
+            records.refusedAnonymous("session.refused", "", e, source);
+            return false;
         }
-        return valid;
     }
 }

@@ -44,7 +44,7 @@ public final class AuditedAccounts implements Accounts {
     @Override
     public void addUser(String name, String role, boolean ofGroup, char[] password, Actor actor) throws IOException {
         records.audited(actor, "user.add", name, () -> {
-            access.users.add(name, role(role), ofGroup ? UserScope.GROUP : UserScope.HOST, password, actor);
+            access.users.add(name, userRole(role), ofGroup ? UserScope.GROUP : UserScope.HOST, password, actor);
             return role + (ofGroup ? ", on all hosts of the group" : ", on this host");
         });
     }
@@ -53,7 +53,7 @@ public final class AuditedAccounts implements Accounts {
     public void changeRole(String name, String role, Actor actor) throws IOException {
         records.audited(actor, "user.role", access.users.told(name), () -> {
             String before = roleOf(name);
-            access.users.changeRole(name, role(role), actor);
+            access.users.changeRole(name, userRole(role), actor);
             return role + ", before it " + before;
         });
     }
@@ -150,6 +150,14 @@ public final class AuditedAccounts implements Accounts {
 
     private String roleOf(String name) {
         return access.users.find(name).map(user -> user.role().word()).orElse("");
+    }
+
+    private static Role userRole(String word) throws RefusedException {
+        Role role = role(word);
+        if (!role.isForUsers()) {
+            throw new RefusedException(Refusal.ROLE_UNKNOWN, "The role " + word + " is only for API tokens");
+        }
+        return role;
     }
 
     private static Role role(String word) throws RefusedException {

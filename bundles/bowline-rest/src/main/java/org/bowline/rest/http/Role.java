@@ -3,27 +3,46 @@ package org.bowline.rest.http;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import java.util.Locale;
 
-/** What a client may do; each role also has the rights of those above it. */
+/**
+ * What a client may do. From {@link #VIEWER} on, each role includes all roles before it, except that a viewer cannot
+ * pull images. {@link #METRICS} and {@link #PULL} are only for API tokens, and allow nothing else.
+ */
 public enum Role {
     /** Not signed in: first run, sign-in, health. No user or token has this role. */
     @JsonProperty("anyone")
     ANYONE,
-    /** Reads, but sees no secret and changes nothing. */
+    /** Reads the metrics. */
+    @JsonProperty("metrics")
+    METRICS,
+    /** Pulls images from the registry. */
+    @JsonProperty("pull")
+    PULL,
+    /** Reads status and settings, but no secret and no content, and changes nothing. */
     @JsonProperty("viewer")
     VIEWER,
-    /** Links hosts and brings content in. */
+    /** Admits hosts to the group, and uploads and downloads content. */
     @JsonProperty("operator")
     OPERATOR,
     /** Installs code. */
     @JsonProperty("deployer")
     DEPLOYER,
-    /** Manages users, settings and API tokens. */
+    /** Manages users, settings and API tokens, and decides who leads. */
     @JsonProperty("admin")
     ADMIN;
 
     /** Whether this role may do what {@code needed} may. */
     public boolean covers(Role needed) {
-        return compareTo(needed) >= 0;
+        return this == needed
+                || switch (needed) {
+                    case METRICS -> covers(VIEWER);
+                    case PULL -> covers(OPERATOR); // an image is content
+                    default -> compareTo(needed) >= 0;
+                };
+    }
+
+    /** Whether a user can have this role. */
+    public boolean isForUsers() {
+        return covers(VIEWER);
     }
 
     /** The name on the wire, such as {@code viewer}. */
@@ -42,6 +61,7 @@ public enum Role {
                 return role;
             }
         }
-        throw new IllegalArgumentException("role " + word + ", expected viewer, operator, deployer or admin");
+        throw new IllegalArgumentException(
+                "role " + word + ", expected metrics, pull, viewer, operator, deployer or admin");
     }
 }

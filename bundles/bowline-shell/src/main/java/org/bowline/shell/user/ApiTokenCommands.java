@@ -53,10 +53,10 @@ public final class ApiTokenCommands {
                 valueToShowInHelp = "")
         List<String> words = List.of();
 
-        @Option(name = "--role", description = "viewer, operator, deployer or admin.")
+        @Option(name = "--role", description = "metrics, pull (images), viewer, operator, deployer or admin.")
         @Completion(
                 value = StringsCompleter.class,
-                values = {"viewer", "operator", "deployer", "admin"})
+                values = {"metrics", "pull", "viewer", "operator", "deployer", "admin"})
         String role = "viewer";
 
         @Option(name = "--days", description = "Days until it expires, or never.")
