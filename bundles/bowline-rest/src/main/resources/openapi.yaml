@@ -467,7 +467,7 @@ paths:
         Take over: makes this follower, whose leader was lost, the leader of the same group; or lets
         a leader that another host challenges lead on.
       operationId: takeOver
-      x-bowline-role: operator
+      x-bowline-role: admin
       parameters:
         - {$ref: '#/components/parameters/dryRun'}
       responses:
@@ -479,7 +479,7 @@ paths:
         On a leader that another host challenges: follows that host. What this host alone accepted
         is set aside.
       operationId: yieldLead
-      x-bowline-role: operator
+      x-bowline-role: admin
       parameters:
         - {$ref: '#/components/parameters/dryRun'}
       responses:
@@ -522,7 +522,7 @@ paths:
         Links this host to the leader that made the token; goes on in the background. A follower takes a token of the
         leader that it has lost, and of nobody else: it finds the leader at the address in it, and nothing else changes.
       operationId: link
-      x-bowline-role: operator
+      x-bowline-role: admin
       parameters:
         - {$ref: '#/components/parameters/wait'}
         - {name: dryRun, in: query, schema: {type: boolean}, description: Answers what POST /link/preview does.}
@@ -549,7 +549,7 @@ paths:
     post:
       summary: What a token would do; changes nothing on either host.
       operationId: previewLink
-      x-bowline-role: operator
+      x-bowline-role: admin
       requestBody: {$ref: '#/components/requestBodies/Token'}
       responses:
         '200': {description: What it would do., content: {application/json: {schema: {$ref: '#/components/schemas/LinkPreview'}}}}
@@ -580,7 +580,7 @@ paths:
         Prefers another transport from now on, also after a restart. What this host dialled before
         moves over within seconds, if the other host answers there; nobody is unlinked.
       operationId: preferTransport
-      x-bowline-role: operator
+      x-bowline-role: admin
       requestBody:
         required: true
         content:
@@ -624,6 +624,7 @@ paths:
         default: {$ref: '#/components/responses/Problem'}
     delete:
       summary: Cancels it, as its `cancelling` tells.
+      description: Cancelling the creation of a cluster needs the role that deleting it needs.
       operationId: cancelOperation
       x-bowline-role: deployer
       responses:
@@ -1017,6 +1018,7 @@ paths:
       summary: |
         Creates the cluster from linked, Ready and Synced hosts; goes on in the background. A driver
         other than `roles-only` starts programs on the hosts, which takes a deployer, also to plan it.
+        More than one control-plane node needs an admin.
       operationId: createCluster
       x-bowline-role: operator
       parameters:
@@ -1043,6 +1045,7 @@ paths:
         default: {$ref: '#/components/responses/Problem'}
     delete:
       summary: Deletes the cluster. All hosts stay linked and go back to Ready; this host alone leads them then.
+      description: Needs a deployer if the cluster runs programs, and an admin if it has several control-plane nodes.
       operationId: deleteCluster
       x-bowline-role: operator
       parameters:
@@ -1054,6 +1057,7 @@ paths:
   /cluster/nodes:
     post:
       summary: Adds linked, Ready and Synced hosts.
+      description: Needs a deployer if the cluster runs programs, and an admin for a control-plane node.
       operationId: addNodes
       x-bowline-role: operator
       parameters:
@@ -1077,6 +1081,7 @@ paths:
       - {$ref: '#/components/parameters/dryRun'}
     delete:
       summary: Scales down. The host stays linked and goes back to Ready, also one that will not return.
+      description: Needs a deployer if the cluster runs programs, and an admin for a control-plane node.
       operationId: removeNode
       x-bowline-role: operator
       responses:
@@ -1089,6 +1094,7 @@ paths:
       - {$ref: '#/components/parameters/dryRun'}
     post:
       summary: Another host takes the role of one that goes back to Ready.
+      description: Needs a deployer if the cluster runs programs, and an admin for a control-plane node.
       operationId: replaceNode
       x-bowline-role: operator
       requestBody:

@@ -4,6 +4,7 @@ import { remove } from '../../http';
 import { Button } from '../../parts/Button';
 import { Confirm } from '../../parts/Dialog';
 import { mayDeploy, useStore, type State } from '../../store';
+import { notYoursToDelete } from '../cluster/actions';
 
 interface Props {
   operation: Operation;
@@ -24,7 +25,7 @@ export function CancelOperation({ operation, after }: Props) {
     <>
       <Button
         label={`Cancel ${title}`}
-        reason={notYours(state)}
+        reason={notYours(state, operation)}
         reasonAs="tip"
         onClick={() => ask(true)}
       >
@@ -40,7 +41,8 @@ export function CancelOperation({ operation, after }: Props) {
 }
 
 /** Who may cancel; others are told so where they would. */
-function notYours(state: State): string | null {
-  if (mayDeploy(state)) return null;
+function notYours(state: State, { kind }: Operation): string | null {
+  const cluster = kind === 'cluster' ? state.cluster?.cluster : null;
+  if (mayDeploy(state)) return cluster ? notYoursToDelete(state, cluster) : null;
   return `The role ${state.session?.role ?? ''} cancels nothing. Ask a deployer or an admin.`;
 }

@@ -6,7 +6,7 @@ import { Icon } from '../../parts/Icon';
 import { ProblemNotice } from '../../parts/Notice';
 import { useTopic } from '../../topic';
 import { useStore } from '../../store';
-import { notYours } from './actions';
+import { notYours, notYoursToDelete, notYoursToRun } from './actions';
 import { AddNodes, DeleteCluster } from './Changes';
 import { CreateDialog } from './CreateDialog';
 import { Leaders } from './Leaders';
@@ -85,7 +85,7 @@ function Actions({ clusters, cluster }: { clusters: Clusters; cluster: Running }
       <VersionButtons clusters={clusters} cluster={cluster} />
       <Button
         icon="link"
-        reason={notYours(state) ?? clusters.cannotChange}
+        reason={notYoursToRun(state, cluster) ?? clusters.cannotChange}
         reasonAs="tip"
         onClick={() => ask('add')}
       >
@@ -94,7 +94,7 @@ function Actions({ clusters, cluster }: { clusters: Clusters; cluster: Running }
       <Button
         kind="danger"
         icon="trash"
-        reason={notYours(state) ?? clusters.cannotDelete}
+        reason={notYoursToDelete(state, cluster) ?? clusters.cannotDelete}
         reasonAs="tip"
         onClick={() => ask('delete')}
       >

@@ -1,6 +1,8 @@
 import { useId } from 'preact/hooks';
 import { ROLE_WORDS, type Candidate, type NodeRole, type NodeRequest } from '../../cluster';
 import { because } from '../../parts/Button';
+import { useStore } from '../../store';
+import { notYoursToLead } from './actions';
 
 /** The role that is chosen for each host, by id; none for a host that is not chosen. */
 export type Roles = Record<string, NodeRole | undefined>;
@@ -52,6 +54,7 @@ interface RowProps {
 
 function HostRole({ host, role, why, fixed, onRole }: RowProps) {
   const id = useId();
+  const adminOnly = notYoursToLead(useStore()) !== null && !fixed;
   return (
     <li class={why && !role ? 'unfit' : undefined}>
       <span>
@@ -75,7 +78,9 @@ function HostRole({ host, role, why, fixed, onRole }: RowProps) {
           onChange={(event) => onRole((event.currentTarget.value || undefined) as NodeRole)}
         >
           <option value="">{why ? 'Not possible' : 'Not in the cluster'}</option>
-          <option value="control-plane">{ROLE_WORDS['control-plane']}</option>
+          <option value="control-plane" disabled={adminOnly}>
+            {ROLE_WORDS['control-plane'] + (adminOnly ? ' (admins only)' : '')}
+          </option>
           <option value="worker">{ROLE_WORDS.worker}</option>
         </select>
       </span>

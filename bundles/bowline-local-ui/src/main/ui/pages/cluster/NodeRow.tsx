@@ -4,7 +4,7 @@ import { Chip, Why, type Tone } from '../../parts/Chip';
 import { Icon, type IconName } from '../../parts/Icon';
 import { Menu, type Entry } from '../../parts/Menu';
 import { mayDeploy, useStore, type State } from '../../store';
-import { notYours } from './actions';
+import { notYours, notYoursToRemove } from './actions';
 
 /** What the menu of a node asks for. */
 export type Ask = 'remove' | 'replace' | 'restart' | 'logs' | 'credentials';
@@ -159,7 +159,8 @@ function programEntries(state: State, ask: (what: Ask) => void): Entry[] {
 
 function entries(node: ClusterNode, state: State, ask: (what: Ask) => void): Entry[] {
   const row = state.hosts.find((host) => host.id === node.host);
-  const closed = notYours(state) ?? state.cluster?.cannotChange;
+  const cluster = state.cluster?.cluster;
+  const closed = (cluster && notYoursToRemove(state, cluster, node)) ?? state.cluster?.cannotChange;
   const free = state.cluster?.hosts.some((host) => !host.unfit);
   const ui: Entry[] = row
     ? [{ text: 'Open its Local UI', icon: 'external', href: at(row.addresses[0], row.uiPort) }]

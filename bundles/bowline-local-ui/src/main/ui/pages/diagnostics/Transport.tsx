@@ -3,18 +3,19 @@ import { call } from '../../http';
 import { Button } from '../../parts/Button';
 import { Confirm } from '../../parts/Dialog';
 import { TableHead } from '../../parts/TableHead';
-import { useStore } from '../../store';
+import { needsRole, useStore } from '../../store';
 import { overWhat, transportName, useTransports, type Transports } from '../../transports';
 
 const KNOWN = ['tls', 'ssh'];
 
 /** Over what this host talks with each other one, and which transport it prefers. */
 export function Transport() {
-  const { hosts, session } = useStore();
+  const state = useStore();
+  const { hosts } = state;
   const [known, know] = useTransports();
   const [asked, ask] = useState<string | null>(null);
   if (!known) return null;
-  const viewer = session?.role === 'viewer' ? 'A viewer may not change it.' : null;
+  const notAdmin = needsRole(state, 'admin');
   const all = [...new Set([...KNOWN, ...known.offered])];
   const others = hosts.filter((host) => !host.self);
   return (
@@ -32,7 +33,7 @@ export function Transport() {
           .map((transport) => (
             <Button
               key={transport}
-              reason={viewer ?? whyNot(known, transport)}
+              reason={notAdmin ?? whyNot(known, transport)}
               reasonAs="tip"
               onClick={() => ask(transport)}
             >

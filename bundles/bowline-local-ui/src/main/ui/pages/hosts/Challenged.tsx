@@ -4,7 +4,7 @@ import { refresh } from '../../live';
 import { Button } from '../../parts/Button';
 import { Notice } from '../../parts/Notice';
 import { PlanConfirm } from '../../parts/PlanConfirm';
-import { self, useStore } from '../../store';
+import { needsRole, self, useStore } from '../../store';
 
 const after = () => refresh(['leader', 'link', 'hosts', 'content', 'sync']);
 
@@ -18,6 +18,7 @@ function ChallengedBy({ challenge }: { challenge: Challenge }) {
   const state = useStore();
   const [asked, ask] = useState<'yield' | 'takeover' | null>(null);
   const { name, address, generation, following, members } = challenge;
+  const notAdmin = needsRole(state, 'admin');
   const me = self(state)?.name ?? 'This host';
   return (
     <>
@@ -39,9 +40,10 @@ function ChallengedBy({ challenge }: { challenge: Challenge }) {
           <Button
             kind="primary"
             icon="link"
+            reason={notAdmin}
             onClick={() => ask('yield')}
           >{`Follow ${name}`}</Button>
-          <Button icon="flag" reason={state.leader?.cannotTakeOver} onClick={() => ask('takeover')}>
+          <Button icon="flag" reason={notAdmin ?? state.leader?.cannotTakeOver} onClick={() => ask('takeover')}>
             Take over
           </Button>
         </div>

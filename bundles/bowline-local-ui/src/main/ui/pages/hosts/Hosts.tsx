@@ -1,6 +1,6 @@
 import { useState } from 'preact/hooks';
 import { Button } from '../../parts/Button';
-import { leaderOf, groupRole, useStore } from '../../store';
+import { needsRole, leaderOf, groupRole, useStore } from '../../store';
 import { AsideCard } from './AsideCard';
 import { Challenged } from './Challenged';
 import { UnlinkThisHost } from './HostActions';
@@ -61,11 +61,12 @@ export function Hosts() {
 }
 
 function UnlinkButton() {
-  const { link } = useStore();
+  const state = useStore();
+  const closed = needsRole(state, 'operator') ?? state.link?.cannotUnlink;
   const [asked, ask] = useState(false);
   return (
     <>
-      <Button icon="unlink" reason={link?.cannotUnlink} reasonAs="tip" onClick={() => ask(true)}>
+      <Button icon="unlink" reason={closed} reasonAs="tip" onClick={() => ask(true)}>
         Unlink
       </Button>
       {asked && <UnlinkThisHost onClose={() => ask(false)} />}

@@ -5,7 +5,7 @@ import { refresh } from '../../live';
 import { Button } from '../../parts/Button';
 import { Notice } from '../../parts/Notice';
 import { PlanConfirm } from '../../parts/PlanConfirm';
-import { leaderLost, leaderOf, majorityLost, self, useNow, useStore } from '../../store';
+import { needsRole, leaderLost, leaderOf, majorityLost, self, useNow, useStore } from '../../store';
 
 const PATIENCE = 30; // seconds until a host may take over
 
@@ -36,6 +36,7 @@ interface LostProps {
 function Lost({ seconds: lost, closed, onFind }: LostProps) {
   const state = useStore();
   const [asked, ask] = useState(false);
+  const notAdmin = needsRole(state, 'admin');
   const decides = state.link?.follower === false;
   const leader = leaderOf(state)?.name ?? 'the leader';
   const missing = decides ? 'the majority of the control plane' : leader;
@@ -61,11 +62,11 @@ function Lost({ seconds: lost, closed, onFind }: LostProps) {
           </p>
         )}
         <div class="notice-actions">
-          <Button kind="primary" icon="flag" reason={closed} onClick={() => ask(true)}>
+          <Button kind="primary" icon="flag" reason={notAdmin ?? closed} onClick={() => ask(true)}>
             Take over
           </Button>
           {!decides && !restored && (
-            <Button icon="link" onClick={onFind}>
+            <Button icon="link" reason={notAdmin} onClick={onFind}>
               Paste its token
             </Button>
           )}

@@ -3,7 +3,7 @@ import { ago, at, dateTime } from '../../format';
 import { Chip, ContentCell, HealthCell, StatusChip, Why } from '../../parts/Chip';
 import { Icon } from '../../parts/Icon';
 import { Menu, type Entry } from '../../parts/Menu';
-import { self, useStore } from '../../store';
+import { needsRole, self, useStore } from '../../store';
 import type { Ask } from './HostTable';
 
 /** One host; what is not green says why and what to do. */
@@ -13,7 +13,7 @@ export function Row({ host, ask }: { host: HostRow; ask: (what: Ask) => void }) 
       <td class="address">
         <span>
           <Address host={host} />
-          <Menu label={`Actions for ${host.name}`} entries={entries(host, ask)}>
+          <Menu label={`Actions for ${host.name}`} entries={useEntries(host, ask)}>
             <Icon name="dots" />
           </Menu>
         </span>{' '}
@@ -68,7 +68,8 @@ export function LastContact({ host }: { host: HostRow }) {
   return <time title={dateTime(host.lastContact)}>{ago(host.lastContact)}</time>;
 }
 
-function entries(host: HostRow, ask: (what: Ask) => void): Entry[] {
+function useEntries(host: HostRow, ask: (what: Ask) => void): Entry[] {
+  const viewer = needsRole(useStore(), 'operator');
   return [
     { text: 'Open its Local UI', icon: 'external', href: at(host.addresses[0], host.uiPort) },
     { text: 'Details', icon: 'info', action: () => ask('details') },
@@ -76,21 +77,21 @@ function entries(host: HostRow, ask: (what: Ask) => void): Entry[] {
       text: 'Run check',
       icon: 'pulse',
       action: () => ask('check'),
-      reason: host.self ? 'This page comes from this very host.' : null,
+      reason: host.self ? 'This page comes from this very host.' : viewer,
     },
     {
       text: 'Unlink',
       icon: 'unlink',
       danger: true,
       action: () => ask('unlink'),
-      reason: host.cannotUnlink,
+      reason: viewer ?? host.cannotUnlink,
     },
     {
       text: 'Forget',
       icon: 'trash',
       danger: true,
       action: () => ask('forget'),
-      reason: host.cannotForget,
+      reason: viewer ?? host.cannotForget,
     },
   ];
 }

@@ -5,7 +5,7 @@ import { refresh } from '../../live';
 import { Button } from '../../parts/Button';
 import { Icon } from '../../parts/Icon';
 import { ProblemNotice } from '../../parts/Notice';
-import { useStore } from '../../store';
+import { needsRole, useStore } from '../../store';
 
 /** What a host that is not linked can become. */
 export function Standalone({ onLink }: { onLink: () => void }) {
@@ -18,7 +18,8 @@ export function Standalone({ onLink }: { onLink: () => void }) {
 }
 
 function LeadCard() {
-  const { leader } = useStore();
+  const state = useStore();
+  const closed = needsRole(state, 'operator') ?? state.leader?.cannotStart;
   const [busy, setBusy] = useState(false);
   const [failed, setFailed] = useState<Problem | null>(null);
   const lead = async () => {
@@ -43,7 +44,7 @@ function LeadCard() {
         changed on this host then reach all of them.
       </p>
       <ProblemNotice problem={failed} />
-      <Button kind="primary" busy={busy} reason={leader?.cannotStart} onClick={lead}>
+      <Button kind="primary" busy={busy} reason={closed} onClick={lead}>
         Generate token
       </Button>
     </section>
@@ -51,7 +52,9 @@ function LeadCard() {
 }
 
 function JoinCard({ onLink }: { onLink: () => void }) {
-  const { link } = useStore();
+  const state = useStore();
+  const { link } = state;
+  const closed = needsRole(state, 'admin') ?? link?.cannotLink;
   return (
     <section class="card choice">
       <span class="emblem">
@@ -63,7 +66,7 @@ function JoinCard({ onLink }: { onLink: () => void }) {
         brings, before anything changes.
       </p>
       {link?.last?.status === 'failed' && <ProblemNotice problem={link.last.reason} />}
-      <Button kind="primary" icon="link" reason={link?.cannotLink} onClick={onLink}>
+      <Button kind="primary" icon="link" reason={closed} onClick={onLink}>
         Link this device to another
       </Button>
     </section>

@@ -10,7 +10,7 @@ import { Icon } from '../../parts/Icon';
 import { ProblemNotice } from '../../parts/Notice';
 import { PlanConfirm } from '../../parts/PlanConfirm';
 import { Ring } from '../../parts/Ring';
-import { leaderLost, self, useNow, useStore } from '../../store';
+import { needsRole, leaderLost, self, useNow, useStore } from '../../store';
 
 const LIFE = 120; // seconds
 const TO_PASTE = 30; // seconds; with less left the agent hands out a fresh one
@@ -98,7 +98,7 @@ function StopLeading() {
     <>
       <Button
         kind="danger"
-        reason={state.leader?.cannotStop}
+        reason={needsRole(state, 'operator') ?? state.leader?.cannotStop}
         reasonAs="tip"
         onClick={() => ask(true)}
       >

@@ -151,7 +151,8 @@ public final class FakeClusters implements Clusters {
     }
 
     @Override
-    public void change(ClusterChange change, Actor actor) throws IOException {
+    public void change(ClusterChange change, Actor actor, Guard guard) throws IOException {
+        guard.check(view());
         if (!missing.isEmpty()) {
             Reason first = missing.get(0).reason();
             throw new RefusedException(first.refusal(), first.detail());

@@ -247,24 +247,15 @@ public final class GroupClusters implements Clusters, Operations, ProtocolHandle
                 .toString();
     }
 
-    @Override
-    public void change(ClusterChange change, Actor actor) throws IOException {
-        change(change, actor, () -> {});
-    }
-
-    /** What else has to hold when a change is planned. */
-    private interface Condition {
-        void require() throws RefusedException;
-    }
-
     /**
      * While nodes come and go there is a new entry every moment, so a change that one of them overtook is planned anew.
      */
-    private void change(ClusterChange change, Actor actor, Condition condition) throws IOException {
+    @Override
+    public void change(ClusterChange change, Actor actor, Guard guard) throws IOException {
         String action = "cluster." + change.getClass().getSimpleName().toLowerCase(Locale.ROOT);
         Audit.Action<Cluster> work = () -> Attempt.untilFresh(() -> {
             Snapshot snapshot = slices.snapshot();
-            condition.require();
+            guard.check(view(snapshot));
             Draft draft = draft(snapshot, change);
             RefusedException.throwIf(draft.plan().refused());
             return writer.commit(draft.next().orElseThrow(), draft.leaving(), draft.preconditions(), actor);
@@ -327,7 +318,7 @@ public final class GroupClusters implements Clusters, Operations, ProtocolHandle
     /** Only a cluster whose first nodes still come up; other changes have one that undoes them. */
     @Override
     public void cancel(String id, Actor actor) throws IOException {
-        change(new ClusterChange.Delete(), actor, () -> requireForming(id));
+        change(new ClusterChange.Delete(), actor, view -> requireForming(id));
     }
 
     private void requireForming(String id) throws RefusedException {

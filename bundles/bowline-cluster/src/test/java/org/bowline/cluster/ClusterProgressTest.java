@@ -10,8 +10,10 @@ import java.util.List;
 import java.util.OptionalLong;
 import java.util.stream.Collectors;
 import org.bowline.api.Refusal;
+import org.bowline.api.RefusedException;
 import org.bowline.api.cluster.ClusterChange;
 import org.bowline.api.cluster.ClusterView;
+import org.bowline.api.cluster.Clusters;
 import org.bowline.api.group.GroupView;
 import org.bowline.api.operation.Operation;
 import org.bowline.api.operation.Operation.Status;
@@ -177,6 +179,25 @@ class ClusterProgressTest extends FiveHosts {
         });
 
         refused(Refusal.CLUSTER_EXISTS, () -> a.clusters().cancel(id, TestAgent.ADMIN));
+
+        fleet.assertRunning("a", "b");
+    }
+
+    @Test
+    void theGuardOfAChangeAlsoSeesAClusterThatChangedBeforeTheCommit() throws IOException {
+        b.driver.slow = true;
+        a.create(fleet.roles("a", "b"));
+        a.meanwhile(() -> {
+            b.driver.slow = false;
+            fleet.awaitRunning("a", "b");
+        });
+        Clusters.Guard onlyForming = view -> {
+            if (view.cluster().orElseThrow().state() != ClusterView.State.FORMING) {
+                throw new RefusedException(Refusal.FORBIDDEN, "The cluster is running");
+            }
+        };
+
+        refused(Refusal.FORBIDDEN, () -> a.clusters().change(new ClusterChange.Delete(), TestAgent.ADMIN, onlyForming));
 
         fleet.assertRunning("a", "b");
     }

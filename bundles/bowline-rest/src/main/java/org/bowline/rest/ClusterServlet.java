@@ -30,15 +30,11 @@ import org.osgi.service.component.annotations.Reference;
  * {@code /api/v1/cluster}: the group's cluster and its nodes. Every order can be asked for by a dry run first; a real
  * one goes on in the background.
  *
- * <p>An operator gives orders. Creating or upgrading a cluster that runs programs installs code on its hosts, so it
- * needs the role deployer.
+ * <p>Some changes need a higher role than their route, also for a dry run: see {@link ClusterRoles}.
  */
 @Component(service = Servlet.class)
 @RestServlet(servlet_pattern = {"/cluster", "/cluster/*"})
 public final class ClusterServlet extends ApiServlet {
-    /** The one driver that starts no programs. */
-    private static final String NO_PROGRAMS = "roles-only";
-
     private record Wanted(
             @Nullable String name,
             @Nullable String driver,
@@ -131,9 +127,6 @@ public final class ClusterServlet extends ApiServlet {
             throw Exchange.invalid("A cluster has a name, and a driver that runs its roles");
         }
         Map<HostId, NodeRole> nodes = NodeRequest.all(wanted.nodes());
-        if (!wanted.driver().equals(NO_PROGRAMS)) {
-            exchange.client().require(Role.DEPLOYER);
-        }
         Optional<Digest> content =
                 wanted.content() == null ? Optional.empty() : Optional.of(ContentServlet.digest(wanted.content()));
         order(exchange, new ClusterChange.Create(wanted.name(), wanted.driver(), content, nodes));
@@ -190,12 +183,14 @@ public final class ClusterServlet extends ApiServlet {
     }
 
     private void order(Exchange exchange, ClusterChange order) throws IOException {
+        Clusters.Guard allowed = view -> ClusterRoles.require(exchange.client(), order, view);
+        allowed.check(clusters.view());
         if (exchange.dryRun()) {
             exchange.answer(clusters.plan(order));
             return;
         }
         Optional<String> before = clusters.view().cluster().map(ClusterView.Running::id);
-        clusters.change(order, exchange.actor());
+        clusters.change(order, exchange.actor(), allowed); // the cluster may have changed since the check
         ClusterView now = clusters.view();
         now.cluster()
                 .map(ClusterView.Running::id)

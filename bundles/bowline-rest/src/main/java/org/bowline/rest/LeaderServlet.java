@@ -40,9 +40,8 @@ public final class LeaderServlet extends ApiServlet {
                 Route.of("GET", "/leader", Role.VIEWER, this::show),
                 Route.of("POST", "/leader", Role.OPERATOR, this::start),
                 Route.of("DELETE", "/leader", Role.OPERATOR, this::stop).withDryRun(),
-                Route.of("POST", "/leader/takeover", Role.OPERATOR, this::takeOver)
-                        .withDryRun(),
-                Route.of("POST", "/leader/yield", Role.OPERATOR, this::yield).withDryRun(),
+                Route.of("POST", "/leader/takeover", Role.ADMIN, this::takeOver).withDryRun(),
+                Route.of("POST", "/leader/yield", Role.ADMIN, this::yield).withDryRun(),
                 Route.of("GET", "/leader/token", Role.OPERATOR, this::token),
                 Route.of("GET", "/leader/token.txt", Role.OPERATOR, this::text),
                 Route.of("GET", "/leader/token.svg", Role.OPERATOR, this::picture));

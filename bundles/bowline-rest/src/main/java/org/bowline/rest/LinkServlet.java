@@ -19,7 +19,10 @@ import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
 
-/** {@code /api/v1/link}: links this host to another and unlinks it. */
+/**
+ * {@code /api/v1/link}: links this host to another and unlinks it. Linking needs an admin, because the admins of the
+ * group become admins of this host.
+ */
 @Component(service = Servlet.class)
 @RestServlet(servlet_pattern = {"/link", "/link/*"})
 public final class LinkServlet extends ApiServlet {
@@ -41,8 +44,8 @@ public final class LinkServlet extends ApiServlet {
     public List<Route> routes() {
         return List.of(
                 Route.of("GET", "/link", Role.VIEWER, this::show),
-                Route.of("POST", "/link", Role.OPERATOR, this::link).withDryRun(),
-                Route.of("POST", "/link/preview", Role.OPERATOR, this::preview).withDryRun(),
+                Route.of("POST", "/link", Role.ADMIN, this::link).withDryRun(),
+                Route.of("POST", "/link/preview", Role.ADMIN, this::preview).withDryRun(),
                 Route.of("DELETE", "/link", Role.OPERATOR, this::unlink).withDryRun(),
                 Route.of("POST", "/link/identity", Role.ADMIN, this::newIdentity)
                         .withDryRun());

@@ -7,6 +7,8 @@ import java.util.List;
 import java.util.Optional;
 import org.bowline.api.Refusal;
 import org.bowline.api.RefusedException;
+import org.bowline.api.cluster.ClusterChange;
+import org.bowline.api.cluster.Clusters;
 import org.bowline.api.operation.Operation;
 import org.bowline.api.operation.Operations;
 import org.bowline.rest.http.ApiServlet;
@@ -70,6 +72,9 @@ public final class OperationsServlet extends ApiServlet {
 
     private void cancel(Exchange exchange) throws IOException {
         Found found = find(exchange.value("id"));
+        if (found.provider() instanceof Clusters clusters) { // cancelling the creation deletes the cluster
+            ClusterRoles.require(exchange.client(), new ClusterChange.Delete(), clusters.view());
+        }
         found.provider().cancel(found.operation().id(), exchange.actor());
         exchange.done();
     }

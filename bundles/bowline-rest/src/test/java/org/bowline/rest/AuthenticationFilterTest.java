@@ -158,7 +158,7 @@ class AuthenticationFilterTest {
     void refusesABodyThatIsTooLarge() throws Exception {
         String body = "{\"token\":\"" + "a".repeat(2_000_000) + "\"}";
 
-        HttpResponse<String> refused = api.send("operator", "POST", "/link", body);
+        HttpResponse<String> refused = api.send("admin", "POST", "/link", body);
 
         assertThat(TestApi.problem(refused)).isEqualTo("request-too-large");
     }
@@ -171,7 +171,7 @@ class AuthenticationFilterTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"admin", "viewer", "nobody"})
+    @ValueSource(strings = {"viewer", "nobody"})
     void aBodyThatComesAfterTheAnswerLeavesTheConnectionOpen(String role) throws Exception {
         String request = "POST /api/v1/leader HTTP/1.1\r\nHost: localhost\r\nContent-Length: 2\r\n"
                 + "Authorization: Bearer provisioned-%s\r\n\r\n".formatted(role);
@@ -202,7 +202,7 @@ class AuthenticationFilterTest {
     @ParameterizedTest
     @ValueSource(strings = {"{", "[]", "null", "{\"token\":{}}", "{\"token\":\"a\",\"token\":\"b\"}", "{} x"})
     void refusesWhatIsNotTheJsonThatItExpects(String body) throws Exception {
-        HttpResponse<String> refused = api.send("operator", "POST", "/link", body);
+        HttpResponse<String> refused = api.send("admin", "POST", "/link", body);
 
         assertThat(TestApi.problem(refused)).isEqualTo("request-invalid");
         assertThat(api.pairing.acts).isEmpty();
@@ -212,14 +212,14 @@ class AuthenticationFilterTest {
     void refusesNestingThatHasNoEnd() throws Exception {
         String deep = "{\"a\":" + "[".repeat(30_000) + "]".repeat(30_000) + "}";
 
-        assertThat(TestApi.problem(api.send("operator", "POST", "/link", deep))).isEqualTo("request-invalid");
+        assertThat(TestApi.problem(api.send("admin", "POST", "/link", deep))).isEqualTo("request-invalid");
     }
 
     @Test
     void neverQuotesABodyThatMayHoldASecret() throws Exception {
         String body = "{\"token\":[\"hunter2\"]}";
 
-        assertThat(api.send("operator", "POST", "/link", body).body()).doesNotContain("hunter2");
+        assertThat(api.send("admin", "POST", "/link", body).body()).doesNotContain("hunter2");
     }
 
     @Test

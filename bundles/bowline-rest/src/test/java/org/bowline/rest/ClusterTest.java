@@ -151,12 +151,12 @@ class ClusterTest {
             {"DELETE", beta, ""},
             {"POST", beta + "/replace", by}
         }) {
-            var plan = api.send("operator", order[0], order[1] + "?dryRun=true", order[2]);
+            var plan = api.send("admin", order[0], order[1] + "?dryRun=true", order[2]);
 
             assertThat(plan.statusCode()).as(order[1]).isEqualTo(200);
             assertThat(TestApi.json(plan).at("/missing/0/host").asText()).isEqualTo("beta");
             assertThat(TestApi.json(plan).at("/refused/code").asText()).isEqualTo("host-not-synced");
-            assertThat(refused("operator", order[0], order[1], order[2])).isEqualTo("host-not-synced");
+            assertThat(refused("admin", order[0], order[1], order[2])).isEqualTo("host-not-synced");
         }
         assertThat(api.clusters.orders).isEmpty();
     }

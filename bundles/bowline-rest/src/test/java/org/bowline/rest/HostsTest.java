@@ -124,7 +124,7 @@ class HostsTest {
 
     private String planned(String method, String path) throws Exception {
         String dry = path + (path.contains("?") ? "&" : "?") + "dryRun=true";
-        HttpResponse<String> answer = api.send("operator", method, dry, "");
+        HttpResponse<String> answer = api.send("admin", method, dry, "");
         assertThat(answer.statusCode()).isEqualTo(200);
         var plan = TestApi.json(answer);
         return plan.path("action").asText() + " "
@@ -186,18 +186,18 @@ class HostsTest {
 
     @Test
     void takesOverAndYieldsInTheNameOfWhoAsked() throws Exception {
-        var unchallenged = api.send("operator", "POST", "/leader/yield", "");
+        var unchallenged = api.send("admin", "POST", "/leader/yield", "");
         api.pairing.challenge = Optional.of(new LeaderView.Challenge(FakePairing.OTHER, "other", "192.0.2.8", 2, 1, 3));
 
-        var taken = api.send("operator", "POST", "/leader/takeover", "");
-        var yielded = api.send("operator", "POST", "/leader/yield", "");
+        var taken = api.send("admin", "POST", "/leader/takeover", "");
+        var yielded = api.send("admin", "POST", "/leader/yield", "");
 
         assertThat(TestApi.problem(unchallenged)).isEqualTo("not-challenged");
         assertThat(TestApi.json(taken).path("leading").asBoolean()).isTrue();
         assertThat(TestApi.json(taken).path("challenge").path("following").asInt())
                 .isEqualTo(1);
         assertThat(yielded.statusCode()).isEqualTo(200);
-        assertThat(api.pairing.acts).containsExactly("take over by operator-token", "yield by operator-token");
+        assertThat(api.pairing.acts).containsExactly("take over by admin-token", "yield by admin-token");
     }
 
     @Test

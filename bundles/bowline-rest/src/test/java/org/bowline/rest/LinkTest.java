@@ -32,7 +32,7 @@ class LinkTest {
 
     @Test
     void beginsALinkThatIsFollowedAtItsLocation() throws Exception {
-        var begun = api.send("operator", "POST", "/link", "{\"token\":\"pasted\"}");
+        var begun = api.send("admin", "POST", "/link", "{\"token\":\"pasted\"}");
 
         assertThat(begun.statusCode()).isEqualTo(202);
         String location = begun.headers().firstValue("Location").orElseThrow();
@@ -57,7 +57,7 @@ class LinkTest {
 
     private HttpResponse<String> link(String query) {
         try {
-            return api.send("operator", "POST", "/link" + query, "{\"token\":\"pasted\"}");
+            return api.send("admin", "POST", "/link" + query, "{\"token\":\"pasted\"}");
         } catch (Exception e) {
             throw new IllegalStateException(e);
         }
@@ -65,8 +65,8 @@ class LinkTest {
 
     @Test
     void looksWithoutLinking() throws Exception {
-        var preview = api.send("operator", "POST", "/link/preview", "{\"token\":\"pasted\"}");
-        var dry = api.send("operator", "POST", "/link?dryRun=true", "{\"token\":\"pasted\"}");
+        var preview = api.send("admin", "POST", "/link/preview", "{\"token\":\"pasted\"}");
+        var dry = api.send("admin", "POST", "/link?dryRun=true", "{\"token\":\"pasted\"}");
 
         assertThat(TestApi.json(preview).path("passed").asBoolean()).isTrue();
         assertThat(dry.body()).isEqualTo(preview.body());
@@ -75,7 +75,7 @@ class LinkTest {
 
     @Test
     void tellsTheNamedCauseOfARefusal() throws Exception {
-        var refused = api.send("operator", "POST", "/link", "{}");
+        var refused = api.send("admin", "POST", "/link", "{}");
 
         assertThat(refused.headers().firstValue("Content-Type")).hasValue("application/problem+json");
         assertThat(refused.body())

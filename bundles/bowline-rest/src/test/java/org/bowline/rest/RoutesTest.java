@@ -62,7 +62,7 @@ class RoutesTest {
     void everyQuestionIsAnsweredAsOpenapiTells() throws Exception {
         try (TestApi api = new TestApi(data)) {
             api.pairing.leading = true;
-            api.send("operator", "POST", "/link", "{\"token\":\"pasted\"}");
+            api.send("admin", "POST", "/link", "{\"token\":\"pasted\"}");
             api.updates.start(FakeUpdates.RELEASE, 0, ANN);
             api.operations.stands("op1", Operation.Status.IN_PROGRESS, "");
             api.group.set(SetAsideTest.aside("first"));

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class TransportTest {
-    private static final Actor WHO = new Actor("operator-token", "rest");
+    private static final Actor WHO = new Actor("admin-token", "rest");
 
     @TempDir
     Path data;
@@ -95,6 +95,6 @@ class TransportTest {
     }
 
     private HttpResponse<String> prefer(String body) throws Exception {
-        return api.send("operator", "PUT", "/link/transport", body);
+        return api.send("admin", "PUT", "/link/transport", body);
     }
 }

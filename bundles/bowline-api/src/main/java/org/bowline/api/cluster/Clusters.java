@@ -3,6 +3,7 @@ package org.bowline.api.cluster;
 import java.io.IOException;
 import java.util.Map;
 import org.bowline.api.Actor;
+import org.bowline.api.RefusedException;
 import org.bowline.api.Subscription;
 import org.bowline.api.identity.HostId;
 import org.osgi.annotation.versioning.ProviderType;
@@ -31,7 +32,28 @@ public interface Clusters {
      *
      * @throws org.bowline.api.RefusedException the first of what {@link #plan} misses, or as the group's commit
      */
-    void change(ClusterChange change, Actor actor) throws IOException;
+    default void change(ClusterChange change, Actor actor) throws IOException {
+        change(change, actor, view -> {});
+    }
+
+    /**
+     * Makes the change only if the guard accepts the cluster to which it is applied. If another change commits first,
+     * the guard is called again.
+     *
+     * @since 2.1
+     */
+    void change(ClusterChange change, Actor actor, Guard guard) throws IOException;
+
+    /**
+     * A caller's condition for a change, such as a permission that depends on what the cluster runs.
+     *
+     * @since 2.1
+     */
+    @FunctionalInterface
+    interface Guard {
+        /** Called on the caller's thread; throws to refuse the change. */
+        void check(ClusterView view) throws RefusedException;
+    }
 
     /**
      * What the programs of a node have written; waits for that node, ten seconds at most. A control-plane node may ask

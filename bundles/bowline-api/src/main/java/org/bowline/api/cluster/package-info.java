@@ -3,7 +3,7 @@
  * else to run. What Jackson makes of the views is what REST and the shell answer.
  */
 @NullMarked
-@Version("2.0.0")
+@Version("2.1.0")
 package org.bowline.api.cluster;
 
 import org.jspecify.annotations.NullMarked;

@@ -189,7 +189,18 @@ class ClusterPageTest extends PageTest {
     void aViewerChangesNothing() throws Exception {
         open("cluster-viewer");
 
-        assertThat(browser.why("Delete")).contains("Ask an operator or an admin.");
+        assertThat(browser.why("Delete")).contains("admin");
+        assertThat(browser.why("Add nodes")).contains("deployer");
+    }
+
+    @Test
+    void aDeployerAddsNodesButCannotDeleteAClusterWithSeveralLeaders() throws Exception {
+        agent.state.set("cluster");
+        signInAs("deployer");
+        browser.open("/cluster");
+
+        assertThat(browser.why("Delete")).contains("admin");
+        assertThat(browser.disabled("Add nodes")).isFalse();
     }
 
     @Test

@@ -209,6 +209,17 @@ class ContentPageTest extends PageTest {
     }
 
     @Test
+    void aViewerCannotDownload() throws Exception {
+        agent.state.set("leader");
+        signInAs("viewer");
+        browser.open("/content");
+
+        browser.press("Actions for longhorn-1.11.tgz");
+
+        assertThat(browser.why("Download")).contains("operator");
+    }
+
+    @Test
     void removingNamesTheObjectAndItsEffect() throws Exception {
         agent.state.set("leader");
         browser.open("/content");

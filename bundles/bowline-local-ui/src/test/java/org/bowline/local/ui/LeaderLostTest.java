@@ -34,6 +34,17 @@ class LeaderLostTest extends PageTest {
     }
 
     @Test
+    void anOperatorCannotChangeWhoLeads() throws Exception {
+        agent.state.set("leader-gone");
+        signInAs("operator");
+        browser.open("/hosts");
+
+        assertThat(browser.why("Take over")).contains("admin");
+        assertThat(browser.why("Paste its token")).contains("admin");
+        assertThat(browser.disabled("Unlink")).isFalse();
+    }
+
+    @Test
     void aTokenOfTheLostLeaderCanBePasted() throws Exception {
         agent.state.set("leader-lost");
         browser.open("/hosts");

@@ -1,5 +1,6 @@
 package org.bowline.local.ui;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.parallel.Execution;
@@ -21,5 +22,11 @@ abstract class PageTest {
     final void endBoth() throws Exception {
         browser.close();
         agent.close();
+    }
+
+    /** Gives the signed-in user that role; call it after the state is set. */
+    void signInAs(String role) {
+        ObjectNode session = agent.state.get("session").deepCopy();
+        agent.state.put("session", session.put("role", role));
     }
 }

@@ -1,0 +1,79 @@
+package org.bowline.rest;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.bowline.api.Refusal;
+import org.bowline.api.RefusedException;
+import org.bowline.api.cluster.ClusterChange;
+import org.bowline.api.cluster.ClusterView;
+import org.bowline.api.cluster.NodeRole;
+import org.bowline.api.identity.HostId;
+import org.bowline.rest.http.Client;
+import org.bowline.rest.http.Role;
+
+/**
+ * The role that a change of the cluster needs beyond that of its route.
+ *
+ * <p>Every control-plane node leads the group, and the admin of a leading machine can create admins of the group. So a
+ * change of the set of leaders needs an admin. Any other change of a cluster that runs programs installs code, hands
+ * out the cluster's secret or erases data, so it needs a deployer; only a restart does none of these.
+ */
+final class ClusterRoles {
+    /** The only driver that starts no programs. */
+    private static final String NO_PROGRAMS = "roles-only";
+
+    private ClusterRoles() {}
+
+    /** @throws RefusedException {@code FORBIDDEN} if the client may not make the change to that cluster */
+    static void require(Client client, ClusterChange change, ClusterView view) throws RefusedException {
+        if (changesLeaders(change, view)) {
+            require(client, Role.ADMIN, "Changing which hosts lead the group");
+        } else if (changesPrograms(change, view)) {
+            require(client, Role.DEPLOYER, "Changing a cluster that runs programs");
+        }
+    }
+
+    private static void require(Client client, Role needed, String action) throws RefusedException {
+        if (!client.role().covers(needed)) {
+            throw new RefusedException(
+                    Refusal.FORBIDDEN,
+                    "%s needs the role %s, but you have the role %s"
+                            .formatted(action, needed.word(), client.role().word()));
+        }
+    }
+
+    /** The host that creates or deletes a cluster already leads, and remains a leader. */
+    private static boolean changesLeaders(ClusterChange change, ClusterView view) {
+        List<HostId> leaders = view.cluster().stream()
+                .flatMap(cluster -> cluster.nodes().stream())
+                .filter(node -> node.role() == NodeRole.CONTROL_PLANE)
+                .map(ClusterView.Node::host)
+                .toList();
+        if (change instanceof ClusterChange.Create create) {
+            return controlPlaneSize(create.nodes()) > 1;
+        }
+        if (change instanceof ClusterChange.Add add) {
+            return controlPlaneSize(add.nodes()) > 0;
+        }
+        if (change instanceof ClusterChange.Remove remove) {
+            return leaders.contains(remove.node());
+        }
+        if (change instanceof ClusterChange.Replace replace) {
+            return leaders.contains(replace.node());
+        }
+        return change instanceof ClusterChange.Delete && leaders.size() > 1;
+    }
+
+    private static long controlPlaneSize(Map<HostId, NodeRole> nodes) {
+        return nodes.values().stream().filter(NodeRole.CONTROL_PLANE::equals).count();
+    }
+
+    private static boolean changesPrograms(ClusterChange change, ClusterView view) {
+        Optional<String> driver = change instanceof ClusterChange.Create create
+                ? Optional.of(create.driver())
+                : view.cluster().map(ClusterView.Running::driver);
+        return !(change instanceof ClusterChange.Restart)
+                && !driver.orElse(NO_PROGRAMS).equals(NO_PROGRAMS);
+    }
+}
