@@ -11,7 +11,8 @@ info:
     needs. An API token can also have the role `metrics`, which is included in viewer, or `pull`, which
     is included in operator and allows only pulls from the registry.
     While a part of the agent starts or is being updated its routes answer 503 with `Retry-After`.
-    `?dryRun=true` is refused, never ignored, where a route has no dry run.
+    A request that changes something is refused with 400 if it has a JSON field or a query parameter
+    that its route does not take, such as `?dryRun=true` where there is no dry run.
 servers:
   - url: /api/v1
 security:
@@ -772,6 +773,7 @@ paths:
         - {name: Upload-Metadata, in: header, schema: {type: string}, description: 'filename and base64 of the name'}
         - {name: name, in: query, schema: {type: string}}
         - {$ref: '#/components/parameters/digest'}
+      requestBody: {content: {application/octet-stream: {}}}
       responses:
         '201':
           description: 'By tus: begun, go on at Location. Else: the item.'

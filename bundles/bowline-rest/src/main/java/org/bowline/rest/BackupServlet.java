@@ -30,7 +30,9 @@ public final class BackupServlet extends ApiServlet {
     public List<Route> routes() {
         return List.of(
                 Route.of("GET", "/host/backup", Role.ADMIN, this::backup),
-                Route.of("PUT", "/host/restore", Role.ADMIN, this::restore).withDryRun());
+                Route.of("PUT", "/host/restore", Role.ADMIN, this::restore)
+                        .withBody()
+                        .withDryRun());
     }
 
     private void backup(Exchange exchange) throws IOException {

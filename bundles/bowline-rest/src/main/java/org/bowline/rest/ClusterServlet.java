@@ -79,6 +79,8 @@ public final class ClusterServlet extends ApiServlet {
         }
     }
 
+    private record MoreNodes(@Nullable List<@Nullable NodeRequest> nodes) {}
+
     private record Successor(@Nullable String by) {}
 
     private record Version(
@@ -95,9 +97,12 @@ public final class ClusterServlet extends ApiServlet {
     public List<Route> routes() {
         return List.of(
                 Route.of("GET", "/cluster", Role.VIEWER, this::show),
-                Route.of("POST", "/cluster", Role.OPERATOR, this::create).withDryRun(),
+                Route.of("POST", "/cluster", Role.OPERATOR, this::create)
+                        .withBody()
+                        .withDryRun(),
                 Route.of("DELETE", "/cluster", Role.OPERATOR, this::delete).withDryRun(),
                 Route.of("POST", "/cluster/upgrade", Role.DEPLOYER, this::upgrade)
+                        .withBody()
                         .withDryRun(),
                 Route.of("POST", "/cluster/rollback", Role.DEPLOYER, this::rollback)
                         .withDryRun(),
@@ -105,10 +110,13 @@ public final class ClusterServlet extends ApiServlet {
                         .withDryRun(),
                 Route.of("GET", "/cluster/nodes/{id}/logs", Role.OPERATOR, this::logs),
                 Route.of("GET", "/cluster/nodes/{id}/credentials", Role.DEPLOYER, this::credentials),
-                Route.of("POST", "/cluster/nodes", Role.OPERATOR, this::add).withDryRun(),
+                Route.of("POST", "/cluster/nodes", Role.OPERATOR, this::add)
+                        .withBody()
+                        .withDryRun(),
                 Route.of("DELETE", "/cluster/nodes/{id}", Role.OPERATOR, this::remove)
                         .withDryRun(),
                 Route.of("POST", "/cluster/nodes/{id}/replace", Role.OPERATOR, this::replace)
+                        .withBody()
                         .withDryRun());
     }
 
@@ -137,7 +145,7 @@ public final class ClusterServlet extends ApiServlet {
     }
 
     private void add(Exchange exchange) throws IOException {
-        List<@Nullable NodeRequest> nodes = exchange.body(Wanted.class).nodes();
+        List<@Nullable NodeRequest> nodes = exchange.body(MoreNodes.class).nodes();
         order(exchange, new ClusterChange.Add(NodeRequest.all(nodes)));
     }
 

@@ -66,7 +66,9 @@ public final class ConfigServlet extends ApiServlet {
                 Route.of("POST", "/config/journal/{id}/revert", Role.ADMIN, this::revert)
                         .withDryRun(),
                 Route.of("GET", "/config/{pid}", Role.VIEWER, this::show),
-                Route.of("PUT", "/config/{pid}", Role.ADMIN, this::change).withDryRun());
+                Route.of("PUT", "/config/{pid}", Role.ADMIN, this::change)
+                        .withBody()
+                        .withDryRun());
     }
 
     private void list(Exchange exchange) throws IOException {

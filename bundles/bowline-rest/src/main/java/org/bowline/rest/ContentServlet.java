@@ -40,9 +40,11 @@ public final class ContentServlet extends ApiServlet {
     public List<Route> routes() {
         return List.of(
                 Route.of("GET", "/content", Role.VIEWER, this::list),
-                Route.of("DELETE", "/content", Role.OPERATOR, this::retireFolder),
+                Route.of("DELETE", "/content", Role.OPERATOR, this::retireFolder)
+                        .withQuery("folder"),
                 Route.of("GET", "/content/{digest}", Role.VIEWER, this::show),
-                Route.of("DELETE", "/content/{digest}", Role.OPERATOR, this::retire),
+                Route.of("DELETE", "/content/{digest}", Role.OPERATOR, this::retire)
+                        .withQuery("name"),
                 Route.of("GET", "/content/{digest}/data", Role.OPERATOR, this::download),
                 Route.of("GET", "/sync", Role.VIEWER, this::matrix),
                 Route.of("POST", "/sync/retry", Role.OPERATOR, this::retry));

@@ -45,8 +45,10 @@ public final class HostsServlet extends ApiServlet {
         return List.of(
                 Route.of("GET", "/hosts", Role.VIEWER, this::list),
                 Route.of("GET", "/hosts/{id}", Role.VIEWER, this::show),
-                Route.of("PATCH", "/hosts/{id}", Role.OPERATOR, this::change),
-                Route.of("DELETE", "/hosts/{id}", Role.OPERATOR, this::remove).withDryRun(),
+                Route.of("PATCH", "/hosts/{id}", Role.OPERATOR, this::change).withBody(),
+                Route.of("DELETE", "/hosts/{id}", Role.OPERATOR, this::remove)
+                        .withQuery("forget")
+                        .withDryRun(),
                 Route.of("GET", "/hosts/{id}/bundles", Role.VIEWER, this::bundles),
                 Route.of("POST", "/hosts/{id}/check", Role.OPERATOR, this::check));
     }

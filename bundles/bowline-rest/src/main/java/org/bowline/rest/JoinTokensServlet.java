@@ -36,7 +36,7 @@ public final class JoinTokensServlet extends ApiServlet {
     public List<Route> routes() {
         return List.of(
                 Route.of("GET", "/join-tokens", Role.ADMIN, this::list),
-                Route.of("POST", "/join-tokens", Role.ADMIN, this::create),
+                Route.of("POST", "/join-tokens", Role.ADMIN, this::create).withBody(),
                 Route.of("DELETE", "/join-tokens/{name}", Role.ADMIN, this::revoke));
     }
 

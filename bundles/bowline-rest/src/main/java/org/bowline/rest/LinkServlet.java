@@ -44,8 +44,13 @@ public final class LinkServlet extends ApiServlet {
     public List<Route> routes() {
         return List.of(
                 Route.of("GET", "/link", Role.VIEWER, this::show),
-                Route.of("POST", "/link", Role.ADMIN, this::link).withDryRun(),
-                Route.of("POST", "/link/preview", Role.ADMIN, this::preview).withDryRun(),
+                Route.of("POST", "/link", Role.ADMIN, this::link)
+                        .withBody()
+                        .withQuery("wait")
+                        .withDryRun(),
+                Route.of("POST", "/link/preview", Role.ADMIN, this::preview)
+                        .withBody()
+                        .withDryRun(),
                 Route.of("DELETE", "/link", Role.OPERATOR, this::unlink).withDryRun(),
                 Route.of("POST", "/link/identity", Role.ADMIN, this::newIdentity)
                         .withDryRun());

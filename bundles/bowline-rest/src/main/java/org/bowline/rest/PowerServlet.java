@@ -36,6 +36,7 @@ public final class PowerServlet extends ApiServlet {
 
     private Route route(String path, Power.Action action) {
         return Route.of("POST", path, Role.ADMIN, exchange -> schedule(exchange, action))
+                .withBody()
                 .withDryRun();
     }
 

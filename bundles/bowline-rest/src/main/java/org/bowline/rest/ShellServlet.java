@@ -31,7 +31,7 @@ public final class ShellServlet extends ApiServlet {
 
     @Override
     public List<Route> routes() {
-        return List.of(Route.of("POST", "/shell", Role.ADMIN, this::run));
+        return List.of(Route.of("POST", "/shell", Role.ADMIN, this::run).withBody());
     }
 
     private void run(Exchange exchange) throws IOException {

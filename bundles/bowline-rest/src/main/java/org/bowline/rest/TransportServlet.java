@@ -41,7 +41,7 @@ public final class TransportServlet extends ApiServlet {
     public List<Route> routes() {
         return List.of(
                 Route.of("GET", "/link/transport", Role.VIEWER, this::show),
-                Route.of("PUT", "/link/transport", Role.ADMIN, this::prefer));
+                Route.of("PUT", "/link/transport", Role.ADMIN, this::prefer).withBody());
     }
 
     private void show(Exchange exchange) throws IOException {

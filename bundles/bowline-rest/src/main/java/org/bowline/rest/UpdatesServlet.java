@@ -58,8 +58,10 @@ public final class UpdatesServlet extends ApiServlet {
     public List<Route> routes() {
         return List.of(
                 Route.of("GET", "/updates", Role.VIEWER, this::list),
-                Route.of("POST", "/updates", Role.DEPLOYER, this::start).withDryRun(),
-                Route.of("POST", "/updates/freeze", Role.ADMIN, this::freeze),
+                Route.of("POST", "/updates", Role.DEPLOYER, this::start)
+                        .withBody()
+                        .withDryRun(),
+                Route.of("POST", "/updates/freeze", Role.ADMIN, this::freeze).withBody(),
                 Route.of("DELETE", "/updates/freeze", Role.ADMIN, this::unfreeze),
                 Route.of("DELETE", "/updates/plugins/{name}", Role.DEPLOYER, this::remove)
                         .withDryRun(),

@@ -27,6 +27,8 @@ import org.osgi.service.component.annotations.Reference;
 @Component(service = Servlet.class)
 @RestServlet(servlet_pattern = {"/uploads", "/uploads/*"})
 public final class UploadsServlet extends ApiServlet {
+    private static final String[] PLAIN_QUERY = {"name", "digest", "unpack"};
+
     /** Whoever knows the whole id may fill the upload or drop it, so admins alone are told. */
     private record UploadRow(
             String id, String name, long offset, OptionalLong length, String by, OptionalLong sending) {
@@ -58,11 +60,17 @@ public final class UploadsServlet extends ApiServlet {
         return List.of(
                 Route.of("GET", "/uploads", Role.OPERATOR, this::list),
                 Route.of("OPTIONS", "/uploads", Role.ANYONE, tus::options),
-                Route.of("POST", "/uploads", Role.OPERATOR, this::create),
-                Route.of("PUT", "/uploads", Role.OPERATOR, plain::take),
-                Route.of("PUT", "/uploads/{id}", Role.OPERATOR, plain::take),
+                Route.of("POST", "/uploads", Role.OPERATOR, this::create)
+                        .withBody()
+                        .withQuery(PLAIN_QUERY),
+                Route.of("PUT", "/uploads", Role.OPERATOR, plain::take)
+                        .withBody()
+                        .withQuery(PLAIN_QUERY),
+                Route.of("PUT", "/uploads/{id}", Role.OPERATOR, plain::take)
+                        .withBody()
+                        .withQuery(PLAIN_QUERY),
                 Route.of("GET", "/uploads/{id}", Role.OPERATOR, tus::offset),
-                Route.of("PATCH", "/uploads/{id}", Role.OPERATOR, tus::append),
+                Route.of("PATCH", "/uploads/{id}", Role.OPERATOR, tus::append).withBody(),
                 Route.of("DELETE", "/uploads/{id}", Role.OPERATOR, tus::cancel));
     }
 

@@ -161,6 +161,20 @@ class RoutesTest {
         }
     }
 
+    @Test
+    void exactlyTheRoutesThatHaveABodyInOpenapiReadOne() throws Exception {
+        Map<String, Map<String, Object>> paths = document();
+        try (TestApi api = new TestApi(data)) {
+            for (Route route : routes(api)) {
+                var operation =
+                        (Map<?, ?>) paths.get(route.path()).get(route.method().toLowerCase());
+                assertThat(route.readsBody())
+                        .as("%s %s", route.method(), route.path())
+                        .isEqualTo(operation.containsKey("requestBody"));
+            }
+        }
+    }
+
     @SuppressWarnings("unchecked")
     private static Map<String, Map<String, Object>> document() throws IOException {
         try (InputStream in = RoutesTest.class.getResourceAsStream("/openapi.yaml")) {

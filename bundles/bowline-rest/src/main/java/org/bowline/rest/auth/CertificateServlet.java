@@ -37,7 +37,7 @@ public final class CertificateServlet extends ApiServlet {
     public List<Route> routes() {
         return List.of(
                 Route.of("GET", "/certificate", Role.VIEWER, this::show),
-                Route.of("PUT", "/certificate", Role.ADMIN, this::install),
+                Route.of("PUT", "/certificate", Role.ADMIN, this::install).withBody(),
                 Route.of("DELETE", "/certificate", Role.ADMIN, this::remove));
     }
 

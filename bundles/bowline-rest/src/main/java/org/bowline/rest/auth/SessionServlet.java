@@ -70,9 +70,11 @@ public final class SessionServlet extends ApiServlet {
     public List<Route> routes() {
         return List.of(
                 Route.of("GET", "/session", Role.VIEWER, this::show),
-                Route.of("POST", "/session", Role.ANYONE, limited(access, this::begin)),
+                Route.of("POST", "/session", Role.ANYONE, limited(access, this::begin))
+                        .withBody(),
                 Route.of("DELETE", "/session", Role.ANYONE, this::end),
-                Route.of("PUT", "/session/password", Role.VIEWER, limited(access, this::changePassword)));
+                Route.of("PUT", "/session/password", Role.VIEWER, limited(access, this::changePassword))
+                        .withBody());
     }
 
     private void show(Exchange exchange) throws IOException {

@@ -61,7 +61,8 @@ public final class SetupServlet extends ApiServlet {
     public List<Route> routes() {
         return List.of(
                 Route.of("GET", "/setup", Role.ANYONE, this::show),
-                Route.of("POST", "/setup", Role.ANYONE, SessionServlet.limited(access, this::recorded)));
+                Route.of("POST", "/setup", Role.ANYONE, SessionServlet.limited(access, this::recorded))
+                        .withBody());
     }
 
     private void show(Exchange exchange) throws IOException {

@@ -37,7 +37,7 @@ public final class TokensServlet extends ApiServlet {
     public List<Route> routes() {
         return List.of(
                 Route.of("GET", "/tokens", Role.ADMIN, this::list),
-                Route.of("POST", "/tokens", Role.ADMIN, this::make),
+                Route.of("POST", "/tokens", Role.ADMIN, this::make).withBody(),
                 Route.of("DELETE", "/tokens/{id}", Role.ADMIN, this::remove));
     }
 

@@ -21,8 +21,7 @@ import org.osgi.service.component.annotations.Reference;
 @Component(service = Servlet.class)
 @RestServlet(servlet_pattern = {"/users", "/users/*", "/sessions", "/sessions/*"})
 public final class UsersServlet extends ApiServlet {
-    /** The body of all requests; each needs some of the fields. */
-    private record UserFields(
+    private record NewUser(
             @Nullable String name,
             @Nullable String role,
             @Nullable String scope,
@@ -30,6 +29,15 @@ public final class UsersServlet extends ApiServlet {
         @Override
         public String toString() {
             return "user " + name;
+        }
+    }
+
+    private record NewRole(@Nullable String role) {}
+
+    private record NewPassword(@Nullable String password) {
+        @Override
+        public String toString() {
+            return "new password";
         }
     }
 
@@ -44,9 +52,11 @@ public final class UsersServlet extends ApiServlet {
     public List<Route> routes() {
         return List.of(
                 Route.of("GET", "/users", Role.ADMIN, this::list),
-                Route.of("POST", "/users", Role.ADMIN, this::add),
-                Route.of("PUT", "/users/{name}/role", Role.ADMIN, this::changeRole),
-                Route.of("PUT", "/users/{name}/password", Role.ADMIN, this::resetPassword),
+                Route.of("POST", "/users", Role.ADMIN, this::add).withBody(),
+                Route.of("PUT", "/users/{name}/role", Role.ADMIN, this::changeRole)
+                        .withBody(),
+                Route.of("PUT", "/users/{name}/password", Role.ADMIN, this::resetPassword)
+                        .withBody(),
                 Route.of("DELETE", "/users/{name}", Role.ADMIN, this::remove),
                 Route.of("GET", "/sessions", Role.ADMIN, this::listSessions),
                 Route.of("DELETE", "/sessions/{id}", Role.ADMIN, this::endSession));
@@ -57,7 +67,7 @@ public final class UsersServlet extends ApiServlet {
     }
 
     private void add(Exchange exchange) throws IOException {
-        UserFields user = exchange.body(UserFields.class);
+        NewUser user = exchange.body(NewUser.class);
         String scope = Objects.requireNonNullElse(user.scope(), "host");
         if (!scope.equals("host") && !scope.equals("group")) {
             throw Exchange.invalid("scope is host or group");
@@ -72,13 +82,13 @@ public final class UsersServlet extends ApiServlet {
     }
 
     private void changeRole(Exchange exchange) throws IOException {
-        String role = given(exchange.body(UserFields.class).role(), "role");
+        String role = given(exchange.body(NewRole.class).role(), "role");
         accounts.changeRole(exchange.value("name"), role, exchange.actor());
         exchange.done();
     }
 
     private void resetPassword(Exchange exchange) throws IOException {
-        String password = given(exchange.body(UserFields.class).password(), "password");
+        String password = given(exchange.body(NewPassword.class).password(), "password");
         accounts.resetPassword(exchange.value("name"), password.toCharArray(), exchange.actor());
         exchange.done();
     }

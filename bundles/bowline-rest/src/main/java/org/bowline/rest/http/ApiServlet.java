@@ -126,8 +126,11 @@ public abstract class ApiServlet extends HttpServlet {
 
     private static void run(Route route, Exchange exchange) throws IOException, ServletException {
         exchange.client().require(route.role());
-        if (!route.dryRuns() && !Route.SAFE.contains(route.method()) && exchange.dryRun()) {
-            throw Exchange.invalid("This has no dry run; nothing was done");
+        if (!Route.SAFE.contains(route.method())) { // a misspelt or misplaced dryRun must not cause the real change
+            exchange.refuseParametersExcept(route.parameters());
+            if (!route.readsBody()) {
+                exchange.refuseFields();
+            }
         }
         route.handler().on(exchange);
     }

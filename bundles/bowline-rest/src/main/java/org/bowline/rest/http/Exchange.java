@@ -1,6 +1,8 @@
 package org.bowline.rest.http;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.exc.UnrecognizedPropertyException;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
@@ -8,8 +10,12 @@ import java.io.InputStream;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.Collection;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import org.bowline.api.Actor;
 import org.bowline.api.Refusal;
 import org.bowline.api.RefusedException;
@@ -30,6 +36,11 @@ public record Exchange(
 
     /** Bytes of an answer that the connection takes whole, however slow its reader is. */
     private static final int AT_ONCE = 16 << 10;
+
+    /** Characters of an unknown name that a refusal repeats. */
+    private static final int MAX_NAME = 64;
+
+    private record NoFields() {}
 
     /** The value of a name in the route's path. */
     public String value(String name) {
@@ -64,6 +75,32 @@ public record Exchange(
             }
         }
         return Optional.empty();
+    }
+
+    /** @throws RefusedException {@code REQUEST_INVALID} if the query has a parameter that is not one of these */
+    void refuseParametersExcept(Set<String> known) throws RefusedException {
+        for (String pair :
+                Objects.requireNonNullElse(request.getQueryString(), "").split("&")) {
+            String name = pair.split("=", 2)[0];
+            if (!pair.isEmpty() && !known.contains(name)) {
+                throw unknown("query parameter", name, known);
+            }
+        }
+    }
+
+    /** @throws RefusedException {@code REQUEST_INVALID} if there is a body other than an empty JSON object */
+    void refuseFields() throws IOException {
+        if (request.getContentLengthLong() > 0 || header("Transfer-Encoding").isPresent()) {
+            body(NoFields.class);
+        }
+    }
+
+    private static RefusedException unknown(String kind, String name, Collection<?> known) {
+        String shown = name.substring(0, Math.min(name.length(), MAX_NAME)).replaceAll("[^\\x20-\\x7e]", "?");
+        String expected = known.isEmpty()
+                ? "this request takes none"
+                : known.stream().map(String::valueOf).sorted().collect(Collectors.joining(", ", "expected ", ""));
+        return invalid("Unknown %s \"%s\"; %s".formatted(kind, shown, expected));
     }
 
     private static String decoded(String text) throws RefusedException {
@@ -129,7 +166,7 @@ public record Exchange(
     }
 
     /**
-     * The body as JSON; an empty one is an empty object.
+     * The body as JSON; an empty one is an empty object. A field that the type does not have is refused.
      *
      * @throws RefusedException {@code REQUEST_TOO_LARGE}, {@code REQUEST_TOO_SLOW}, {@code REQUEST_INVALID}
      */
@@ -139,11 +176,16 @@ public record Exchange(
                 : RequestBody.read(request, RestJson.MAX_BODY);
         try {
             byte[] json = body.length == 0 ? "{}".getBytes(StandardCharsets.US_ASCII) : body;
-            T value = RestJson.mapper().readValue(json, type);
+            T value = RestJson.mapper()
+                    .readerFor(type)
+                    .with(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
+                    .readValue(json);
             if (value == null) {
                 throw invalid("The body is null");
             }
             return value;
+        } catch (UnrecognizedPropertyException e) {
+            throw unknown("field", e.getPropertyName(), Objects.requireNonNullElse(e.getKnownPropertyIds(), Set.of()));
         } catch (JsonProcessingException e) {
             // Its message would quote the body, which may hold a secret.
             var at = e.getLocation();

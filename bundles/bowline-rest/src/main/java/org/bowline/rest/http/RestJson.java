@@ -28,8 +28,9 @@ import java.util.Set;
 import org.bowline.base.hash.Sha256;
 
 /**
- * JSON of this API: camelCase, times in RFC 3339, unknown fields ignored, an absent value {@code null}. What it reads
- * is bounded in size and depth, and no field may come twice.
+ * JSON of this API: camelCase, times in RFC 3339, an absent value {@code null}. Unknown fields are ignored in files,
+ * and refused in requests ({@link Exchange#body}). What it reads is bounded in size and depth, and no field may come
+ * twice.
  */
 public final class RestJson {
     /** Bytes that a body of JSON may have. */

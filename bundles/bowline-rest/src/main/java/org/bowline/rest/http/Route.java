@@ -3,6 +3,8 @@ package org.bowline.rest.http;
 import jakarta.servlet.ServletException;
 import java.io.IOException;
 import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -14,9 +16,10 @@ import java.util.Set;
  * @param path below {@code /api/v1}, with names in braces: {@code /hosts/{id}}
  * @param role the least that a client needs
  * @param handler answers it
- * @param dryRuns whether {@code ?dryRun=true} is understood; elsewhere it is refused, never ignored
+ * @param parameters the query parameters that it takes; a request that changes something is refused if it has others
+ * @param readsBody whether the handler reads the body; if not, a body with any field is refused
  */
-public record Route(String method, String path, Role role, Handler handler, boolean dryRuns) {
+public record Route(String method, String path, Role role, Handler handler, Set<String> parameters, boolean readsBody) {
     /** Methods that change nothing. */
     public static final Set<String> SAFE = Set.of("GET", "HEAD", "OPTIONS");
 
@@ -31,14 +34,26 @@ public record Route(String method, String path, Role role, Handler handler, bool
         void on(Exchange exchange) throws IOException, ServletException;
     }
 
-    /** A route that understands no dry run. */
+    /** A route that takes no query parameters and no body. */
     public static Route of(String method, String path, Role role, Handler handler) {
-        return new Route(method, path, role, handler, false);
+        return new Route(method, path, role, handler, Set.of(), false);
     }
 
     /** The same, understanding {@code ?dryRun=true}. */
     public Route withDryRun() {
-        return new Route(method, path, role, handler, true);
+        return withQuery("dryRun");
+    }
+
+    /** The same route, also taking these query parameters. Not needed for {@link #SAFE} methods. */
+    public Route withQuery(String... names) {
+        Set<String> all = new HashSet<>(parameters);
+        all.addAll(List.of(names));
+        return new Route(method, path, role, handler, Set.copyOf(all), readsBody);
+    }
+
+    /** The same route, with a handler that reads the body. */
+    public Route withBody() {
+        return new Route(method, path, role, handler, parameters, true);
     }
 
     /** The values of the names in braces; empty if this is another path. */

@@ -1,0 +1,85 @@
+package org.bowline.rest;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.ByteArrayInputStream;
+import java.net.http.HttpRequest.BodyPublishers;
+import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Set;
+import org.bowline.rest.http.Route;
+import org.bowline.testkit.FakeClusters;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class UnknownFieldsTest {
+    /** Their bodies are not JSON, or they need the session of a user. */
+    private static final Set<String> OTHER_BODIES =
+            Set.of("/uploads", "/uploads/{id}", "/shell", "/host/restore", "/session/password");
+
+    @AutoClose
+    TestApi api;
+
+    @BeforeEach
+    void start(@TempDir Path data) throws Exception {
+        api = new TestApi(data);
+    }
+
+    @Test
+    void everyChangeRefusesAnUnknownFieldOrParameterByName() throws Exception {
+        List<Route> changes = api.servlets().stream()
+                .flatMap(servlet -> servlet.routes().stream())
+                .filter(route -> !Route.SAFE.contains(route.method()))
+                .toList();
+        for (Route route : changes) {
+            String path = route.path().replaceAll("\\{[a-z]+}", FakeClusters.BETA.value());
+            assertRefused(api.send("admin", route.method(), path + "?dryrun=true", ""), "dryrun");
+            if (!OTHER_BODIES.contains(route.path())) {
+                assertRefused(api.send("admin", route.method(), path, "{\"dryRun\":true}"), "dryRun");
+            }
+        }
+        assertThat(changes).isNotEmpty();
+        assertThat(api.clusters.orders).isEmpty();
+    }
+
+    @Test
+    void aMisspeltFieldAddsNoUser() throws Exception {
+        String bob = "{\"name\":\"bob\",\"role\":\"admin\",\"password\":\"long enough it is\",\"scpoe\":\"group\"}";
+
+        var refused = api.send("admin", "POST", "/users", bob);
+
+        assertRefused(refused, "scpoe");
+        assertThat(refused.body()).contains("scope").doesNotContain("long enough");
+        assertThat(api.access.accounts.users()).hasSize(1);
+    }
+
+    @Test
+    void aFieldOfAnotherRequestOrOfANestedObjectIsUnknown() throws Exception {
+        String node = "{\"nodes\":[{\"host\":\"%s\",\"role\":\"worker\",\"zone\":null}]}".formatted(FakeClusters.BETA);
+
+        assertRefused(
+                api.send("admin", "PUT", "/users/ann/role", "{\"role\":\"admin\",\"password\":\"x\"}"), "password");
+        assertRefused(api.send("admin", "POST", "/cluster/nodes", "{\"nodes\":[],\"driver\":\"x\"}"), "driver");
+        assertRefused(api.send("admin", "POST", "/cluster/nodes", node), "zone");
+    }
+
+    @Test
+    void aBodyWithoutALengthIsCheckedToo() throws Exception {
+        byte[] body = "{\"dryRun\":true}".getBytes(StandardCharsets.UTF_8);
+        var chunked = BodyPublishers.ofInputStream(() -> new ByteArrayInputStream(body));
+
+        assertRefused(api.send(api.as("admin", "/cluster").method("DELETE", chunked)), "dryRun");
+    }
+
+    private static void assertRefused(HttpResponse<String> answer, String name) throws Exception {
+        assertThat(answer.statusCode()).as("%s", answer.request()).isEqualTo(400);
+        assertThat(TestApi.problem(answer)).isEqualTo("request-invalid");
+        assertThat(TestApi.json(answer).path("detail").asText())
+                .as("%s", answer.request())
+                .contains('"' + name + '"');
+    }
+}
