@@ -79,6 +79,7 @@
     <version.json.schema>1.5.9</version.json.schema>
     <version.htmlunit>5.5.0</version.htmlunit>
     <version.jetty.test>12.1.14</version.jetty.test>
+    <version.zxcvbn>1.9.0</version.zxcvbn>
     <version.zxing>3.5.3</version.zxing>
     <version.jmh>1.37</version.jmh>
 
@@ -301,6 +302,11 @@
         <groupId>org.apache.felix</groupId>
         <artifactId>org.apache.felix.healthcheck.api</artifactId>
         <version>${version.felix.healthcheck}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.nulab-inc</groupId>
+        <artifactId>zxcvbn</artifactId>
+        <version>${version.zxcvbn}</version>
       </dependency>
       <dependency>
         <groupId>com.google.zxing</groupId>

@@ -59,7 +59,7 @@ export function Setup() {
           value={password}
           onInput={setPassword}
           autocomplete="new-password"
-          hint="At least 12 characters."
+          hint="Four unrelated words, or at least 12 random characters."
         />
         <Field
           label="Password again"

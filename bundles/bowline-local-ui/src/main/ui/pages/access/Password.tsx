@@ -18,7 +18,7 @@ export function useNewPassword(): [string, string | null, ComponentChildren] {
         value={password}
         onInput={setPassword}
         autocomplete="new-password"
-        hint="At least 12 characters."
+        hint="Four unrelated words, or at least 12 random characters."
       />
       <Field
         label="New password again"

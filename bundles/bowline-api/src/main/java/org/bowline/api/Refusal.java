@@ -285,11 +285,12 @@ public enum Refusal {
     SETUP_DONE(409, 5, "First-run setup is already done", "Sign in."),
     SETUP_CODE_WRONG(
             403, 3, "The setup code is wrong", "Read it on the console, or in data/ui/setup-code on the host."),
-    PASSWORD_WEAK(400, 2, "The password is too weak", "Use at least 12 characters."),
+    PASSWORD_WEAK(400, 2, "The password is too weak", "Use four unrelated words, or at least 12 random characters."),
     USER_UNKNOWN(404, 4, "No such user", "Look at the Access page, or at user:list."),
     USER_EXISTS(409, 5, "There is a user of that name", "Choose another name."),
     USER_NAME_INVALID(400, 2, "The user's name is not valid", "Use 1 to 64 printable characters, without / \\ % and ;"),
-    ROLE_UNKNOWN(400, 2, "No such role", "Use viewer, operator, deployer or admin; for an API token also pull or metrics."),
+    ROLE_UNKNOWN(
+            400, 2, "No such role", "Use viewer, operator, deployer or admin; for an API token also pull or metrics."),
     ADMIN_NEEDED(409, 5, "There would be no admin", "Add an admin first."),
     SESSION_UNKNOWN(404, 4, "No such session", "Look at the Access page, or at user:sessions."),
     API_TOKEN_UNKNOWN(404, 4, "No such API token", "Look at the Access page, or at user:tokens."),

@@ -25,9 +25,6 @@ final class Users {
     /** Users of a host, and of a group. */
     static final int MAX = 200;
 
-    static final int MIN_PASSWORD = 12; // characters
-    private static final int MAX_PASSWORD = 1024;
-
     /** The hash that a password is checked against if there is no such user, so that it takes as long. */
     private static final String NOBODY = "$argon2id$nobody";
 
@@ -63,7 +60,7 @@ final class Users {
     Optional<User> check(String name, char[] password) {
         Optional<User> user = find(name);
         String hash = user.map(User::hash).orElse(NOBODY);
-        boolean right = password.length <= MAX_PASSWORD && passwords.matches(password, hash);
+        boolean right = password.length <= PasswordPolicy.MAX_LENGTH && passwords.matches(password, hash);
         return right ? user : Optional.empty();
     }
 
@@ -101,7 +98,7 @@ final class Users {
         if (!DisplayName.isValid(name, User.MAX_NAME) || !NAME.matcher(name).matches()) {
             throw new RefusedException(Refusal.USER_NAME_INVALID, "It is " + SignInAudit.clean(name));
         }
-        User user = new User(name, role, hash(password));
+        User user = new User(name, role, hash(name, password));
         edit(scope, actor, now -> {
             if (has(now, name) || find(name).isPresent()) {
                 throw new RefusedException(Refusal.USER_EXISTS, name + " can sign in here already");
@@ -126,13 +123,13 @@ final class Users {
         if (!find(proved.name()).equals(Optional.of(proved))) {
             throw new RefusedException(Refusal.STALE_REVISION, "An admin has changed this user");
         }
-        String hash = hash(password);
+        String hash = hash(proved.name(), password);
         setHash(proved.name(), hash, actor);
         return proved.withHash(hash);
     }
 
     synchronized void resetPassword(String name, char[] password, Actor actor) throws IOException {
-        setHash(name, hash(password), actor);
+        setHash(name, hash(name, password), actor);
     }
 
     private void setHash(String name, String hash, Actor actor) throws IOException {
@@ -244,11 +241,8 @@ final class Users {
         return users.stream().anyMatch(user -> user.name().equals(name));
     }
 
-    private String hash(char[] password) throws RefusedException {
-        if (password.length < MIN_PASSWORD || password.length > MAX_PASSWORD) {
-            String limit = password.length < MIN_PASSWORD ? "fewer than " + MIN_PASSWORD : "more than " + MAX_PASSWORD;
-            throw new RefusedException(Refusal.PASSWORD_WEAK, "It has " + limit + " characters");
-        }
+    private String hash(String name, char[] password) throws RefusedException {
+        PasswordPolicy.check(password, name);
         return passwords.hash(password);
     }
 }
