@@ -178,6 +178,19 @@ class UsersSlowIT {
     }
 
     @Test
+    @Order(4)
+    void plainHttpIsRedirectedToHttps() throws Exception {
+        String url = beta.url().replace("127.0.0.1", "localhost") + "/api/v1/health";
+        HttpRequest plain = HttpRequest.newBuilder(URI.create(url.replace("https:", "http:")))
+                .build();
+
+        var answer = new Visitor().client.send(plain, HttpResponse.BodyHandlers.discarding());
+
+        assertThat(answer.statusCode()).isEqualTo(307);
+        assertThat(answer.headers().firstValue("Location")).hasValue(url);
+    }
+
+    @Test
     @Order(5)
     void theSitesCertificateIsInstalledAndRenewedWithoutARestart() throws Exception {
         Visitor ann = new Visitor();

@@ -222,7 +222,7 @@ class SignInTest {
         for (int i = 0; i < 40; i++) {
             Socket socket = new Socket("127.0.0.1", api.port());
             String head = "POST /api/v1/link HTTP/1.1\r\nHost: localhost\r\nAuthorization: Bearer "
-                    + TestRestSettings.token("operator")
+                    + TestRestSettings.token("admin")
                     + "\r\nContent-Type: application/json\r\nContent-Length: 99\r\n\r\n{";
             socket.getOutputStream().write(head.getBytes(StandardCharsets.US_ASCII));
             slow.add(socket);

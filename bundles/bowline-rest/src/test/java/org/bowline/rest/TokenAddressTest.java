@@ -54,7 +54,7 @@ class TokenAddressTest {
     void whoeverBeginsToLeadIsShownTheSame() throws Exception {
         for (String path : new String[] {"/leader", "/leader/takeover"}) {
             var begun = api.send(
-                    api.as("operator", path).header("Host", "192.0.2.7:5080").method("POST", BodyPublishers.noBody()));
+                    api.as("admin", path).header("Host", "192.0.2.7:5080").method("POST", BodyPublishers.noBody()));
             assertThat(TestApi.json(begun).at("/token/addresses/0").asText())
                     .as(path)
                     .isEqualTo("192.0.2.7");

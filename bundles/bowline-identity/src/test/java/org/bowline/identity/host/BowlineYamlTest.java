@@ -114,7 +114,7 @@ class BowlineYamlTest {
                         transport: tls
                         admin: {name: admin, passwordHash: "%s"}
                         apiTokens:
-                          - {name: demo, role: admin, sha256: "%s"}
+                          - {name: demo, role: pull, sha256: "%s"}
                         store: {quota: 100GiB}
                         system: {apply: true, root: /mnt/image}
                         """.formatted(HASH, "AB".repeat(32)));
@@ -127,7 +127,7 @@ class BowlineYamlTest {
         assertThat(described.ports()).isEqualTo(new HostConfig.Ports(1, 2, 3, 4));
         assertThat(described.quota()).isEqualTo(100L << 30);
         assertThat(described.system()).isEqualTo(new HostConfig.OperatingSystem(true, "/mnt/image"));
-        assertThat(described.tokens()).containsExactly(new HostConfig.ApiToken("demo", "admin", "ab".repeat(32)));
+        assertThat(described.tokens()).containsExactly(new HostConfig.ApiToken("demo", "pull", "ab".repeat(32)));
         assertThat(described.toString()).doesNotContain("argon2id").doesNotContain("abab");
     }
 

@@ -34,6 +34,11 @@ final class HostNames {
         }
     }
 
+    /** Whether this host has that name or address, written as in a URL. */
+    boolean includes(String name) {
+        return own(plain(name));
+    }
+
     private boolean own(String name) {
         return name.equals("localhost")
                 || name.equals(LOOPBACK)

@@ -107,6 +107,9 @@ final class ConnectionCap implements SelectorManager.AcceptListener, Connection.
         if (!(connection.getEndPoint() instanceof SocketChannelEndPoint end)) {
             return;
         }
+        if (end.isOpen()) {
+            return; // Jetty has detected the protocol, and continues with another Connection on the same socket
+        }
         SelectableChannel channel = end.getChannel();
         open.remove(channel);
         synchronized (this) {

@@ -1,14 +1,19 @@
 package org.bowline.rest.http;
 
 import java.io.IOException;
+import java.util.List;
+import java.util.function.Predicate;
 import org.apache.felix.http.jetty.ConnectorFactory;
 import org.eclipse.jetty.server.ConnectionFactory;
 import org.eclipse.jetty.server.Connector;
+import org.eclipse.jetty.server.DetectorConnectionFactory;
 import org.eclipse.jetty.server.HttpConfiguration;
+import org.eclipse.jetty.server.HttpConnectionFactory;
 import org.eclipse.jetty.server.SecureRequestCustomizer;
 import org.eclipse.jetty.server.Server;
 import org.eclipse.jetty.server.ServerConnector;
 import org.eclipse.jetty.server.SslConnectionFactory;
+import org.eclipse.jetty.util.component.LifeCycle;
 import org.eclipse.jetty.util.ssl.SslContextFactory;
 import org.eclipse.jetty.util.thread.QueuedThreadPool;
 import org.jspecify.annotations.Nullable;
@@ -32,6 +37,15 @@ public final class JettyTuning implements ConnectorFactory {
 
     private @Nullable SslContextFactory tls; // of the newest server; guarded by this
     private boolean missed; // a reload while no server ran; guarded by this
+
+    private volatile Predicate<String> ownNames = name -> false;
+
+    /**
+     * Sets the names to which plain HTTP is redirected. A request for any other name goes to the listener's address.
+     */
+    public void redirectTo(Predicate<String> names) {
+        ownNames = names;
+    }
 
     /** Makes new connections use what the key file has now. Open ones stay; a new configuration would close them. */
     synchronized void reloadKeyFile() throws IOException {
@@ -60,6 +74,7 @@ public final class JettyTuning implements ConnectorFactory {
 
     @Override
     public Connector createConnector(Server server) {
+        server.setErrorHandler(new ProblemPages());
         ConnectionCap cap = new ConnectionCap();
         for (Connector connector : server.getConnectors()) {
             if (connector instanceof ServerConnector open) {
@@ -75,12 +90,30 @@ public final class JettyTuning implements ConnectorFactory {
                     http.getHttpConfiguration().addCustomizer(cap);
                 }
             }
+            if (connector instanceof ServerConnector open) {
+                redirectPlainHttp(open);
+            }
         }
         if (server.getThreadPool() instanceof QueuedThreadPool pool) {
             pool.setMinThreads(MIN_THREADS);
         }
-        server.setErrorHandler(new ProblemPages());
         return new Silent(server);
+    }
+
+    /**
+     * Lets plain HTTP reach {@link HttpsRedirect}. Felix has just started the connector, and Jetty accepts another
+     * protocol only while it is stopped.
+     */
+    private void redirectPlainHttp(ServerConnector connector) {
+        if (connector.getDefaultConnectionFactory() instanceof SslConnectionFactory secure) {
+            LifeCycle.stop(connector);
+            var detector = new DetectorConnectionFactory(secure); // hands what is not TLS to the next in the list
+            HttpConnectionFactory http = connector.getConnectionFactory(HttpConnectionFactory.class);
+            http.getHttpConfiguration().addCustomizer(new HttpsRedirect(name -> ownNames.test(name)));
+            connector.setConnectionFactories(List.of(secure, detector, http));
+            connector.setDefaultProtocol(detector.getProtocol());
+            LifeCycle.start(connector);
+        }
     }
 
     private static void tune(HttpConfiguration http) {

@@ -22,6 +22,13 @@ final class ProblemPages extends ErrorHandler {
             response.getHeaders().put(HttpHeader.RETRY_AFTER, 1);
         }
         Problem problem = problem(response.getStatus());
+        if (request.getAttribute(ERROR_EXCEPTION) instanceof HttpsRedirect.Redirect redirect) {
+            response.setStatus(307);
+            response.getHeaders().put(HttpHeader.LOCATION, redirect.location);
+            response.getHeaders().put(HttpHeader.CONNECTION, "close");
+            problem = Problem.of(Refusal.REQUEST_INVALID, "This port serves only HTTPS. Use " + redirect.location)
+                    .withStatus(response.getStatus());
+        }
         response.getHeaders().put(HttpHeader.CONTENT_TYPE, Problem.MEDIA_TYPE);
         response.getHeaders().put(HttpHeader.CACHE_CONTROL, "no-store");
         response.getHeaders().put("X-Content-Type-Options", "nosniff");

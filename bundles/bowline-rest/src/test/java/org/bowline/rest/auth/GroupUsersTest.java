@@ -126,7 +126,7 @@ class GroupUsersTest {
 
     @Test
     void aUserOfTheHostHidesTheGroupsUserOfTheSameName() throws IOException {
-        follower.accounts.addUser("bob", "admin", false, "another password".toCharArray(), ROOT);
+        follower.accounts.addUser("bob", "admin", false, "another long password".toCharArray(), ROOT);
 
         follower.link();
         follower.follow();

@@ -21,6 +21,7 @@ import java.security.cert.X509Certificate;
 import java.util.ArrayList;
 import java.util.Dictionary;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.atomic.AtomicReference;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLException;
@@ -191,6 +192,41 @@ class HttpsListenerTest {
     }
 
     @Test
+    void redirectsPlainHttpOnlyToThisHostAndServesNothing() throws Exception {
+        tuning.redirectTo("edge-1"::equals);
+        try (Tls tls = new Tls()) {
+            String address = "https://127.0.0.1:" + tls.port();
+            Map<String, String> locations = Map.of(
+                    "GET /hello?a=%20 HTTP/1.1\r\nHost: edge-1:8443", "https://edge-1:8443/hello?a=%20",
+                    "POST /hello HTTP/1.1\r\nHost: edge-1", "https://edge-1:" + tls.port() + "/hello",
+                    "GET /hello HTTP/1.1\r\nHost: evil.example:443", address + "/hello",
+                    "GET https://evil.example/hello HTTP/1.1\r\nHost: evil.example", address + "/hello",
+                    "GET /hello HTTP/1.0\r\nX-Forwarded-Proto: https", address + "/hello");
+            for (var expected : locations.entrySet()) {
+                try (Socket plain = new Socket("127.0.0.1", tls.port())) {
+                    assertThat(ask(plain, expected.getKey() + "\r\n"))
+                            .startsWith("HTTP/1.1 307")
+                            .contains("\r\nLocation: " + expected.getValue() + "\r\n");
+                }
+            }
+        }
+    }
+
+    @Test
+    void connectionsStillCountAfterTheirProtocolIsDetected() throws Exception {
+        try (Tls tls = new Tls();
+                Silence silence = new Silence(tls.port());
+                SSLSocket first = tls.connect("TLSv1.3")) {
+            first.startHandshake();
+            first.setSoTimeout(20_000); // less than the idle timeout
+
+            silence.fill(0, 1);
+
+            assertThat(first.getInputStream().read()).isEqualTo(-1);
+        }
+    }
+
+    @Test
     void silentConnectionsKeepNobodyOut() throws Exception {
         try (Tls tls = new Tls();
                 Silence silence = new Silence(tls.port())) {
@@ -227,10 +263,15 @@ class HttpsListenerTest {
         }
 
         void fill() throws IOException {
+            fill(100, 8);
+        }
+
+        /** From that many loopback addresses, starting after 127.0.0.{@code offset}. */
+        void fill(int offset, int addresses) throws IOException {
             for (int i = 0; i < 2 * ConnectionCap.MOST_ANONYMOUS; i++) {
                 Socket socket = new Socket();
                 open.add(socket);
-                socket.bind(new InetSocketAddress("127.0.0." + (101 + i % 8), 0));
+                socket.bind(new InetSocketAddress("127.0.0." + (offset + 1 + i % addresses), 0));
                 socket.connect(new InetSocketAddress("127.0.0.1", port));
             }
         }
@@ -243,7 +284,7 @@ class HttpsListenerTest {
         }
     }
 
-    private static String ask(SSLSocket socket, String head) throws IOException {
+    private static String ask(Socket socket, String head) throws IOException {
         socket.getOutputStream().write((head + "Connection: close\r\n\r\n").getBytes(StandardCharsets.US_ASCII));
         try (InputStream in = socket.getInputStream()) {
             return new String(in.readAllBytes(), StandardCharsets.UTF_8);

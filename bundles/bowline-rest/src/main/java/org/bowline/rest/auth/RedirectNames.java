@@ -1,0 +1,24 @@
+package org.bowline.rest.auth;
+
+import org.bowline.rest.http.JettyTuning;
+import org.osgi.service.component.annotations.Activate;
+import org.osgi.service.component.annotations.Component;
+import org.osgi.service.component.annotations.Deactivate;
+import org.osgi.service.component.annotations.Reference;
+
+/** Gives {@link HostNames} to the redirect from plain HTTP. The listener cannot depend on them: it starts earlier. */
+@Component(service = {})
+public final class RedirectNames {
+    private final JettyTuning jetty;
+
+    @Activate
+    public RedirectNames(@Reference AccessControl access, @Reference JettyTuning jetty) {
+        this.jetty = jetty;
+        jetty.redirectTo(access.names::includes);
+    }
+
+    @Deactivate
+    void stop() {
+        jetty.redirectTo(name -> false);
+    }
+}
