@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.LongSupplier;
@@ -34,14 +35,15 @@ import org.bowline.base.json.Json;
  * <p>One thread at a time updates; any thread may call {@link #wasDownFor}.
  */
 final class OutageTracker {
-    private record Contacts(String group, Set<HostId> inContact, Set<HostId> stranded) {
+    /** @param newestLink the highest link number of another member so far */
+    private record Contacts(String group, long newestLink, Set<HostId> inContact, Set<HostId> stranded) {
         Contacts {
             inContact = Set.copyOf(inContact);
             stranded = Set.copyOf(stranded);
         }
     }
 
-    private static final Contacts NONE = new Contacts("", Set.of(), Set.of());
+    private static final Contacts NONE = new Contacts("", 0, Set.of(), Set.of());
 
     /** Presence reports a member for 5 s after it fell silent. Adding this stays below {@link Group#LOST}. */
     private static final long GRACE = Duration.ofSeconds(20).toNanos();
@@ -56,7 +58,7 @@ final class OutageTracker {
     private final Path aliveFile;
     private final InstantSource clock;
     private final LongSupplier nanos;
-    private final Map<HostId, Long> lastSeen = new HashMap<>(); // nanoTime, for each other member
+    private final Map<HostId, Long> lastSeen = new HashMap<>(); // nanoTime, of the members in contact
     private volatile Contacts contacts = NONE;
     private Contacts saved = NONE;
     private long updatedAt;
@@ -80,14 +82,12 @@ final class OutageTracker {
                 .orElse(NONE);
         Contacts before = saved.group().equals(current.group()) ? saved : NONE;
         updatedAt = nanos.getAsLong();
-        for (HostId member : others(current)) {
-            lastSeen.put(member, before.inContact().contains(member) ? updatedAt : updatedAt - GRACE);
-        }
+        before.inContact().forEach(member -> lastSeen.put(member, updatedAt));
         Set<HostId> stranded = new HashSet<>(before.stranded());
         if (wasStoppedLong()) {
             stranded.addAll(before.inContact());
         }
-        contacts = new Contacts(current.group(), before.inContact(), stranded);
+        contacts = new Contacts(current.group(), before.newestLink(), before.inContact(), stranded);
     }
 
     /** A lost file or a clock that went backwards points to a power cut, which counts as an outage. */
@@ -111,8 +111,11 @@ final class OutageTracker {
             lastSeen.clear();
             contacts = NONE;
         }
-        Set<HostId> members = current.voter() ? others(current) : Set.of();
-        if (now - updatedAt < INTERVAL && members.equals(lastSeen.keySet())) {
+        // Links, not the member list, show who is new: the list shrinks while a voter replays its log.
+        List<Member> linked = current.members().stream()
+                .filter(member -> current.voter() && !member.id().equals(self) && member.link() > contacts.newestLink())
+                .toList();
+        if (now - updatedAt < INTERVAL && linked.isEmpty()) {
             return;
         }
         Set<HostId> stranded = new HashSet<>(contacts.stranded());
@@ -121,20 +124,19 @@ final class OutageTracker {
             staleUntil = now + STALE_PRESENCE;
         }
         updatedAt = now;
-        lastSeen.keySet().retainAll(members);
-        members.forEach(member -> lastSeen.putIfAbsent(member, now)); // it was linked just now
-        if (!members.isEmpty() && now - staleUntil >= 0) {
-            for (HostId host : heard.get()) {
-                if (current.challenge() == null || !current.challenge().by().equals(host)) {
-                    lastSeen.replace(host, now);
-                    stranded.remove(host);
-                }
-            }
+        Set<HostId> seen = linked.stream().map(Member::id).collect(Collectors.toCollection(HashSet::new));
+        if (current.voter() && now - staleUntil >= 0) {
+            seen.addAll(heard.get());
         }
-        stranded.retainAll(members);
-        Set<HostId> inContact = new HashSet<>(members);
-        inContact.removeIf(member -> now - lastSeen.getOrDefault(member, now) >= GRACE);
-        contacts = members.isEmpty() ? NONE : new Contacts(current.group(), inContact, stranded);
+        seen.remove(self);
+        if (current.challenge() != null) {
+            seen.remove(current.challenge().by());
+        }
+        seen.forEach(member -> lastSeen.put(member, now));
+        stranded.removeAll(seen);
+        lastSeen.values().removeIf(at -> now - at >= GRACE);
+        long newestLink = linked.stream().mapToLong(Member::link).max().orElse(contacts.newestLink());
+        contacts = newestLink == 0 ? NONE : new Contacts(current.group(), newestLink, lastSeen.keySet(), stranded);
         save();
     }
 
@@ -148,13 +150,6 @@ final class OutageTracker {
             contactsFile.write(Json.MAPPER.writeValueAsBytes(contacts));
             saved = contacts;
         }
-    }
-
-    private Set<HostId> others(CurrentGroup current) {
-        return current.members().stream()
-                .map(Member::id)
-                .filter(id -> !id.equals(self))
-                .collect(Collectors.toSet());
     }
 
     /** As {@link Group#wasDownFor}. */

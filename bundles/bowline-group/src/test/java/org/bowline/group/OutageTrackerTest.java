@@ -109,6 +109,21 @@ class OutageTrackerTest {
     }
 
     @Test
+    void replayingTheLogAfterARestartChangesNothing() throws IOException {
+        run(25, c);
+        restartAfter(60);
+        CurrentGroup complete = group;
+
+        group = complete.knowing(Set.of(self), 1, complete.members().subList(0, 1), null);
+        run(1);
+        group = complete;
+        run(1);
+        restartAfter(60);
+
+        assertThat(stranded()).containsExactly(c);
+    }
+
+    @Test
     void aClockThatWasResetCountsAsAnOutage() throws IOException {
         restartAfter(-86_400);
 
