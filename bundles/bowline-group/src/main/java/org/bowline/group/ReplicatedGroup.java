@@ -361,7 +361,7 @@ public final class ReplicatedGroup implements Group, Closeable {
 
     /** What is wrong with this host's copy of the state, once the group is open. */
     Optional<HealthCheck.Complaint> complaint() {
-        return GroupHealth.of(current(), restored.isWaiting(), storage.directory());
+        return GroupHealth.of(current(), restored.isRecovering(), storage.directory());
     }
 
     @Override

@@ -43,6 +43,7 @@ final class RestoredHosts {
     private final VoterSlice voters;
     private final Path file;
     private volatile boolean waiting; // written by the rounds
+    private volatile boolean rejoining; // confirmed, but not yet the voter that it should be
     private volatile String request = CurrentGroup.newId(); // an earlier confirmation must not count
 
     /** @param directory {@code group/} */
@@ -66,6 +67,11 @@ final class RestoredHosts {
         return waiting;
     }
 
+    /** Whether this host is waiting, or should be a voter and has not been added again yet. By any thread. */
+    boolean isRecovering() {
+        return waiting || rejoining;
+    }
+
     /**
      * Whom this follower asks for the feed. The voters of a backup may all be gone, or be this host itself, so a
      * restored host that finds none of them asks all members. By any thread.
@@ -78,17 +84,20 @@ final class RestoredHosts {
 
     /** Whether this host was restored, and may not start a voter yet. By the thread of the rounds. */
     boolean mustWait(Membership now) throws IOException {
-        if (!waiting) {
-            return false;
+        if (waiting) {
+            if (!now.votes() && !voters.isRestoreConfirmed(now.state(), self, request)) {
+                presence.say(NAME, request.getBytes(StandardCharsets.US_ASCII));
+                return true;
+            }
+            new StateFile(file).delete();
+            rejoining = true;
+            waiting = false;
         }
-        if (!now.votes() && !voters.isRestoreConfirmed(now.state(), self, request)) {
-            presence.say(NAME, request.getBytes(StandardCharsets.US_ASCII));
-            return true;
+        if (rejoining && (now.votes() || !voters.isWanted(now.state(), self))) {
+            presence.say(NAME, new byte[0]);
+            rejoining = false;
+            LOG.info("This host is back in its group after it was restored");
         }
-        new StateFile(file).delete();
-        presence.say(NAME, new byte[0]);
-        waiting = false;
-        LOG.info("This host is back in its group after it was restored");
         return false;
     }
 

@@ -80,10 +80,10 @@ class DamagedStateTest {
             a.hearsRestored(c);
             b.hearsRestored(c);
 
-            await().until(() -> c.view().voter());
+            await().until(() -> c.group().complaint().isEmpty());
+            assertThat(c.view().voter()).isTrue();
             c.writeAtLast("four");
             assertThat(c.texts()).containsExactlyInAnyOrder("one", "two", "three", "four");
-            assertThat(c.group().complaint()).isEmpty();
         }
     }
 

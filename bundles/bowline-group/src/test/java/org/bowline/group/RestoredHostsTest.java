@@ -40,7 +40,7 @@ class RestoredHostsTest {
             b.hearsRestored(c);
 
             await().until(() -> c.view().voter() && c.view().revision() >= before + 3);
-            assertThat(isWaiting(c)).isFalse();
+            await().until(() -> !isWaiting(c));
             assertThat(c.view().revision()).as("removed, confirmed, added").isEqualTo(before + 3);
             a.stop();
             c.writeAtLast("four");

@@ -113,12 +113,12 @@ public final class RaftStorageCheck {
             }
         }
         List<Path> files = new ArrayList<>(snapshots.subList(0, newestIntact));
-        for (Segment segment : log.subList(0, log.size() - tail.size())) {
-            if (segment.end() > covered) {
-                throw new DataLossException("The Raft log is damaged at or after " + segment.file());
-            }
-            files.add(segment.file());
+        List<Segment> head = log.subList(0, log.size() - tail.size());
+        if (head.stream().anyMatch(segment -> segment.end() > covered)) {
+            throw new DataLossException("The Raft log is damaged in or after "
+                    + head.get(head.size() - 1).file());
         }
+        head.forEach(segment -> files.add(segment.file()));
         if (!continues) {
             throw new DataLossException("The Raft log before " + tail.get(0).file() + " is missing");
         }
