@@ -180,6 +180,9 @@ public final class TarReader {
             require(record.length == 2, "has a damaged pax header");
             if (record[0].startsWith(SPARSE)) {
                 extended.put(SPARSE, "");
+                if (record[0].equals(SPARSE + "name")) { // the header has a placeholder
+                    extended.put("path", record[1]);
+                }
             } else if (!record[1].isEmpty()) {
                 switch (record[0]) {
                     case "path", "linkpath", "size" -> extended.put(record[0], record[1]);

@@ -76,7 +76,8 @@ class TarReaderFuzzTest {
     void sparseFilesAreNeverExpanded() throws Exception {
         byte[] pax = new TestTar()
                 .pax("GNU.sparse.realsize", "999999999999999")
-                .file("a", ABC)
+                .pax("GNU.sparse.name", "a")
+                .file("GNUSparseFile.0/a", ABC)
                 .file("b", ABC)
                 .end();
         byte[] gnu = new TestTar().member("a", 'S', ABC).file("b", ABC).end();
@@ -85,7 +86,7 @@ class TarReaderFuzzTest {
             TarReader reader = reader(tar);
             assertThat(reader.nextEntry().map(TarReader.Entry::type)).contains(TarReader.Type.SPARSE_FILE);
             assertThat(reader.nextEntry().map(TarReader.Entry::path)).contains("b");
-            assertThatThrownBy(() -> unpack(tar)).hasMessageContaining("sparse");
+            assertThatThrownBy(() -> unpack(tar)).hasMessageContaining("sparse file: a");
         }
     }
 
