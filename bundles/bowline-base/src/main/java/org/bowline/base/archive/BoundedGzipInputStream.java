@@ -17,6 +17,7 @@ public final class BoundedGzipInputStream extends GZIPInputStream {
     /** The JDK recurses for each empty member, so that a few thousand would overflow the stack. */
     private static final int MAX_EMPTY_MEMBERS = 16;
 
+    private final int maxRatio;
     private long produced;
     private int depth;
 
@@ -31,7 +32,13 @@ public final class BoundedGzipInputStream extends GZIPInputStream {
 
     /** Reads the gzip header. */
     public BoundedGzipInputStream(InputStream compressed) throws IOException {
+        this(compressed, MAX_RATIO);
+    }
+
+    /** @param maxRatio decompressed bytes for each compressed byte, beyond the first 64 MiB */
+    public BoundedGzipInputStream(InputStream compressed, int maxRatio) throws IOException {
         super(new Counter(compressed), BUFFER);
+        this.maxRatio = maxRatio;
     }
 
     @Override
@@ -42,8 +49,8 @@ public final class BoundedGzipInputStream extends GZIPInputStream {
             }
             int count = super.read(into, offset, length);
             produced += depth == 1 ? Math.max(count, 0) : 0;
-            if (produced > ALLOWANCE + MAX_RATIO * ((Counter) in).bytes) {
-                throw new LimitException("data that expands to more than " + MAX_RATIO + " times its size");
+            if (produced > ALLOWANCE + maxRatio * ((Counter) in).bytes) {
+                throw new LimitException("data that expands to more than " + maxRatio + " times its size");
             }
             return count;
         } finally {

@@ -8,18 +8,21 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.util.Arrays;
 import java.util.zip.GZIPInputStream;
+import org.bowline.base.archive.BoundedGzipInputStream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Takes gzip or Zstandard off an archive. */
 public final class OuterCompression {
 
+    /** Decompressed bytes for each compressed byte. gzip reaches 1032; Zstandard reaches 30 000 and more. */
+    public static final int MAX_RATIO = 1100;
+
     private static final Logger LOG = LoggerFactory.getLogger(OuterCompression.class);
     private static final byte[] GZIP = {0x1f, (byte) 0x8b};
     private static final byte[] ZSTD = {0x28, (byte) 0xb5, 0x2f, (byte) 0xfd};
     private static final int WINDOW_LOG = 27; // 128 MiB, as zstd itself allows
     private static final int MAX_WINDOW_LOG = 31; // for the first bytes, which touch little of that memory
-    private static final int BUFFER = 64 << 10; // bytes
 
     private OuterCompression() {}
 
@@ -118,8 +121,6 @@ public final class OuterCompression {
                         window
                                 ? "was compressed with zstd --long above 27, which needs too much memory"
                                 : "cannot be decompressed: " + e.getMessage());
-            } catch (StackOverflowError e) { // in Java 17, GZIPInputStream recurses for each empty member
-                throw ArchiveFiles.invalid(name, "cannot be decompressed: it has too many empty gzip members");
             }
         }
 
@@ -131,7 +132,7 @@ public final class OuterCompression {
 
     private static InputStream decoder(byte[] begin, InputStream in, int windowLog) throws IOException {
         return isGzip(begin)
-                ? new GZIPInputStream(in, BUFFER)
+                ? new BoundedGzipInputStream(in, MAX_RATIO)
                 : new ZstdInputStreamNoFinalizer(in).setLongMax(windowLog);
     }
 

@@ -29,7 +29,6 @@ import org.slf4j.LoggerFactory;
 final class ContentInspector {
     private static final Logger LOG = LoggerFactory.getLogger(ContentInspector.class);
     private static final long MAX_SEARCH = 2L << 30; // decompressed bytes that are searched for images; some seconds
-    private static final long MAX_RATIO = 1100; // gzip reaches 1032; Zstandard reaches 30 000 and more
     private static final long MIN_DECOMPRESSED = 32L << 20; // bytes that are allowed at any ratio
 
     private final DiskContentStore store;
@@ -133,7 +132,7 @@ final class ContentInspector {
     }
 
     private static long maxDecompressed(long size) {
-        return MIN_DECOMPRESSED + MAX_RATIO * size;
+        return MIN_DECOMPRESSED + OuterCompression.MAX_RATIO * size;
     }
 
     /** Layers cannot be served from the middle of a compressed file. */
