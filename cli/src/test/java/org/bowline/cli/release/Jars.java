@@ -5,6 +5,7 @@ import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.LocalDateTime;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.jar.JarEntry;
@@ -24,12 +25,21 @@ final class Jars {
             manifest.getMainAttributes().putValue(headers[i], headers[i + 1]);
         }
         try (OutputStream out = Files.newOutputStream(file);
-                JarOutputStream jar = new JarOutputStream(out, manifest)) {
-            jar.putNextEntry(new JarEntry("a/File.class"));
+                JarOutputStream jar = new JarOutputStream(out)) {
+            jar.putNextEntry(entry(JarFile.MANIFEST_NAME));
+            manifest.write(jar);
+            jar.putNextEntry(entry("a/File.class"));
             jar.write(file.getFileName().toString().getBytes(StandardCharsets.UTF_8));
             jar.closeEntry();
         }
         return file;
+    }
+
+    /** Has a fixed time, so that the same arguments always give the same bytes. */
+    private static JarEntry entry(String name) {
+        JarEntry entry = new JarEntry(name);
+        entry.setTimeLocal(LocalDateTime.of(2020, 1, 1, 0, 0));
+        return entry;
     }
 
     /** An OSGi bundle. */
