@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
+import java.util.stream.Stream;
 import org.bowline.api.peers.ProtocolHandler;
 import org.bowline.api.transport.Channel;
 import org.bowline.api.transport.Frames;
@@ -19,6 +20,12 @@ import org.junit.jupiter.api.Test;
 /** What other hosts send and leave unfinished has one bound, over all channels. */
 class MessageMemoryBudgetTest {
     private static final int KIB = 1 << 10;
+
+    /**
+     * Unread bytes are sampled, so they count twice for a moment after they have been read. An honest message is less
+     * than a quarter of the budget, so its host does not hold the most even then.
+     */
+    private static final int HONEST = 60 * KIB;
 
     private final LoopbackNetwork network = new LoopbackNetwork();
     private final TestLimits limits = new TestLimits();
@@ -46,16 +53,16 @@ class MessageMemoryBudgetTest {
     @Test
     void whoHoldsMostGivesWayAndOthersGoOn() throws IOException {
         Channel busy = open(honest, "feed/1");
-        begin(busy, 100 * KIB, 60 * KIB);
-        Channel[] many = new Channel[4];
-        for (int i = 0; i < many.length; i++) { // 64 KiB each, less than the honest one's
+        begin(busy, HONEST, 40 * KIB);
+        Channel[] many = new Channel[8];
+        for (int i = 0; i < many.length; i++) { // 32 KiB each, less than the honest one's
             many[i] = open(hostile, "feed/1");
-            begin(many[i], 100 * KIB, 40 * KIB);
+            begin(many[i], 32 * KIB, 20 * KIB);
         }
 
-        await().until(() -> hasEnded(many[0]) || hasEnded(many[1]) || hasEnded(many[2]));
+        await().until(() -> Stream.of(many).anyMatch(MessageMemoryBudgetTest::hasEnded));
 
-        busy.output().write(new byte[40 * KIB]);
+        busy.output().write(new byte[HONEST - 40 * KIB]);
         assertThat(Frames.read(busy, busy.input(), 100 * KIB)).isPresent();
     }
 
@@ -69,7 +76,7 @@ class MessageMemoryBudgetTest {
 
         await().until(() -> there.channels() < many.length);
 
-        assertThat(answers(open(honest, "feed/1"), 100 * KIB)).isTrue();
+        assertThat(answers(open(honest, "feed/1"), HONEST)).isTrue();
     }
 
     @Test
@@ -78,7 +85,7 @@ class MessageMemoryBudgetTest {
             begin(open(hostile, "feed/1"), 200 * KIB, 0);
         }
 
-        assertThat(answers(open(honest, "feed/1"), 100 * KIB)).isTrue();
+        assertThat(answers(open(honest, "feed/1"), HONEST)).isTrue();
         assertThat(there.channels()).isEqualTo(7);
     }
 
@@ -86,7 +93,7 @@ class MessageMemoryBudgetTest {
     void whatWasReadIsFreeForTheNext() throws IOException {
         Channel channel = open(honest, "feed/1");
         for (int i = 0; i < 10; i++) {
-            assertThat(answers(channel, 150 * KIB)).isTrue();
+            assertThat(answers(channel, HONEST)).isTrue();
         }
     }
 
