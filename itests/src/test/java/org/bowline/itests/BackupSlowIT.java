@@ -130,6 +130,7 @@ class BackupSlowIT {
 
         for (String path : List.of(
                 "identity/host.key",
+                "identity/address",
                 "group/current",
                 "ui/users.json",
                 "ui/certificate.pem",

@@ -32,7 +32,7 @@ final class AddressOrder {
         usedAt = now;
     }
 
-    private static void check(String address) {
+    static void check(String address) {
         if (IpLiteral.parse(address).isEmpty()) {
             throw new IllegalArgumentException(address + " is no address");
         }

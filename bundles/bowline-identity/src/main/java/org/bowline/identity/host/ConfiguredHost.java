@@ -116,7 +116,7 @@ public final class ConfiguredHost implements Host {
         }
     }
 
-    private static void checkName(String name) {
+    static void checkName(String name) {
         if (!name.isEmpty()) {
             HostFacts.requireName(name);
         }

@@ -28,10 +28,10 @@ final class StoredChoice {
     StoredChoice(Path data, String name, Consumer<String> check) throws IOException {
         this.file = IdentityFolder.file(data, name);
         this.check = check;
-        this.value = file.readOrSetAside(this::parse).orElse("");
+        this.value = file.readOrSetAside(bytes -> parse(bytes, check)).orElse("");
     }
 
-    private String parse(byte[] bytes) throws IOException {
+    static String parse(byte[] bytes, Consumer<String> check) throws IOException {
         String text = StandardCharsets.UTF_8
                 .newDecoder()
                 .decode(ByteBuffer.wrap(bytes))
