@@ -24,6 +24,9 @@ final class BackupPaths {
     /** Tells the module of clusters that the data of this host's role is gone. */
     static final String ROLE_RESTORED = "data/cluster/restored";
 
+    /** Tells the content module to look for missing chunks. */
+    static final String STORE_RESTORED = "data/store/restored";
+
     /** The host's certificate, and behind it its private key. */
     static final String KEY = "data/identity/host.key";
 

@@ -231,6 +231,9 @@ public final class HostBackups implements Backups {
             BackupValidator.validate(files, manifest.host(), checks);
             // The key is never written again, so nothing else would make its copy.
             Files.copy(files.resolve(BackupPaths.KEY), files.resolve(BackupPaths.KEY + ".copy"));
+            if (Files.isDirectory(files.resolve("data/store"))) {
+                Files.createFile(files.resolve(BackupPaths.STORE_RESTORED));
+            }
             forceAll(files);
             RefusedException.throwIf(planner.refusal(manifest)); // that may have taken an hour
             AtomicFiles.force(host.data());

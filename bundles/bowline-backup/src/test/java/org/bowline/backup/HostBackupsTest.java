@@ -156,6 +156,7 @@ class HostBackupsTest {
                         "data/identity/host.key.copy",
                         "data/group/current",
                         "data/cluster/restored",
+                        "data/store/restored",
                         CHUNK,
                         "data/store/refs/abcd",
                         "etc/publishers/my key.pem");

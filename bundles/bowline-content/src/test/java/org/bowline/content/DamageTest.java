@@ -7,9 +7,11 @@ import static org.awaitility.Awaitility.await;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.stream.Stream;
 import org.bowline.api.Refusal;
 import org.bowline.api.RefusedException;
 import org.bowline.api.content.CatalogItem;
@@ -35,6 +37,22 @@ class DamageTest extends ContentSiteFixture {
         a.damageManifest(item);
 
         assertPassesOn(item);
+    }
+
+    @Test
+    void chunksThatARestoreLeftOutAreFetchedBeforeAnybodyReadsThem() throws Exception {
+        CatalogItem item = onBoth();
+        b.stop();
+        Path chunk;
+        try (Stream<Path> files = Files.walk(b.data.resolve("store/chunks"))) {
+            chunk = files.filter(Files::isRegularFile).findFirst().orElseThrow();
+        }
+        Files.delete(chunk);
+        Files.createFile(b.data.resolve("store/restored"));
+
+        b.start();
+
+        await().until(() -> Files.exists(chunk) && b.holds(item));
     }
 
     private CatalogItem onBoth() throws Exception {

@@ -209,7 +209,7 @@ final class Site implements AutoCloseable {
             return member.facts().name();
         }
 
-        private void start() throws IOException {
+        void start() throws IOException {
             store = DiskContentStore.at(data.resolve("store"), quota);
             uploads = new DiskUploads(store, listing, group, audit);
             sync = new ContentSync(

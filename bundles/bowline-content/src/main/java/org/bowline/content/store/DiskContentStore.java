@@ -106,6 +106,9 @@ public final class DiskContentStore implements ContentStore {
         chunks = new ChunkFiles(layout, capacity, gate, unforced);
         manifests = new ManifestFiles(layout, capacity, gate, new ParallelForce(forcing));
         checks = new ChunkVerifier(layout, capacity, gate, unforced);
+        if (Files.deleteIfExists(layout.restored())) {
+            checks.alarm(); // a restore leaves out damaged chunks
+        }
         refs = new ContentReferences<>(layout, layout.refs(), ContentReference.class, new ParallelForce(forcing)::all);
         fetches = new ContentReferences<>(layout, layout.fetches(), CatalogItem.class, paths -> {});
         sweeper = new GarbageCollector(layout, capacity, gate, unforced, checks, new StoreRoots());

@@ -25,6 +25,7 @@ import org.bowline.base.file.AtomicFiles;
  *                     not here again, the sweeper spares the chunks that this one names
  * parsing/, interrupted/, quarantined/   see {@link Quarantine}
  * usage                bytes taken, in decimal; only there while the store is not open
+ * restored             left by the restore of a backup: all content is checked for missing chunks
  * tmp/                 what is being written; emptied at start
  * </pre>
  *
@@ -64,6 +65,10 @@ public record StoreLayout(Path root) {
 
     Path damaged(Digest digest) {
         return damaged().resolve(digest.hex());
+    }
+
+    Path restored() {
+        return root.resolve("restored");
     }
 
     Path tmp() {
