@@ -1,6 +1,5 @@
 package org.bowline.pairing;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -25,6 +24,7 @@ import org.bowline.api.peers.HealthReport;
 import org.bowline.api.peers.Presence;
 import org.bowline.api.peers.PresenceParser;
 import org.bowline.api.peers.PresenceReport;
+import org.bowline.base.json.IgnoredJson;
 import org.bowline.base.json.Json;
 
 /** The table of linked hosts, out of the group's members and of what each says of itself. Never waits. */
@@ -34,7 +34,7 @@ final class HostTable {
     private final PairingServices services;
     private final Presence presence;
     private final LinkEligibility eligibility;
-    private final Slice<JsonNode> catalog;
+    private final Slice<IgnoredJson> catalog;
     private final Slice<MovedHost> moves;
     private final PresenceParser<ContentReport> contents =
             new PresenceParser<>(ContentReport.KEY, text -> Json.parse(text, ContentReport.class));
@@ -45,7 +45,7 @@ final class HostTable {
         this.services = services;
         this.presence = services.presence();
         this.eligibility = eligibility;
-        this.catalog = services.group().slice("content", JsonNode.class);
+        this.catalog = services.group().slice("content", IgnoredJson.class);
         this.moves = services.group().slice(PairingSliceValue.SLICE, MovedHost.class);
     }
 

@@ -18,6 +18,7 @@ import org.bowline.api.group.Precondition;
 import org.bowline.api.group.Slice;
 import org.bowline.api.identity.Endpoint;
 import org.bowline.api.identity.HostId;
+import org.bowline.base.json.IgnoredJson;
 
 /**
  * The slices of this module, which it alone writes: the cluster, and those who have left one. Safe for use by any
@@ -31,14 +32,14 @@ public final class ClusterSlices {
     private final Slice<Cluster> clusters;
     private final Slice<PendingRoleRemoval> removals;
     private final Slice<JsonNode> voters;
-    private final Slice<JsonNode> contents;
+    private final Slice<IgnoredJson> contents;
 
     public ClusterSlices(Group group) {
         this.group = group;
         this.clusters = group.slice(Cluster.SLICE, Cluster.class);
         this.removals = group.slice(PendingRoleRemoval.SLICE, PendingRoleRemoval.class);
         this.voters = group.slice("group", JsonNode.class);
-        this.contents = group.slice("content", JsonNode.class);
+        this.contents = group.slice("content", IgnoredJson.class);
     }
 
     /** As {@link Group#isRestoring}. */

@@ -1,6 +1,5 @@
 package org.bowline.update.leader;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -18,6 +17,7 @@ import org.bowline.api.group.GroupView;
 import org.bowline.api.group.Slice;
 import org.bowline.api.peers.Presence;
 import org.bowline.api.update.RolloutView;
+import org.bowline.base.json.IgnoredJson;
 import org.bowline.base.thread.ReconcileLoop;
 import org.bowline.update.plan.RolloutTiming;
 import org.bowline.update.state.HostRolloutValue;
@@ -59,7 +59,7 @@ public final class RolloutReconciler {
         this.group = group;
         this.slice = slice;
         this.millis = millis;
-        Slice<JsonNode> content = group.slice("content", JsonNode.class);
+        Slice<IgnoredJson> content = group.slice("content", IgnoredJson.class);
         hosts = new RolloutHosts(
                 presence,
                 group.view().self(),
