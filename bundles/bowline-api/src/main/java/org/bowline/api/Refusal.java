@@ -171,7 +171,7 @@ public enum Refusal {
     IMAGES_TOO_MANY(
             413,
             2,
-            "The catalog has no room for more images",
+            "The catalog cannot list more images",
             "Remove image archives that you no longer need, and try again."),
     MIRROR_NOT_WRITTEN(
             409,

@@ -210,7 +210,7 @@ public final class ContentSlice {
 
     private synchronized void add(List<CatalogItem> unnumbered, boolean promote, Actor actor) throws IOException {
         List<CatalogItem> drafts = new Revisions(all().values()).assign(unnumbered, promote);
-        ImageBudget.requireRoom(items(), drafts);
+        ImageBudget.requireFits(items(), drafts);
         for (int done = 0; done < drafts.size(); ) {
             List<CatalogItem> rest = drafts.subList(done, drafts.size());
             done += commit(actor, (changes, preconditions) -> addFirst(rest, changes, preconditions));

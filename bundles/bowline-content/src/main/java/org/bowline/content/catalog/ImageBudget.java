@@ -41,12 +41,12 @@ public final class ImageBudget {
     }
 
     /**
-     * Checks that the catalog has room for more items. An archive counts once for each of its names, because it is
+     * Checks that further items fit into the catalog. An archive counts once for each of its names, because it is
      * listed under each.
      *
      * @throws RefusedException {@code IMAGES_TOO_MANY}
      */
-    public static void requireRoom(Collection<CatalogItem> listed, Collection<CatalogItem> drafts)
+    public static void requireFits(Collection<CatalogItem> listed, Collection<CatalogItem> drafts)
             throws RefusedException {
         if (drafts.stream().allMatch(draft -> draft.images().isEmpty())) {
             return;
@@ -61,7 +61,7 @@ public final class ImageBudget {
                             .forEach(one -> names.computeIfAbsent(item.digest(), digest -> new HashSet<>())
                                     .add(one.name()));
                 });
-        requireRoom(sizes.entrySet().stream()
+        requireFits(sizes.entrySet().stream()
                 .mapToLong(size -> size.getValue() * names.get(size.getKey()).size())
                 .sum());
     }
@@ -71,7 +71,7 @@ public final class ImageBudget {
      *
      * @throws RefusedException {@code IMAGES_TOO_MANY}
      */
-    public static void requireRoom(long size) throws RefusedException {
+    public static void requireFits(long size) throws RefusedException {
         if (size > MAX_CATALOG) {
             throw new RefusedException(
                     Refusal.IMAGES_TOO_MANY,

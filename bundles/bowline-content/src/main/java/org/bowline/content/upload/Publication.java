@@ -90,7 +90,7 @@ final class Publication {
                     at -> folder.open(file, at),
                     folder);
             imageBytes += ImageBudget.size(identified.images());
-            ImageBudget.requireRoom(imageBytes); // before the names of 2000 archives fill the heap
+            ImageBudget.requireFits(imageBytes); // before the names of 2000 archives fill the heap
             files.put(identified.decompressed().orElse(file), identified);
         }
         return publish(files, folder, actor);
