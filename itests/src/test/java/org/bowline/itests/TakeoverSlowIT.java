@@ -5,10 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.net.http.HttpRequest.BodyPublishers;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.bowline.base.file.AtomicFiles;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
@@ -95,9 +98,11 @@ class TakeoverSlowIT {
 
     @Test
     @Order(3)
-    void afterAPowerCutBothHostsHaveTheSameRoles() throws Exception {
+    void afterAPowerCutAndFlippedBitsBothHostsHaveTheSameRoles() throws Exception {
         b.kill();
         c.kill();
+        flipBit(b, "raft-meta");
+        flipBit(c, "snapshot");
         b.start().awaitReady();
         c.start().awaitReady();
 
@@ -196,6 +201,15 @@ class TakeoverSlowIT {
         }
         String alpha = Site.row(b, "alpha").path("id").asText();
         assertThat(b.rest().get("/audit/verify?host=" + alpha).path("faults")).isEmpty();
+    }
+
+    private static void flipBit(Agent stopped, String name) throws IOException {
+        try (Stream<Path> files = Files.walk(stopped.base().resolve("data/group"))) {
+            Path file = files.filter(path -> path.endsWith(name)).findFirst().orElseThrow();
+            byte[] bytes = Files.readAllBytes(file);
+            bytes[bytes.length / 2] ^= 1;
+            Files.write(file, bytes);
+        }
     }
 
     private static List<String> auditedActions(Agent agent) throws IOException {
