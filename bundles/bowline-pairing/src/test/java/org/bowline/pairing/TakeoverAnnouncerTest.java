@@ -214,6 +214,7 @@ class TakeoverAnnouncerTest extends TwoHosts {
 
     @Test
     void aLeaderThatWasForgottenAsksWhereItStands() throws IOException {
+        a.group.returnFromOutage(b.id(), c.id());
         b.group.loseLeader(LONG);
         c.group.loseLeader(LONG);
         lan.network.isolate(a.id());
