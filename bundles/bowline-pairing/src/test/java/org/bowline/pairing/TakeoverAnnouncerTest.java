@@ -225,6 +225,7 @@ class TakeoverAnnouncerTest extends TwoHosts {
         lan.network.heal();
         lan.board.reachable(b.id(), false);
         lan.board.reachable(c.id(), false);
+        a.group.returnFromOutage(b.id(), c.id());
 
         await().until(() -> {
             a.time.pass(31);
