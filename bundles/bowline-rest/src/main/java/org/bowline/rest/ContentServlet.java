@@ -51,7 +51,7 @@ public final class ContentServlet extends ApiServlet {
     }
 
     private void list(Exchange exchange) throws IOException {
-        exchange.answer(new ListAnswer<>(ContentItem.all(catalog)));
+        exchange.answerLarge(() -> new ListAnswer<>(ContentItem.all(catalog)));
     }
 
     private void show(Exchange exchange) throws IOException {
@@ -78,7 +78,8 @@ public final class ContentServlet extends ApiServlet {
     }
 
     private void matrix(Exchange exchange) throws IOException {
-        exchange.answer(exchange.flag("brief") ? RestViews.unsynced(catalog) : RestViews.sync(catalog));
+        boolean brief = exchange.flag("brief");
+        exchange.answerLarge(() -> brief ? RestViews.unsynced(catalog) : RestViews.sync(catalog));
     }
 
     private void retry(Exchange exchange) {

@@ -1,8 +1,10 @@
 package org.bowline.rest;
 
+import com.fasterxml.jackson.annotation.JsonCreator;
+import com.fasterxml.jackson.annotation.JsonRawValue;
+import com.fasterxml.jackson.annotation.JsonValue;
 import com.fasterxml.jackson.databind.JsonNode;
 import jakarta.servlet.Servlet;
-import java.io.IOException;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -15,7 +17,6 @@ import org.bowline.api.group.GroupView;
 import org.bowline.api.group.Member;
 import org.bowline.api.identity.HostId;
 import org.bowline.rest.http.ApiServlet;
-import org.bowline.rest.http.Exchange;
 import org.bowline.rest.http.RestServlet;
 import org.bowline.rest.http.Role;
 import org.bowline.rest.http.Route;
@@ -45,7 +46,15 @@ public final class DiagnosticsServlet extends ApiServlet {
             Map<HostId, String> roles,
             List<Member> members) {}
 
-    private record State(HostId identity, GroupState group, Map<String, Map<String, Entry<JsonNode>>> slices) {}
+    private record State(HostId identity, GroupState group, Map<String, Map<String, Entry<JsonText>>> slices) {}
+
+    /** A value of any slice. As text it takes much less memory than a tree. */
+    public record JsonText(@JsonValue @JsonRawValue String json) {
+        @JsonCreator(mode = JsonCreator.Mode.DELEGATING)
+        public static JsonText of(JsonNode value) {
+            return new JsonText(value.toString());
+        }
+    }
 
     private final Group group;
 
@@ -56,20 +65,21 @@ public final class DiagnosticsServlet extends ApiServlet {
 
     @Override
     public List<Route> routes() {
-        return List.of(Route.of("GET", "/diagnostics/state", Role.ADMIN, this::state));
+        return List.of(
+                Route.of("GET", "/diagnostics/state", Role.ADMIN, exchange -> exchange.answerLarge(this::state)));
     }
 
-    private void state(Exchange exchange) throws IOException {
+    private State state() {
         GroupView view = group.view();
-        Map<String, Map<String, Entry<JsonNode>>> slices = new TreeMap<>();
+        Map<String, Map<String, Entry<JsonText>>> slices = new TreeMap<>();
         for (String name : SLICES) {
-            slices.put(name, new TreeMap<>(group.slice(name, JsonNode.class).all()));
+            slices.put(name, new TreeMap<>(group.slice(name, JsonText.class).all()));
         }
         List<Member> members =
                 view.members().stream().sorted(Comparator.comparing(Member::id)).toList();
         GroupState state = new GroupState(
                 view.id(), view.generation(), view.voter(), new TreeSet<>(view.voters()), roles(view), members);
-        exchange.answer(new State(view.self(), state, slices));
+        return new State(view.self(), state, slices);
     }
 
     private static Map<HostId, String> roles(GroupView view) {

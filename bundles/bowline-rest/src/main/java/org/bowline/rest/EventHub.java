@@ -4,6 +4,8 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.SecureRandom;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -58,6 +60,7 @@ public final class EventHub {
     private static final long UPKEEP = TimeUnit.MILLISECONDS.toNanos(250);
 
     private static final int MAX_STREAMS = 200;
+    private static final long MAX_UNSENT = 24 << 20; // bytes in all streams; a catalog of 20 000 items takes 6 MB
     private static final String PINGED = "ping";
     private static final byte[] END = {'\n', '\n'};
 
@@ -143,6 +146,7 @@ public final class EventHub {
             stream.offer("snapshot", event(++events, to.role(), "snapshot", snapshot));
         }
         streams.add(stream);
+        closeSlowStreams();
         if (thread == null) {
             thread = NamedThreads.start("bowline-events", this::run);
         }
@@ -295,7 +299,27 @@ public final class EventHub {
             byte[] event = byAudience.computeIfAbsent(stream.audience(), to -> event(now.event(), to, topic));
             stream.offer(topic.name(), event);
         }
+        closeSlowStreams();
         return 0;
+    }
+
+    /** Closes the streams that have been stalled the longest, until the others fit into memory. Browsers reconnect. */
+    private void closeSlowStreams() {
+        List<EventStream> waiting = new ArrayList<>(
+                streams.stream().filter(stream -> !stream.unsent().isEmpty()).toList());
+        while (waiting.size() > 1 && unsentBytes(waiting) > MAX_UNSENT) {
+            EventStream slowest = Collections.min(waiting, Comparator.comparingLong(EventStream::progressAt));
+            waiting.remove(slowest);
+            slowest.close();
+        }
+    }
+
+    private static long unsentBytes(List<EventStream> streams) {
+        return streams.stream()
+                .flatMap(stream -> stream.unsent().stream())
+                .distinct() // by identity, since these are arrays
+                .mapToLong(event -> event.length)
+                .sum();
     }
 
     private byte[] event(long number, EventAudience to, EventTopic topic) {

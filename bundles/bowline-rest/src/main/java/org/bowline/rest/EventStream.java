@@ -6,10 +6,13 @@ import jakarta.servlet.AsyncListener;
 import jakarta.servlet.ServletOutputStream;
 import jakarta.servlet.WriteListener;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import org.bowline.rest.http.Client;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -26,6 +29,8 @@ final class EventStream implements WriteListener, AsyncListener {
     private final EventAudience audience;
     private final Map<String, byte[]> pending = new LinkedHashMap<>(); // guarded by this
 
+    private byte @Nullable [] writing; // which the container may still hold; guarded by this
+    private volatile long progressAt = System.nanoTime();
     private boolean open; // guarded by this
     private boolean unflushed; // guarded by this
     private boolean closed; // guarded by this
@@ -69,6 +74,20 @@ final class EventStream implements WriteListener, AsyncListener {
         drain();
     }
 
+    /** The events that are in memory until the client reads them. Streams may share an event. */
+    synchronized List<byte[]> unsent() {
+        List<byte[]> events = new ArrayList<>(pending.values());
+        if (writing != null) {
+            events.add(writing);
+        }
+        return closed ? List.of() : events;
+    }
+
+    /** When the connection last accepted data, as {@link System#nanoTime}. */
+    long progressAt() {
+        return progressAt;
+    }
+
     /** Ends it; what was not sent yet is dropped. */
     synchronized void close() {
         if (!closed) {
@@ -92,8 +111,11 @@ final class EventStream implements WriteListener, AsyncListener {
         try {
             while (open && !closed && out.isReady()) {
                 Iterator<byte[]> next = pending.values().iterator();
+                writing = null;
+                progressAt = System.nanoTime();
                 if (next.hasNext()) {
-                    out.write(next.next());
+                    writing = next.next();
+                    out.write(writing);
                     next.remove();
                     unflushed = true;
                 } else if (unflushed) {

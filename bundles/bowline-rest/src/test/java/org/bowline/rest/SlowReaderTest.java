@@ -84,6 +84,20 @@ class SlowReaderTest {
         assertThat(TestApi.json(api.get("viewer", "/content")).path("items")).hasSize(1000);
     }
 
+    /** Each snapshot has a little more than 9 MB. */
+    @Test
+    void theEventStreamThatHasBeenStalledLongestIsClosedWhenTooMuchIsUnsent() throws Exception {
+        for (int i = 0; i < 90; i++) {
+            api.content.list("n".repeat(100_000), Integer.toString(i).getBytes());
+        }
+        for (int i = 0; i < 4; i++) {
+            ask("/events");
+        }
+
+        assertThat(readers.getLast().getInputStream().readNBytes(9_000_000)).hasSize(9_000_000);
+        assertThat(readers.getFirst().getInputStream().readNBytes(9_000_000)).hasSizeLessThan(9_000_000);
+    }
+
     @Test
     void soDoMoreWhoAreRefusedAndNeverSendTheirBody() throws Exception {
         for (int i = 0; i <= HttpsListener.MAX_THREADS; i++) {

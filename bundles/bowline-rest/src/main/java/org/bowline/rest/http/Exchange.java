@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.bowline.api.Actor;
 import org.bowline.api.Refusal;
@@ -36,6 +37,8 @@ public record Exchange(
 
     /** Bytes of an answer that the connection takes whole, however slow its reader is. */
     private static final int AT_ONCE = 16 << 10;
+
+    private static final Object LARGE = new Object(); // one for the JVM, like the heap
 
     /** Characters of an unknown name that a refusal repeats. */
     private static final int MAX_NAME = 64;
@@ -219,7 +222,22 @@ public record Exchange(
      * @throws RefusedException {@code BEING_UPDATED} if slow readers hold too much already
      */
     public void answer(int status, String mediaType, Object value) throws IOException {
-        byte[] body = RestJson.bytes(value);
+        send(status, mediaType, RestJson.bytes(value));
+    }
+
+    /**
+     * Like {@link #answer(Object)}, for a value that grows with the catalog. Only one such value is built at a time,
+     * and other callers block.
+     */
+    public void answerLarge(Supplier<Object> value) throws IOException {
+        byte[] body;
+        synchronized (LARGE) {
+            body = RestJson.bytes(value.get());
+        }
+        send(HttpServletResponse.SC_OK, "application/json", body);
+    }
+
+    private void send(int status, String mediaType, byte[] body) throws IOException {
         response.setStatus(status);
         response.setContentType(mediaType);
         boolean slow = body.length > AT_ONCE && request.getMethod().equals("GET");
