@@ -1,7 +1,9 @@
 package org.bowline.rest.http;
 
 import java.io.IOException;
-import java.util.List;
+import java.io.UncheckedIOException;
+import java.time.Duration;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.Predicate;
 import org.apache.felix.http.jetty.ConnectorFactory;
 import org.eclipse.jetty.server.ConnectionFactory;
@@ -32,6 +34,8 @@ import org.slf4j.LoggerFactory;
 @Component(service = {ConnectorFactory.class, JettyTuning.class})
 public final class JettyTuning implements ConnectorFactory {
     private static final int MIN_THREADS = 2;
+    private static final Duration RELEASE_TIMEOUT = Duration.ofSeconds(30);
+    private static final Duration RELEASE_POLL = Duration.ofMillis(10);
 
     private static final Logger LOG = LoggerFactory.getLogger(JettyTuning.class);
 
@@ -75,6 +79,12 @@ public final class JettyTuning implements ConnectorFactory {
     @Override
     public Connector createConnector(Server server) {
         server.setErrorHandler(new ProblemPages());
+        for (Connector connector : server.getConnectors()) {
+            if (connector instanceof ServerConnector old
+                    && old.getDefaultConnectionFactory() instanceof SslConnectionFactory secure) {
+                redirectPlainHttp(old, secure);
+            }
+        }
         ConnectionCap cap = new ConnectionCap();
         for (Connector connector : server.getConnectors()) {
             if (connector instanceof ServerConnector open) {
@@ -90,9 +100,6 @@ public final class JettyTuning implements ConnectorFactory {
                     http.getHttpConfiguration().addCustomizer(cap);
                 }
             }
-            if (connector instanceof ServerConnector open) {
-                redirectPlainHttp(open);
-            }
         }
         if (server.getThreadPool() instanceof QueuedThreadPool pool) {
             pool.setMinThreads(MIN_THREADS);
@@ -101,18 +108,40 @@ public final class JettyTuning implements ConnectorFactory {
     }
 
     /**
-     * Lets plain HTTP reach {@link HttpsRedirect}. Felix has just started the connector, and Jetty accepts another
-     * protocol only while it is stopped.
+     * Replaces Felix's connector with one that lets plain HTTP reach {@link HttpsRedirect}. A running connector accepts
+     * no further protocol. Restarting it is not safe either: its old acceptor thread may still be interrupted, and
+     * would then close the new socket.
      */
-    private void redirectPlainHttp(ServerConnector connector) {
-        if (connector.getDefaultConnectionFactory() instanceof SslConnectionFactory secure) {
-            LifeCycle.stop(connector);
-            var detector = new DetectorConnectionFactory(secure); // hands what is not TLS to the next in the list
-            HttpConnectionFactory http = connector.getConnectionFactory(HttpConnectionFactory.class);
-            http.getHttpConfiguration().addCustomizer(new HttpsRedirect(name -> ownNames.test(name)));
-            connector.setConnectionFactories(List.of(secure, detector, http));
-            connector.setDefaultProtocol(detector.getProtocol());
-            LifeCycle.start(connector);
+    private void redirectPlainHttp(ServerConnector old, SslConnectionFactory secure) {
+        Server server = old.getServer();
+        HttpConnectionFactory http = old.getConnectionFactory(HttpConnectionFactory.class);
+        LifeCycle.stop(old);
+        server.removeConnector(old);
+        http.getHttpConfiguration().addCustomizer(new HttpsRedirect(name -> ownNames.test(name)));
+        var detector = new DetectorConnectionFactory(secure); // hands what is not TLS to the next in the list
+        var connector = new ServerConnector(server, 1, 1, secure, detector, http);
+        connector.setDefaultProtocol(detector.getProtocol());
+        connector.setHost(old.getHost());
+        connector.setPort(old.getPort());
+        connector.setIdleTimeout(old.getIdleTimeout());
+        bind(connector);
+        server.addConnector(connector);
+        LifeCycle.start(connector);
+    }
+
+    /** The kernel releases the old socket only after the thread that was blocked in {@code accept} has woken up. */
+    private static void bind(ServerConnector connector) {
+        long deadline = System.nanoTime() + RELEASE_TIMEOUT.toNanos();
+        while (true) {
+            try {
+                connector.open();
+                return;
+            } catch (IOException e) {
+                if (System.nanoTime() - deadline > 0) {
+                    throw new UncheckedIOException(e);
+                }
+                LockSupport.parkNanos(RELEASE_POLL.toNanos());
+            }
         }
     }
 

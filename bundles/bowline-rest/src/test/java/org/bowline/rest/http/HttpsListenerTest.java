@@ -294,7 +294,6 @@ class HttpsListenerTest {
     /** A Jetty made by what the listener pushed, as Felix makes it. */
     private final class Tls implements AutoCloseable {
         private final Server server = new Server();
-        private final ServerConnector connector;
 
         Tls() throws Exception {
             listener().start(TestRestSettings.fresh(5443));
@@ -307,7 +306,7 @@ class HttpsListenerTest {
             http.setSendServerVersion(false);
             http.setRequestHeaderSize(16 << 10);
             http.addCustomizer(new SecureRequestCustomizer());
-            connector = new ServerConnector(
+            var connector = new ServerConnector(
                     server, new SslConnectionFactory(ssl, "http/1.1"), new HttpConnectionFactory(http));
             connector.setHost("127.0.0.1");
             server.addConnector(connector);
@@ -319,7 +318,7 @@ class HttpsListenerTest {
         }
 
         int port() {
-            return connector.getLocalPort();
+            return ((ServerConnector) server.getConnectors()[0]).getLocalPort();
         }
 
         List<Certificate> chain() throws Exception {
