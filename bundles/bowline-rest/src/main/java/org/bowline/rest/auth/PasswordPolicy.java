@@ -2,8 +2,10 @@ package org.bowline.rest.auth;
 
 import com.nulabinc.zxcvbn.Zxcvbn;
 import java.nio.CharBuffer;
+import java.text.Normalizer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Pattern;
 import org.bowline.api.Refusal;
 import org.bowline.api.RefusedException;
 
@@ -21,6 +23,9 @@ final class PasswordPolicy {
     /** The estimate's time grows steeply with the length: up to 2 s for 64 crafted characters. */
     private static final int ESTIMATED_LENGTH = 40;
 
+    /** Shorter names occur in good passwords by chance. */
+    private static final int MIN_WORD = 4;
+
     private PasswordPolicy() {}
 
     /**
@@ -35,9 +40,15 @@ final class PasswordPolicy {
             throw new RefusedException(
                     Refusal.PASSWORD_WEAK, "A password must have " + MIN_LENGTH + " to " + MAX_LENGTH + " characters");
         }
+        String text = Normalizer.normalize(CharBuffer.wrap(password), Normalizer.Form.NFKC); // as NIST recommends
         List<String> obvious = new ArrayList<>(List.of("bowline", user));
         obvious.addAll(List.of(user.split("[^\\p{L}]+")));
-        CharBuffer start = CharBuffer.wrap(password, 0, Math.min(password.length, ESTIMATED_LENGTH));
+        for (String word : obvious) { // zxcvbn would count thousands of guesses for each of them
+            if (word.length() >= MIN_WORD) {
+                text = text.replaceAll("(?iu)" + Pattern.quote(word), "");
+            }
+        }
+        String start = text.substring(0, Math.min(text.length(), ESTIMATED_LENGTH));
         if (new Zxcvbn().measure(start, obvious).getScore() < MIN_SCORE) {
             throw new RefusedException(
                     Refusal.PASSWORD_WEAK,

@@ -25,6 +25,8 @@ class PasswordPolicyTest {
                 "123456789012",
                 "1qaz2wsx3edc",
                 "Bowline2026!",
+                "Bowline-Okonjo-1234",
+                "ｐａｓｓｗｏｒｄ１２３４",
                 "xiadani.okonjo",
                 "OkonjoXiadani1"
             })
