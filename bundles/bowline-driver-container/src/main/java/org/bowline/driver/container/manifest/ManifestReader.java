@@ -14,7 +14,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import java.util.stream.StreamSupport;
 import org.bowline.api.Refusal;
 import org.bowline.api.RefusedException;
 import org.bowline.api.content.Digest;
@@ -24,6 +23,9 @@ import org.yaml.snakeyaml.Yaml;
 import org.yaml.snakeyaml.constructor.SafeConstructor;
 import org.yaml.snakeyaml.error.MarkedYAMLException;
 import org.yaml.snakeyaml.error.YAMLException;
+import org.yaml.snakeyaml.events.CollectionEndEvent;
+import org.yaml.snakeyaml.events.CollectionStartEvent;
+import org.yaml.snakeyaml.events.Event;
 import org.yaml.snakeyaml.nodes.Node;
 
 /** Reads the objects of one manifest, and joins them. Used once. */
@@ -34,6 +36,7 @@ final class ManifestReader {
     static final Pattern SUBDOMAIN = Pattern.compile("[a-z0-9]([a-z0-9.-]{0,198}[a-z0-9])?");
     static final String NAME_RULE = "lower-case letters, digits and dashes";
 
+    private static final int MAX_DEPTH = 50; // SnakeYAML's own limit, which it applies only after scanning
     private static final int MAX_WORKLOADS = 50;
     private static final int MAX_VALUES = 50_000; // each takes some hundred bytes of the heap
 
@@ -114,12 +117,7 @@ final class ManifestReader {
                     .decode(ByteBuffer.wrap(yaml))
                     .toString();
             Yaml parser = new Yaml(new SafeConstructor(new LoaderOptions()));
-            if (StreamSupport.stream(parser.parse(new StringReader(text)).spliterator(), false)
-                    .skip(MAX_VALUES)
-                    .findAny()
-                    .isPresent()) {
-                throw invalid("It has more than " + MAX_VALUES + " keys and values");
-            }
+            requireSmall(parser.parse(new StringReader(text)));
             List<Node> all = new ArrayList<>();
             parser.composeAll(new StringReader(text)).forEach(all::add);
             return all;
@@ -130,6 +128,18 @@ final class ManifestReader {
                     "Line %d: this is not YAML: %s".formatted(e.getProblemMark().getLine() + 1, e.getProblem()));
         } catch (YAMLException e) {
             throw invalid("It is not YAML: " + e.getMessage());
+        }
+    }
+
+    private static void requireSmall(Iterable<Event> events) throws RefusedException {
+        int count = 0;
+        int depth = 0;
+        for (Event event : events) {
+            depth += event instanceof CollectionStartEvent ? 1 : event instanceof CollectionEndEvent ? -1 : 0;
+            if (++count > MAX_VALUES || depth > MAX_DEPTH) {
+                throw invalid(
+                        "It has more than %d keys and values, or more than %d levels".formatted(MAX_VALUES, MAX_DEPTH));
+            }
         }
     }
 

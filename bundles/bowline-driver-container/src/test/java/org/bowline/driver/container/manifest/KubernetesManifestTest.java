@@ -210,6 +210,7 @@ class KubernetesManifestTest {
         assertThat(refusal(container(variable + "args: [" + "$(A),".repeat(10_000) + "]")))
                 .startsWith("It is too large");
         assertThat(refusal(container("args: [" + "a,".repeat(400_000) + "]"))).startsWith("It has more than 50000");
+        assertThat(refusal("x: " + "[".repeat(200_000))).contains("50 levels");
     }
 
     @Test
