@@ -78,7 +78,7 @@ class AccessIT {
         ui.seeRow("bob", "viewer", "This host");
 
         ui.choose("bob", "Change role");
-        ui.pick("Role", "operator: also links hosts and uploads content");
+        ui.pick("Role", "operator: also admits hosts and manages content");
         ui.look("access-role");
         ui.press("Change");
         ui.seeRow("bob", "operator");
