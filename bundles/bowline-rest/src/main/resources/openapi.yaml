@@ -1999,7 +1999,7 @@ components:
         addedOn: {$ref: '#/components/schemas/HostId'}
         addedAt: {type: string, format: date-time}
         images: {type: array, items: {$ref: '#/components/schemas/Image'}}
-        note: {type: string, description: Why images that the file seems to contain are not served. Usually absent.}
+        note: {type: string, description: Why it is only a file although it looks like images or a provider. Usually absent.}
     Image:
       type: object
       required: [names, digest, platforms, size, converted]
@@ -2042,7 +2042,7 @@ components:
       required: [digest, name, revision, size, kind, addedBy, addedOn, addedAt, images, noSpaceOn]
       properties:
         images: {type: array, items: {$ref: '#/components/schemas/Image'}}
-        note: {type: string, description: Why images that the file seems to contain are not served. Usually absent.}
+        note: {type: string, description: Why it is only a file although it looks like images or a provider. Usually absent.}
         digest: {$ref: '#/components/schemas/Digest'}
         name: {type: string}
         revision: {type: integer}

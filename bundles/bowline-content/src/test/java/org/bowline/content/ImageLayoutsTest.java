@@ -57,6 +57,20 @@ class ImageLayoutsTest extends ContentSiteFixture {
     }
 
     @Test
+    void anArchiveWithAMisplacedProviderYamlIsAFileWithANote() throws Exception {
+        byte[] late = tar("README", Map.of("./provider.yaml", new byte[1]));
+        byte[] compressed = TestImages.gzip(tar("provider.yaml", Map.of()));
+
+        for (byte[] bytes : List.of(late, compressed)) {
+            CatalogItem item = upload("web", bytes);
+
+            assertThat(item.kind()).isEqualTo(Kind.FILE);
+            assertThat(item.note()).contains("provider.yaml");
+        }
+        assertThat(upload("web", tar("docs/provider.yaml", Map.of())).note()).isEmpty();
+    }
+
+    @Test
     void aLayoutAfterAnotherFileIsFoundWithAndWithoutCompression() throws Exception {
         archive.list("app:1", archive.image("amd64", LAYER));
         byte[] plain = tar("README", archive.layout(""));

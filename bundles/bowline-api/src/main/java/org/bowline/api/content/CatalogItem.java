@@ -23,7 +23,7 @@ import org.bowline.api.identity.HostId;
  * @param otherNames under which the same bytes are listed too, in the order in which they came
  * @param images what is inside, if it is an archive of images
  * @param precedence among archives of images: where two have the same tag, the one with the higher number is served
- * @param note a sentence on why images that it seems to contain are not served; usually empty
+ * @param note why it is only a file although it looks like images or a provider; usually empty
  */
 public record CatalogItem(
         Digest digest,

@@ -30,6 +30,7 @@ final class ContentInspector {
     private static final Logger LOG = LoggerFactory.getLogger(ContentInspector.class);
     private static final long MAX_SEARCH = 2L << 30; // decompressed bytes that are searched for images; some seconds
     private static final long MIN_DECOMPRESSED = 32L << 20; // bytes that are allowed at any ratio
+    private static final int MAX_PROVIDER_SEARCH = 200; // members
 
     private final DiskContentStore store;
 
@@ -40,7 +41,7 @@ final class ContentInspector {
     /**
      * A file, and what is inside.
      *
-     * @param note why images that it seems to contain are not served; usually empty
+     * @param note why it is only a file although it looks like images or a provider; usually empty
      * @param decompressed the plain archive that is listed instead of the uploaded file, with this name and size
      */
     record Identified(
@@ -81,7 +82,7 @@ final class ContentInspector {
         }
         Optional<String> layout = findLayout(name, begin, size, bytes);
         if (layout.isEmpty()) {
-            return Identified.withoutImages(name, size, Kind.FILE, "");
+            return Identified.withoutImages(name, size, Kind.FILE, providerNote(begin, bytes));
         }
         String reason = name + " has files of an image layout, but no index.json or manifest.json that lists an image";
         try {
@@ -99,6 +100,27 @@ final class ContentInspector {
             reason = e.detail();
         }
         return Identified.withoutImages(name, size, Kind.FILE, "Not served as images: " + reason + ".");
+    }
+
+    /** Explains why an archive with a misplaced {@code provider.yaml} is not a provider; otherwise returns no text. */
+    private static String providerNote(byte[] begin, ImageArchive.Source bytes) throws IOException {
+        try (InputStream in = OuterCompression.isCompressed(begin)
+                ? new ByteArrayInputStream(OuterCompression.peek(begin, FileTypeDetector.PEEKED))
+                : bytes.open(0)) {
+            TarReader tar = new TarReader(in, wrong -> new RefusedException(Refusal.ARCHIVE_INVALID, wrong));
+            for (int count = 0; count < MAX_PROVIDER_SEARCH; count++) {
+                Optional<TarReader.Entry> entry = tar.nextEntry();
+                if (entry.isEmpty()) {
+                    break;
+                }
+                if (entry.get().path().matches("(\\./)?provider\\.yaml")) {
+                    return "Not a provider. Create it with: tar -cf NAME provider.yaml FILES (uncompressed, without ./).";
+                }
+            }
+        } catch (RefusedException e) {
+            LOG.debug("Stopped searching for provider.yaml: {}", e.detail());
+        }
+        return "";
     }
 
     /** The first bytes are searched separately, because they can be decompressed even if the window is too large. */
