@@ -121,31 +121,39 @@ public final class Agent implements AutoCloseable {
 
     /** Waits until {@code /hosts} answers with ready true, and every module answers. */
     public Agent awaitReady() throws IOException {
-        Site.await(name() + " ready; its log is in " + base.resolve("log"), READY, () -> {
-            if (!alive()) {
-                throw new IOException(name() + " ended by itself; see " + base.resolve("log"));
-            }
-            return answersReady();
-        });
+        String[] obstacle = {""};
+        try {
+            Site.await(name() + " ready; its log is in " + base.resolve("log"), READY, () -> {
+                if (!alive()) {
+                    throw new IOException(name() + " ended by itself; see " + base.resolve("log"));
+                }
+                obstacle[0] = whyNotReady();
+                return obstacle[0].isEmpty();
+            });
+        } catch (IOException e) {
+            e.addSuppressed(new IOException("last check: " + obstacle[0]));
+            throw e;
+        }
         return this;
     }
 
-    private boolean answersReady() {
+    /** Returns no text if the agent is ready. */
+    private String whyNotReady() {
         try {
-            Rest.Answer answer = rest.send("GET", "/hosts", BodyPublishers.noBody());
-            return answer.status() == 200 && answer.body().path("ready").asBoolean() && allModulesAnswer();
-        } catch (IOException e) {
-            return false; // nobody listens yet
-        }
-    }
-
-    private boolean allModulesAnswer() throws IOException {
-        for (String path : modulePaths) {
-            if (rest.send("GET", path, BodyPublishers.noBody()).status() >= 500) {
-                return false;
+            Rest.Answer hosts = rest.send("GET", "/hosts", BodyPublishers.noBody());
+            if (hosts.status() != 200 || !hosts.body().path("ready").asBoolean()) {
+                return "/hosts returned " + hosts.status() + " " + hosts.body();
             }
+            for (String path : modulePaths) {
+                Rest.Answer answer = rest.send("GET", path, BodyPublishers.noBody());
+                if (answer.status() >= 500) {
+                    return path + " returned " + answer.body();
+                }
+            }
+            return "";
+        } catch (IOException e) {
+            return e.toString();
         }
-        return true;
     }
 
     /** Ends launcher and JVM at once, as a power cut would (SIGKILL). */
