@@ -142,8 +142,7 @@ class FeedFollowerTest {
         await().until(() -> replicated.state().revision() == NEWEST);
         assertThat(stored()).isEqualTo(LINK);
 
-        Files.delete(inTheWay);
-        Files.delete(inTheWay.getParent());
+        Files.delete(inTheWay); // the next write deletes the empty directory
 
         await().until(() -> stored() == NEWEST);
         assertThat(askedAt).hasSizeLessThan(3); // it asks again after a silence
