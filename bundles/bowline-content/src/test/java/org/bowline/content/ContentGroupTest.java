@@ -9,6 +9,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -23,6 +24,8 @@ import org.bowline.api.group.Commit;
 import org.bowline.api.peers.ProtocolHandler;
 import org.bowline.api.transport.Channel;
 import org.bowline.content.catalog.ContentSlice;
+import org.bowline.content.store.ContentReference;
+import org.bowline.content.store.DiskContentStore;
 import org.bowline.content.wire.ContentServer;
 import org.junit.jupiter.api.Test;
 
@@ -188,6 +191,26 @@ class ContentGroupTest extends ContentSiteFixture {
         await().until(() ->
                 b.sees(b, second).filter(HostContentStatus.SYNCED::equals).isPresent());
         assertThat(b.bytes(second.digest())).hasSize(2 * MIB);
+    }
+
+    @Test
+    void aFetchIsEitherCompletedOrAbandoned() throws Exception {
+        CatalogItem early = a.upload("early", Site.random(100, 1));
+        CatalogItem late = a.upload("late", Site.random(100, 2));
+        DiskContentStore store = DiskContentStore.at(base.resolve("alone"), 0);
+        try {
+            store.fetches().putAll(Map.of(early.digest(), early, late.digest(), late));
+
+            store.abandonFetch(early.digest());
+            var held = store.completeFetches(Map.of(
+                    early.digest(), ContentReference.unlisted(early), late.digest(), ContentReference.unlisted(late)));
+            store.abandonFetch(late.digest());
+
+            assertThat(held).containsExactly(late.digest()).isEqualTo(store.held());
+            assertThat(store.fetches().all()).isEmpty();
+        } finally {
+            store.close();
+        }
     }
 
     @Test

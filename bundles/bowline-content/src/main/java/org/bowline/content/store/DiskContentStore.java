@@ -16,6 +16,8 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.locks.ReadWriteLock;
+import java.util.concurrent.locks.ReentrantReadWriteLock;
 import java.util.function.Consumer;
 import org.bowline.api.Refusal;
 import org.bowline.api.RefusedException;
@@ -69,6 +71,7 @@ public final class DiskContentStore implements ContentStore {
     private final ChunkVerifier checks;
     private final ContentReferences<ContentReference> refs;
     private final ContentReferences<CatalogItem> fetches;
+    private final ReadWriteLock fetchEnd = new ReentrantReadWriteLock(); // shared to complete, exclusive to abandon
     private final GarbageCollector sweeper;
     private final ArrivingChunks arriving = new ArrivingChunks();
     private final UploadChunkIndex uploadIndex;
@@ -265,6 +268,36 @@ public final class DiskContentStore implements ContentStore {
      */
     public ContentReferences<CatalogItem> fetches() {
         return fetches;
+    }
+
+    /**
+     * Turns finished fetches into held content; blocks on disk I/O. A fetch is either completed or
+     * {@linkplain #abandonFetch abandoned}, never both, so content that is held once is not taken away again here.
+     *
+     * @return the content that is now held. An abandoned fetch is left out, because its chunks may have been deleted
+     */
+    public Set<Digest> completeFetches(Map<Digest, ContentReference> references) throws IOException {
+        fetchEnd.readLock().lock();
+        try {
+            Map<Digest, ContentReference> complete = new HashMap<>(references);
+            complete.keySet().removeIf(digest -> fetches.get(digest).isEmpty());
+            refs.putAll(complete);
+            fetches.removeAll(complete.keySet());
+            return complete.keySet();
+        } finally {
+            fetchEnd.readLock().unlock();
+        }
+    }
+
+    /** Lets the garbage collector delete the chunks of a fetch, unless the fetch has been completed. */
+    public void abandonFetch(Digest content) throws IOException {
+        fetchEnd.writeLock().lock();
+        try {
+            fetches.remove(content);
+        } finally {
+            fetchEnd.writeLock().unlock();
+        }
+        sweepSoon();
     }
 
     /** Begins a batch of chunks; the caller closes it. */

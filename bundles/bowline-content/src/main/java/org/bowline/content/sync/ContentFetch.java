@@ -198,16 +198,12 @@ final class ContentFetch {
     private void keep() throws IOException {
         Map<Digest, ContentReference> references = new HashMap<>();
         active().forEach(one -> references.put(one.item().digest(), reference(one.item())));
-        store.refs().putAll(references);
-        List<Digest> retired = new ArrayList<>(); // meanwhile, and perhaps some of it is deleted already
+        Set<Digest> held = store.completeFetches(references);
         for (ItemFetch one : active()) {
-            if (store.fetches().get(one.item().digest()).isEmpty()) {
-                retired.add(one.item().digest());
+            if (!held.contains(one.item().digest())) {
                 one.fail(new NoSourceException());
             }
         }
-        store.refs().removeAll(retired);
-        store.fetches().removeAll(references.keySet());
         logSynced(active());
     }
 

@@ -134,8 +134,7 @@ final class HeldContentReconciler {
         }
         for (Digest digest : store.fetches().all().keySet()) {
             if (!wanted.entries().containsKey(digest) && !aside.items().containsKey(digest)) {
-                store.fetches().remove(digest);
-                store.sweepSoon();
+                store.abandonFetch(digest);
             }
         }
     }
