@@ -11,7 +11,7 @@ import com.fasterxml.jackson.annotation.JsonPropertyOrder;
  * @param detail what exactly stands in the way, a sentence for people
  */
 @JsonPropertyOrder({"code", "title", "detail", "fix"})
-public record Reason(@JsonIgnore Refusal refusal, String detail) {
+public record Reason(@JsonIgnore RefusalType refusal, String detail) {
     /** The refusal's name on the wire, such as {@code has-followers}. */
     @JsonProperty
     public String code() {

@@ -2,13 +2,8 @@ package org.bowline.api;
 
 import java.util.Locale;
 
-/**
- * Every named reason for which Bowline refuses something, with what to do about it. The Local UI, REST, the shell and
- * the command line all use this one table.
- *
- * <p>A refusal is part of the wire: names are never reused or given another meaning.
- */
-public enum Refusal {
+/** The refusals of Bowline's core. A module declares its own with {@link RefusalType#of}. */
+public enum Refusal implements RefusalType {
     TOKEN_EMPTY(400, 6, "No token was given", "Copy the token from the leader's Linked Edge Hosts page and paste it."),
     TOKEN_TOO_LONG(400, 6, "This is too long to be a token", "Copy only the token, nothing around it."),
     TOKEN_NOT_BASE64(400, 6, "This is not a token: it is not base64", "Copy the whole token again."),
@@ -337,30 +332,27 @@ public enum Refusal {
         this.fix = fix;
     }
 
-    /** The HTTP status that fits. */
+    @Override
     public int status() {
         return status;
     }
 
-    /**
-     * The exit code of shell and command line: 1 internal, 2 usage, 3 auth, 4 not found, 5 precondition, 6 token, 7
-     * peer.
-     */
+    @Override
     public int exitCode() {
         return exitCode;
     }
 
-    /** One sentence for people, the same each time. */
+    @Override
     public String title() {
         return title;
     }
 
-    /** What to do about it. */
+    @Override
     public String fix() {
         return fix;
     }
 
-    /** The name on the wire, such as {@code token-expired}. */
+    @Override
     public String code() {
         return name().toLowerCase(Locale.ROOT).replace('_', '-');
     }

@@ -7,18 +7,18 @@ import java.util.Optional;
 public class RefusedException extends IOException {
     private static final long serialVersionUID = 1L;
 
-    private final Refusal refusal;
+    private final RefusalType refusal;
 
     /**
      * @param refusal the named cause
      * @param detail what exactly stood in the way, a sentence for people, without any secret
      */
-    public RefusedException(Refusal refusal, String detail) {
+    public RefusedException(RefusalType refusal, String detail) {
         super(detail);
         this.refusal = refusal;
     }
 
-    public RefusedException(Refusal refusal, String detail, Throwable cause) {
+    public RefusedException(RefusalType refusal, String detail, Throwable cause) {
         super(detail, cause);
         this.refusal = refusal;
     }
@@ -40,7 +40,7 @@ public class RefusedException extends IOException {
     }
 
     /** The named cause, with its fix. */
-    public Refusal refusal() {
+    public RefusalType refusal() {
         return refusal;
     }
 

@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.bowline.api.Refusal;
+import org.bowline.api.RefusalType;
 import org.bowline.api.cluster.ClusterView;
 import org.bowline.api.cluster.ClusterView.NodeState;
 import org.bowline.api.cluster.ClusterView.Running;
@@ -154,13 +155,13 @@ final class ClusterProgress {
 
     /** The cluster is gone; some of its hosts may still end their part, or do so when they return. */
     private void leave(ClusterView view) {
-        Map<HostId, Refusal> unfit = new HashMap<>();
+        Map<HostId, RefusalType> unfit = new HashMap<>();
         for (ClusterView.Candidate host : view.hosts()) {
             host.unfit().ifPresent(why -> unfit.put(host.host(), why.refusal()));
         }
         for (Step step : List.copyOf(steps.values())) {
             HostId host = step.host().orElseThrow();
-            Refusal why = unfit.getOrDefault(host, Refusal.NO_CLUSTER);
+            RefusalType why = unfit.getOrDefault(host, Refusal.NO_CLUSTER);
             if (why == Refusal.IN_USE) {
                 step(host, Status.IN_PROGRESS, "");
             } else if (why == Refusal.PEER_UNREACHABLE && !step.message().equals(LEFT)) {

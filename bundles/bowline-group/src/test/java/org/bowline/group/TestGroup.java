@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Objects;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.bowline.api.Refusal;
+import org.bowline.api.RefusalType;
 import org.bowline.api.RefusedException;
 import org.bowline.api.group.FeedState;
 import org.bowline.api.group.Takeover;
@@ -101,7 +102,7 @@ final class TestGroup implements Closeable {
         });
     }
 
-    static Refusal refusal(ThrowingCallable call) {
+    static RefusalType refusal(ThrowingCallable call) {
         RefusedException refused = catchThrowableOfType(RefusedException.class, call);
         return Objects.requireNonNull(refused, "was not refused").refusal();
     }

@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
 import org.bowline.api.Refusal;
+import org.bowline.api.RefusalType;
 import org.bowline.api.RefusedException;
 import org.bowline.api.operation.Operation.Status;
 import org.bowline.api.pairing.LinkPreview;
@@ -82,7 +83,7 @@ class LeaderRediscoveryTest {
         assertThat(sought.reason().orElseThrow().refusal()).isEqualTo(Refusal.LEADER_UNREACHABLE);
     }
 
-    private Refusal refusal(String token) {
+    private RefusalType refusal(String token) {
         return catchThrowableOfType(RefusedException.class, () -> b.pairing().link(token, TestAgent.OPERATOR))
                 .refusal();
     }

@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.bowline.api.Reason;
 import org.bowline.api.Refusal;
+import org.bowline.api.RefusalType;
 import org.bowline.api.operation.Operation.Status;
 import org.bowline.api.pairing.ActionPlan;
 import org.bowline.api.pairing.HostRow;
@@ -313,7 +314,7 @@ class TakeoverAnnouncerTest extends TwoHosts {
                 .isEmpty();
     }
 
-    private static Optional<Refusal> cannotTakeOver(TestAgent agent) {
+    private static Optional<RefusalType> cannotTakeOver(TestAgent agent) {
         return agent.pairing().leader().cannotTakeOver().map(Reason::refusal);
     }
 }

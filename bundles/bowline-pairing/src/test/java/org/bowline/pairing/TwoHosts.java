@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
-import org.bowline.api.Refusal;
+import org.bowline.api.RefusalType;
 import org.bowline.api.RefusedException;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -33,7 +33,7 @@ abstract class TwoHosts {
     }
 
     /** What that is refused for. */
-    static Refusal refusal(ThrowingCallable action) {
+    static RefusalType refusal(ThrowingCallable action) {
         return catchThrowableOfType(RefusedException.class, action).refusal();
     }
 }

@@ -11,6 +11,7 @@ import java.util.Objects;
 import java.util.Optional;
 import org.bowline.api.Reason;
 import org.bowline.api.Refusal;
+import org.bowline.api.RefusalType;
 import org.bowline.api.UntrustedText;
 import org.bowline.api.cluster.Assignment;
 import org.bowline.api.cluster.LogPage;
@@ -71,9 +72,7 @@ final class NodeProtocol {
         }
 
         static Answer of(Preflight found) {
-            List<Problem> problems = found.missing().stream()
-                    .map(why -> new Problem(why.refusal(), why.detail()))
-                    .toList();
+            List<Problem> problems = found.missing().stream().map(Problem::of).toList();
             return new Answer(problems, found.runs(), found.warnings(), LogPage.EMPTY, Map.of());
         }
 
@@ -81,21 +80,31 @@ final class NodeProtocol {
             return new Answer(List.of(), "", List.of(), log, credentials);
         }
 
-        static Answer refused(Refusal refusal, String detail) {
+        static Answer refused(RefusalType refusal, String detail) {
             return of(new Preflight("", List.of(new Reason(refusal, detail)), List.of()));
         }
 
         List<Reason> reasons() {
-            return problems.stream()
-                    .map(one -> new Reason(one.refusal(), one.detail()))
-                    .toList();
+            return problems.stream().map(Problem::reason).toList();
         }
     }
 
-    record Problem(Refusal refusal, String detail) {
+    /** A reason with its whole type, because a driver may declare refusals of its own. */
+    record Problem(String code, int status, String title, String fix, String detail) {
         Problem {
-            Objects.requireNonNull(refusal);
+            title = UntrustedText.wellFormed(title);
+            fix = UntrustedText.wellFormed(fix);
             detail = UntrustedText.wellFormed(detail);
+            RefusalType.of(code, status, title, fix); // validates them
+        }
+
+        static Problem of(Reason why) {
+            return new Problem(why.code(), why.refusal().status(), why.title(), why.fix(), why.detail());
+        }
+
+        Reason reason() {
+            Refusal core = Refusal.ofCode(code);
+            return new Reason(core.code().equals(code) ? core : RefusalType.of(code, status, title, fix), detail);
         }
     }
 

@@ -12,6 +12,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.bowline.api.Reason;
 import org.bowline.api.Refusal;
+import org.bowline.api.RefusalType;
 import org.bowline.api.content.ImageRegistry;
 import org.bowline.api.content.Images;
 import org.bowline.base.process.LocalPorts;
@@ -92,7 +93,7 @@ record PodPreflight(Podman podman, Images images, Optional<ImageRegistry.View> r
         return taken;
     }
 
-    private static Reason at(int line, Refusal refusal, String detail) {
+    private static Reason at(int line, RefusalType refusal, String detail) {
         return new Reason(refusal, "Line " + line + ": " + detail);
     }
 

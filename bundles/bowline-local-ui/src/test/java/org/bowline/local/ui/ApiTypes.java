@@ -85,7 +85,7 @@ final class ApiTypes {
         settings.customTypeMappings = Map.of(
                 "com.fasterxml.jackson.databind.JsonNode", "unknown",
                 "java.time.Duration", "never", // fields of these two have @JsonIgnore, which the generator overlooks
-                "org.bowline.api.Refusal", "never",
+                "org.bowline.api.RefusalType", "never",
                 "java.time.Instant", "string",
                 "org.bowline.api.content.Digest", "string",
                 "org.bowline.api.identity.HostId", "string");

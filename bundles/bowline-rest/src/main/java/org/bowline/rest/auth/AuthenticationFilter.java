@@ -95,7 +95,7 @@ public final class AuthenticationFilter implements Filter {
 
     private void audit(HttpServletRequest request, RefusedException refused) {
         String source = request.getRemoteAddr();
-        switch (refused.refusal()) {
+        switch (Refusal.ofCode(refused.refusal().code())) {
             case SIGN_IN_REQUIRED -> {
                 if (hasCredential(request)) { // else nobody tried anything
                     records.refusedAnonymous("session.refused", "", refused, source);

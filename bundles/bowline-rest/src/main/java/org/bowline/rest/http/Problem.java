@@ -4,7 +4,7 @@ import com.fasterxml.jackson.annotation.JsonPropertyOrder;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
 import java.time.Duration;
-import org.bowline.api.Refusal;
+import org.bowline.api.RefusalType;
 import org.bowline.api.RefusedException;
 
 /**
@@ -25,7 +25,7 @@ public record Problem(String type, String title, int status, String detail, Stri
     public static final String MEDIA_TYPE = "application/problem+json";
 
     /** The problem that tells this refusal. */
-    public static Problem of(Refusal refusal, String detail) {
+    public static Problem of(RefusalType refusal, String detail) {
         return new Problem(PREFIX + refusal.code(), refusal.title(), refusal.status(), detail, refusal.fix());
     }
 
