@@ -96,6 +96,11 @@
       </dependency>
       <dependency>
         <groupId>org.bowline</groupId>
+        <artifactId>bowline-spi</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.bowline</groupId>
         <artifactId>bowline-testkit</artifactId>
         <version>${project.version}</version>
       </dependency>
@@ -412,7 +417,7 @@
 Bundle-SymbolicName: org.${replace;${project.artifactId};-;.}
 Bundle-Version: ${module.version}
 Bundle-License: Apache-2.0
--exportcontents: org.bowline.api.*
+-exportcontents: org.bowline.api.*,org.bowline.spi.*
 -conditionalpackage: org.bowline.base.*
 Import-Package: org.jspecify.annotations;resolution:=optional,*
 # Declarative Services decide which components can work, not the resolver.

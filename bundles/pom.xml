@@ -18,6 +18,7 @@
   <modules>
     <module>bowline-base</module>
     <module>bowline-api</module>
+    <module>bowline-spi</module>
     <module>bowline-group</module>
     <module>bowline-local-ui</module>
     <module>bowline-cluster</module>
@@ -38,6 +39,8 @@
     <module>bowline-settings</module>
     <module>bowline-monitoring</module>
     <module>bowline-backup</module>
+    <module>bowline-power</module>
+    <module>bowline-join-tokens</module>
   </modules>
 
   <dependencies>

@@ -62,6 +62,7 @@
             <feature>log</feature>
             <feature>eventadmin</feature>
             <feature>bowline-installer</feature>
+            <feature>bowline-spi</feature>
             <feature>bowline-identity</feature>
             <feature>bowline-transport-tls</feature>
             <feature>bowline-transport-ssh</feature>
@@ -77,6 +78,8 @@
             <feature>bowline-update</feature>
             <feature>bowline-monitoring</feature>
             <feature>bowline-backup</feature>
+            <feature>bowline-power</feature>
+            <feature>bowline-join-tokens</feature>
             <feature>bowline-rest</feature>
             <feature>bowline-local-ui</feature>
             <feature>bowline-shell</feature>

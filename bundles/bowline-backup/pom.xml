@@ -15,7 +15,7 @@
   <dependencies>
     <dependency>
       <groupId>org.bowline</groupId>
-      <artifactId>bowline-api</artifactId>
+      <artifactId>bowline-spi</artifactId>
     </dependency>
     <dependency>
       <groupId>com.fasterxml.jackson.core</groupId>

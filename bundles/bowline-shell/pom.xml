@@ -15,7 +15,7 @@
   <dependencies>
     <dependency>
       <groupId>org.bowline</groupId>
-      <artifactId>bowline-api</artifactId>
+      <artifactId>bowline-spi</artifactId>
     </dependency>
     <!-- Brings JLine and Karaf's principals along, which the product's shell feature provides too. -->
     <dependency>

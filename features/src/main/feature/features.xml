@@ -7,6 +7,7 @@
     <feature>scr</feature>
     <feature>shell</feature>
     <feature version="${project.version}">bowline-api</feature>
+    <feature version="${project.version}">bowline-spi</feature>
     <feature version="${project.version}">bowline-identity</feature>
     <feature version="${project.version}">bowline-transport-tls</feature>
     <feature version="${project.version}">bowline-transport-ssh</feature>
@@ -21,6 +22,8 @@
     <feature version="${project.version}">bowline-driver-container</feature>
     <feature version="${project.version}">bowline-monitoring</feature>
     <feature version="${project.version}">bowline-backup</feature>
+    <feature version="${project.version}">bowline-power</feature>
+    <feature version="${project.version}">bowline-join-tokens</feature>
     <feature version="${project.version}">bowline-rest</feature>
     <feature version="${project.version}">bowline-local-ui</feature>
     <feature version="${project.version}">bowline-shell</feature>
@@ -63,6 +66,11 @@
   <feature name="bowline-api" version="${project.version}" description="Interfaces, records and exceptions that modules share">
     <feature version="${version.jackson}" dependency="true">bowline-json</feature>
     <bundle>mvn:org.bowline/bowline-api/${project.version}</bundle>
+  </feature>
+
+  <feature name="bowline-spi" version="${project.version}" description="What modules implement to add routes, events, metrics and commands">
+    <feature version="${project.version}" dependency="true">bowline-api</feature>
+    <bundle>mvn:org.bowline/bowline-spi/${project.version}</bundle>
   </feature>
 
   <feature name="bowline-identity" version="${project.version}" description="The host's key, trusted hosts and configuration file">
@@ -140,19 +148,29 @@
   </feature>
 
   <feature name="bowline-monitoring" version="${project.version}" description="Health checks, alerts, logs of all hosts and the support bundle">
-    <feature version="${project.version}" dependency="true">bowline-api</feature>
+    <feature version="${project.version}" dependency="true">bowline-spi</feature>
     <bundle dependency="true">mvn:org.yaml/snakeyaml/${version.snakeyaml}</bundle>
     <bundle dependency="true">mvn:org.apache.felix/org.apache.felix.healthcheck.api/${version.felix.healthcheck}</bundle>
     <bundle>mvn:org.bowline/bowline-monitoring/${project.version}</bundle>
   </feature>
 
   <feature name="bowline-backup" version="${project.version}" description="The backup of a host, and its restore">
-    <feature version="${project.version}" dependency="true">bowline-api</feature>
+    <feature version="${project.version}" dependency="true">bowline-spi</feature>
     <bundle>mvn:org.bowline/bowline-backup/${project.version}</bundle>
   </feature>
 
+  <feature name="bowline-power" version="${project.version}" description="Reboots and shuts down this machine">
+    <feature version="${project.version}" dependency="true">bowline-spi</feature>
+    <bundle>mvn:org.bowline/bowline-power/${project.version}</bundle>
+  </feature>
+
+  <feature name="bowline-join-tokens" version="${project.version}" description="Links new hosts by a token in their configuration file">
+    <feature version="${project.version}" dependency="true">bowline-spi</feature>
+    <bundle>mvn:org.bowline/bowline-join-tokens/${project.version}</bundle>
+  </feature>
+
   <feature name="bowline-rest" version="${project.version}" description="REST, events, sign-in">
-    <feature version="${project.version}" dependency="true">bowline-api</feature>
+    <feature version="${project.version}" dependency="true">bowline-spi</feature>
     <feature version="${version.felix.http.jetty12}" dependency="true">bowline-http</feature>
     <bundle dependency="true">mvn:com.google.zxing/core/${version.zxing}</bundle>
     <bundle>mvn:org.bowline/bowline-rest/${project.version}</bundle>
@@ -164,12 +182,12 @@
   </feature>
 
   <feature name="bowline-shell" version="${project.version}" description="Karaf commands, and the socket of the shell">
-    <feature version="${project.version}" dependency="true">bowline-api</feature>
+    <feature version="${project.version}" dependency="true">bowline-spi</feature>
     <bundle>mvn:org.bowline/bowline-shell/${project.version}</bundle>
   </feature>
 
   <feature name="bowline-registry" version="${project.version}" description="The OCI registry of this host">
-    <feature version="${project.version}" dependency="true">bowline-api</feature>
+    <feature version="${project.version}" dependency="true">bowline-spi</feature>
     <feature version="${version.felix.http.jetty12}" dependency="true">bowline-http</feature>
     <bundle>mvn:org.bowline/bowline-registry/${project.version}</bundle>
   </feature>

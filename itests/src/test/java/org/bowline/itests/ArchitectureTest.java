@@ -33,7 +33,7 @@ class ArchitectureTest {
 
     /** A module calls modules of lower layers only. */
     private static final Map<String, Integer> LAYERS = Map.ofEntries(
-            Map.entry("work", 0),
+            Map.entry("spi", 7),
             Map.entry("operation", 0),
             Map.entry("identity", 1),
             Map.entry("transport", 2),
@@ -48,6 +48,8 @@ class ArchitectureTest {
             Map.entry("driver", 7),
             Map.entry("monitoring", 7),
             Map.entry("backup", 7),
+            Map.entry("power", 7),
+            Map.entry("join-tokens", 7),
             Map.entry("rest", 8),
             Map.entry("registry", 7),
             Map.entry("local-ui", 8),
@@ -113,15 +115,15 @@ class ArchitectureTest {
     }
 
     @Test
-    void onlyTheApiIsExported() {
+    void onlyApiPackagesAreExported() {
         for (Path bundle : bundles()) {
             String exports = manifest(bundle, "Export-Package");
             for (String exported : packages(exports)) {
-                assertThat(exported).as(bundle.getFileName() + " exports").startsWith(API);
+                assertThat(exported)
+                        .as(bundle.getFileName() + " exports")
+                        .matches("org\\.bowline\\.(%s\\.api|api|spi)(\\..*)?"
+                                .formatted(module(bundle).replace("-", "\\.?")));
             }
-            assertThat(exports.isEmpty())
-                    .as(bundle.getFileName() + " exports nothing")
-                    .isEqualTo(!module(bundle).equals("api"));
         }
     }
 

@@ -57,6 +57,8 @@ public class ModuleReplacementSlowIT {
             "bowline-update",
             "bowline-monitoring",
             "bowline-backup",
+            "bowline-power",
+            "bowline-join-tokens",
             "bowline-rest",
             "bowline-local-ui",
             "bowline-registry",

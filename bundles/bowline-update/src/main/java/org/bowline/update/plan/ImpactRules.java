@@ -11,7 +11,7 @@ import org.bowline.base.release.ReleaseManifest;
  * bundles; no release can change that.
  */
 final class ImpactRules {
-    private static final Set<String> WARM = Set.of("bowline-identity", "bowline-peers", "bowline-audit");
+    private static final Set<String> WARM = Set.of("bowline-identity", "bowline-peers", "bowline-audit", "bowline-spi");
     private static final Set<String> COLD =
             Set.of("bowline-api", "bowline-group", "bowline-installer", "bowline-json", "bowline-http");
     private static final String TRANSPORT = "bowline-transport-";

@@ -1,0 +1,5 @@
+/** Links new hosts by a token in their configuration file. */
+@NullMarked
+package org.bowline.jointokens;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,7 @@
+/** How a module adds metrics: it registers a {@link org.bowline.spi.metrics.MetricSource} service. */
+@NullMarked
+@Version("1.0.0")
+package org.bowline.spi.metrics;
+
+import org.jspecify.annotations.NullMarked;
+import org.osgi.annotation.versioning.Version;

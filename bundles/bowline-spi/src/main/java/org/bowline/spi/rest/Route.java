@@ -1,0 +1,128 @@
+package org.bowline.spi.rest;
+
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * One method on one path, with the role that it requires and its description for OpenAPI. Immutable; begin with
+ * {@link #of}. A request that changes something is refused if it has a query parameter or a body that its route does
+ * not declare, so that a misspelt {@code dryRun} never causes the real change.
+ *
+ * @param method such as {@code GET}, which also serves {@code HEAD}
+ * @param path below {@code /api/v1}, with parameters in braces: {@code /hosts/{id}}
+ * @param role the least role that a client needs
+ * @param summary what the route does, for OpenAPI
+ * @param responses the responses other than refusals; if there are none, the route responds with 204
+ */
+public record Route(
+        String method,
+        String path,
+        Role role,
+        String summary,
+        Handler handler,
+        List<Parameter> parameters,
+        Optional<Body> body,
+        List<Response> responses) {
+    private static final String JSON = "application/json";
+
+    public Route {
+        if (!path.matches("(/([\\w.-]+|\\{\\w+}))+") || !method.matches("GET|POST|PUT|PATCH|DELETE|OPTIONS")) {
+            throw new IllegalArgumentException("invalid route: " + method + " " + path);
+        }
+        parameters = List.copyOf(parameters);
+        responses = List.copyOf(responses);
+    }
+
+    /** Handles requests, concurrently, on threads of the HTTP server. It may block. */
+    @FunctionalInterface
+    public interface Handler {
+        /** @throws IOException a {@link org.bowline.api.RefusedException} is sent as a problem, all others as 500 */
+        void handle(Exchange exchange) throws IOException;
+    }
+
+    /** @param in {@code query} or {@code header} */
+    public record Parameter(String in, String name, String description) {}
+
+    /**
+     * @param type the record whose JSON is sent; {@code void.class} for other media types
+     * @param list whether it is sent as an {@link ItemList} of that type
+     */
+    public record Body(String mediaType, Class<?> type, boolean list) {}
+
+    /** @param body empty if the response has none */
+    public record Response(int status, Optional<Body> body) {}
+
+    /** A route without parameters and without a request body. */
+    public static Route of(String method, String path, Role role, String summary, Handler handler) {
+        return new Route(method, path, role, summary, handler, List.of(), Optional.empty(), List.of());
+    }
+
+    /** Adds a query parameter. */
+    public Route withQuery(String name, String description) {
+        return with(new Parameter("query", name, description));
+    }
+
+    /** Adds a request header to the description. */
+    public Route withHeader(String name, String description) {
+        return with(new Parameter("header", name, description));
+    }
+
+    /** Adds {@code ?dryRun=true}, to which the handler must respond with a plan of this type, and change nothing. */
+    public Route withDryRun(Class<?> plan) {
+        return withQuery("dryRun", "With true, returns the plan and changes nothing.")
+                .returns(plan);
+    }
+
+    /** Adds a JSON request body, which the handler reads with {@link Exchange#body}. */
+    public Route withBody(Class<?> type) {
+        return with(new Body(JSON, type, false));
+    }
+
+    /** Adds a request body of another media type, which the handler reads with {@link Exchange#input}. */
+    public Route withBody(String mediaType) {
+        return with(new Body(mediaType, void.class, false));
+    }
+
+    /** Adds a JSON response with status 200. */
+    public Route returns(Class<?> type) {
+        return returns(200, type);
+    }
+
+    /** Adds a JSON response. */
+    public Route returns(int status, Class<?> type) {
+        return with(new Response(status, Optional.of(new Body(JSON, type, false))));
+    }
+
+    /** Adds a response of another media type. */
+    public Route returns(int status, String mediaType) {
+        return with(new Response(status, Optional.of(new Body(mediaType, void.class, false))));
+    }
+
+    /** Adds a response without a body. */
+    public Route returns(int status) {
+        return with(new Response(status, Optional.empty()));
+    }
+
+    /** Adds a response with status 200 that is an {@link ItemList} of this type. */
+    public Route returnsList(Class<?> item) {
+        return with(new Response(200, Optional.of(new Body(JSON, item, true))));
+    }
+
+    private Route with(Parameter added) {
+        return new Route(method, path, role, summary, handler, append(parameters, added), body, responses);
+    }
+
+    private Route with(Body added) {
+        return new Route(method, path, role, summary, handler, parameters, Optional.of(added), responses);
+    }
+
+    private Route with(Response added) {
+        return new Route(method, path, role, summary, handler, parameters, body, append(responses, added));
+    }
+
+    private static <T> List<T> append(List<T> list, T added) {
+        return Stream.concat(list.stream(), Stream.of(added)).toList();
+    }
+}
