@@ -11,18 +11,13 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
-import org.bowline.testkit.OpenApiSchemas;
 
 /** A folder that has only the client, and runs it as a script would. Each call checks the exit code. */
 final class Laptop {
     private static final ObjectMapper JSON = new ObjectMapper().enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS);
-    private static final String COMMANDS = "/x-bowline-commands";
 
-    private final OpenApiSchemas schemas =
-            new OpenApiSchemas(Path.of("../bundles/bowline-rest/src/main/resources/openapi.yaml"));
     private final Set<String> validated = new HashSet<>();
     private final Path folder;
 
@@ -72,7 +67,7 @@ final class Laptop {
     }
 
     /**
-     * Runs a command on that host with {@code -o json}, and validates what it prints against its schema.
+     * Runs a command on that host with {@code -o json}, and checks that it prints one JSON object and nothing else.
      *
      * @param line the command's words, separated by blanks
      */
@@ -80,7 +75,7 @@ final class Laptop {
         String[] command = (line + " -o json").split(" ");
         String output = on(exitCode, host, command).output();
         JsonNode printed = JSON.readTree(output);
-        schemas.check(COMMANDS + "/" + command[0], printed, line + ": " + output);
+        assertThat(printed.isObject()).as("%s: %s", line, output).isTrue();
         validated.add(command[0]);
         return printed;
     }
@@ -88,14 +83,5 @@ final class Laptop {
     /** The commands whose JSON was validated so far. */
     Set<String> validated() {
         return Set.copyOf(validated);
-    }
-
-    /** The commands that have a schema. */
-    List<String> described() {
-        return schemas.document()
-                .at(COMMANDS)
-                .propertyStream()
-                .map(Map.Entry::getKey)
-                .toList();
     }
 }

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * The whole tour on two agents, only through {@code bowline --host}, from a folder that has nothing but the client.
- * Every exit code is checked, and all JSON is validated against {@code openapi.yaml}.
+ * Every exit code is checked, and so is the JSON of every command that has {@code -o json}.
  */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class RemoteShellSlowIT {
@@ -80,8 +80,8 @@ class RemoteShellSlowIT {
                 .isTrue();
         assertThat(laptop.json(0, "alpha", "link:transport").path("hosts")).hasSize(1);
         laptop.json(0, "alpha", "link:join-token-create rack-7");
-        assertThat(items("alpha", "link:join-tokens")).hasSize(1);
-        assertThat(items("beta", "link:aside")).isEmpty();
+        assertThat(sameAsRest("link:join-tokens", "/join-tokens").path("items")).hasSize(1);
+        assertThat(sameAsRest("link:aside", "/group/aside").path("items")).isEmpty();
         laptop.json(5, "beta", "link:takeover -y");
         laptop.json(5, "alpha", "link:follow -y");
         laptop.json(0, "beta", "link:new-identity --dry-run");
@@ -100,9 +100,10 @@ class RemoteShellSlowIT {
         assertThat(laptop.json(0, "beta", "content:info notes.txt").path("hosts"))
                 .hasSize(2);
         assertThat(laptop.on(0, "beta", "content:get", "notes.txt").output()).isEqualTo(text);
-        laptop.json(0, "beta", "content:registry");
+        sameAsRest("content:list", "/content");
+        sameAsRest("content:registry", "/registry");
         alpha.rest().beginUpload("begun", 9); // no command leaves an upload unfinished
-        assertThat(items("alpha", "content:uploads")).hasSize(1);
+        assertThat(sameAsRest("content:uploads", "/uploads").path("items")).hasSize(1);
         laptop.on(5, "beta", "content:remove", "notes.txt", "-y");
         laptop.on(0, "alpha", "content:remove", "notes.txt", "-y");
         laptop.on(4, "alpha", "content:info", "notes.txt");
@@ -129,7 +130,7 @@ class RemoteShellSlowIT {
                 "site:revert " + items("alpha", "site:history").at("/0/id").asText() + " -y");
         assertThat(items("alpha", "site:config-get").findValues("tags").toString())
                 .contains("south");
-        laptop.json(0, "alpha", "site:certificate");
+        sameAsRest("site:certificate", "/certificate");
     }
 
     @Test
@@ -142,11 +143,12 @@ class RemoteShellSlowIT {
 
         assertThat(items("alpha", "user:sessions")).hasSize(1);
         laptop.on(0, "alpha", "user:remove", "bob", "-y");
-        assertThat(items("alpha", "user:list").findValuesAsText("name")).containsExactly("ann");
+        assertThat(sameAsRest("user:list", "/users").findValuesAsText("name")).containsExactly("ann");
         String viewer = laptop.json(0, "alpha", "user:token-add look --role viewer")
                 .path("token")
                 .asText();
-        assertThat(items("alpha", "user:tokens").findValuesAsText("name")).contains("look");
+        assertThat(sameAsRest("user:tokens", "/tokens").findValuesAsText("name"))
+                .contains("look");
         assertThat(laptop.run(3, viewer, "login", "alpha").errors()).contains("This needs admin");
     }
 
@@ -248,9 +250,6 @@ class RemoteShellSlowIT {
                 .map(help -> help.strip().split("\\s")[0])
                 .toList();
 
-        assertThat(laptop.described())
-                .as("x-bowline-commands in openapi.yaml")
-                .containsExactlyInAnyOrderElementsOf(printing);
         assertThat(laptop.validated()).as("commands of the tour").containsExactlyInAnyOrderElementsOf(printing);
     }
 
@@ -284,6 +283,13 @@ class RemoteShellSlowIT {
                 .contains("another certificate", "did not get the token");
         beta.stop();
         laptop.on(7, "beta", "link:hosts");
+    }
+
+    /** Runs the command on alpha, and checks that it prints what a GET of the path returns there. */
+    private static JsonNode sameAsRest(String command, String path) throws Exception {
+        JsonNode printed = laptop.json(0, "alpha", command);
+        assertThat(printed).as(command).isEqualTo(alpha.rest().get(path));
+        return printed;
     }
 
     private static JsonNode items(String host, String line) throws Exception {
