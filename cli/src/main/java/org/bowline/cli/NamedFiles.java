@@ -10,7 +10,7 @@ import java.util.Map;
  * client for the bytes. It gets no other file, because the client often runs as root.
  */
 final class NamedFiles {
-    private static final List<String> UPLOADING = List.of("content:add", "host:restore", "site:diff", "site:restore");
+    private static final List<String> UPLOADING = List.of("content:add", "host:restore");
 
     private NamedFiles() {}
 

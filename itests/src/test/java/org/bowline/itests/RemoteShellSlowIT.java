@@ -111,25 +111,19 @@ class RemoteShellSlowIT {
 
     @Test
     @Order(4)
-    void settingsAreChangedRevertedAndRestored() throws Exception {
+    void settingsAreChangedAndReverted() throws Exception {
         laptop.json(0, "alpha", "site:config-set bowline.tags tags=north -y");
-        Files.writeString(
-                files.resolve("site.json"), laptop.on(0, "alpha", "site:backup").output());
         laptop.json(0, "alpha", "site:config-set bowline.tags tags=south -y");
-        assertThat(items("alpha", "site:diff site.json")).hasSize(1);
+        assertThat(items("alpha", "site:config-get").findValues("tags").toString())
+                .contains("south");
+        String change = items("alpha", "site:history").at("/0/id").asText();
 
-        laptop.json(0, "alpha", "site:restore site.json -y --wait 300");
+        laptop.json(0, "alpha", "site:revert " + change + " -y --wait 300");
 
         assertThat(laptop.json(0, "alpha", "site:config-get bowline.tags")
                         .at("/values/tags/0")
                         .asText())
                 .isEqualTo("north");
-        laptop.json(
-                0,
-                "alpha",
-                "site:revert " + items("alpha", "site:history").at("/0/id").asText() + " -y");
-        assertThat(items("alpha", "site:config-get").findValues("tags").toString())
-                .contains("south");
         sameAsRest("site:certificate", "/certificate");
     }
 

@@ -245,7 +245,7 @@ class UsersSlowIT {
         for (String text : List.of(
                 audit,
                 run(alpha, "", "user:list", "-o", "json"),
-                run(alpha, "", "site:backup"),
+                run(alpha, "", "site:config-get", "-o", "json"),
                 Site.state(beta).toString(),
                 Files.readString(alpha.base().resolve("log/bowline.log")))) {
             assertThat(text).doesNotContain(FIRST, SECOND, "argon2");

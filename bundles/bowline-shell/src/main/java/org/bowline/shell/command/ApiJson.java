@@ -1,9 +1,6 @@
 package org.bowline.shell.command;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.core.StreamReadConstraints;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.SerializationFeature;
@@ -13,7 +10,6 @@ import com.fasterxml.jackson.datatype.jdk8.Jdk8Module;
 import com.fasterxml.jackson.datatype.jsr310.JavaTimeModule;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.util.Optional;
 
 /** Records of the api in the one JSON form that REST answers with too. */
 public final class ApiJson {
@@ -22,15 +18,6 @@ public final class ApiJson {
             .addModule(new JavaTimeModule())
             .disable(SerializationFeature.WRITE_DATES_AS_TIMESTAMPS)
             .disable(SerializationFeature.WRITE_DURATIONS_AS_TIMESTAMPS)
-            .build();
-
-    private static final JsonFactory UNTRUSTED = JsonFactory.builder()
-            .disable(JsonFactory.Feature.CANONICALIZE_FIELD_NAMES)
-            .streamReadConstraints(StreamReadConstraints.builder()
-                    .maxNestingDepth(16)
-                    .maxNameLength(256)
-                    .maxTokenCount(50_000) // a field of a setting has at most 100 values
-                    .build())
             .build();
 
     private ApiJson() {}
@@ -46,15 +33,6 @@ public final class ApiJson {
             return MAPPER.readTree(written);
         } catch (IOException e) {
             return TextNode.valueOf(new String(written, StandardCharsets.UTF_8));
-        }
-    }
-
-    /** A record from JSON that a user supplies; empty if the text is not that of such a record, or is too complex. */
-    public static <T> Optional<T> read(String json, Class<T> type) {
-        try (JsonParser parser = UNTRUSTED.createParser(json)) {
-            return Optional.ofNullable(MAPPER.readValue(parser, type));
-        } catch (IOException e) {
-            return Optional.empty();
         }
     }
 

@@ -129,9 +129,8 @@ public abstract class BowlineCommand implements Action {
     /** The file of this machine that a word names; refused if the command comes from another machine. */
     protected final Path file(String word) throws UsageException {
         if (session().get(ClientFiles.VARIABLE) instanceof ClientFiles client && client.remote()) {
-            throw new UsageException(
-                    "With --host the agent cannot use " + word + ". Only content:add, host:restore, site:diff and"
-                            + " site:restore send a file, if it is a readable one and no folder. Else use standard input or output.");
+            throw new UsageException("With --host the agent cannot use " + word + ". Only content:add and host:restore"
+                    + " send a file, if it is a readable one and no folder. Else use standard input or output.");
         }
         return session().currentDir().resolve(word).normalize();
     }
