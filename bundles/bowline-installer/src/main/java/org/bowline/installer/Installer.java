@@ -95,7 +95,7 @@ public final class Installer implements Runnable {
         if (jvm.haltsAt("in-call")) {
             service.registerListener(killer);
         }
-        problems.offer();
+        problems.offer(() -> machine.phase().replacesModules());
         context.addServiceListener(services);
         thread.start();
     }
@@ -131,7 +131,7 @@ public final class Installer implements Runnable {
             for (long round = 0; !Thread.interrupted(); round++) {
                 Duration pause = step();
                 if (!activity.isIdle() || !machine.rests() || round % IDLE_ROUNDS == 0) {
-                    problems.set(machine.updates(), machine.updates() ? "" : retryFailed());
+                    problems.set(machine.phase().open() ? "" : retryFailed());
                 }
                 if (machine.rests()) {
                     problems.started();

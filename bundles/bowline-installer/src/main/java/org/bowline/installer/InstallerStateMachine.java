@@ -36,12 +36,12 @@ final class InstallerStateMachine {
     private final InstallerClock time;
     private final String product;
 
-    private @Nullable InstallerState state; // none until the agent has started
+    private volatile @Nullable InstallerState state; // none until the agent has started
     private @Nullable InstallRequest order; // none where it was not read since the start
     private Duration installed = Duration.ZERO;
     private StableCondition failing = new StableCondition();
     private String trouble = ""; // why a step of this order could not be written down
-    private boolean shuttingDown;
+    private volatile boolean shuttingDown;
 
     /** @param product version of the product: of another one nothing is kept */
     InstallerStateMachine(
@@ -69,12 +69,12 @@ final class InstallerStateMachine {
 
     /** Whether no order is open that the next start would continue. */
     boolean rests() {
-        return state != null && !updates();
+        return state != null && !phase().open();
     }
 
-    /** Whether an order is being carried out, or watched. */
-    boolean updates() {
-        return shuttingDown || state != null && state.phase().open();
+    /** The phase of the last order; a restart for an order counts as installing. Any thread may call this. */
+    InstallPhase phase() {
+        return shuttingDown ? InstallPhase.INSTALLING : state == null ? InstallPhase.IDLE : state.phase();
     }
 
     /** Does what there is to do now; a whole installation is one step. */

@@ -8,6 +8,7 @@ import java.util.Collection;
 import java.util.Hashtable;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.osgi.framework.BundleContext;
 import org.osgi.framework.InvalidSyntaxException;
@@ -31,7 +32,7 @@ final class StartupProblems {
     private final Path file;
     private String written = "";
     private boolean started;
-    private volatile Map<String, String> now = Map.of();
+    private volatile String trouble = "";
 
     /**
      * @param context of this bundle
@@ -43,23 +44,27 @@ final class StartupProblems {
         this.file = base.resolve("run/trouble");
     }
 
-    /** Offers the service; the framework takes it back when this bundle stops. */
-    void offer() {
-        Supplier<Map<String, String>> service = () -> now;
+    /**
+     * Offers the service; the framework unregisters it when this bundle stops.
+     *
+     * @param updating whether modules are being replaced; asked at each call, because the installer's thread is busy
+     *     then
+     */
+    void offer(BooleanSupplier updating) {
+        Supplier<Map<String, String>> service =
+                () -> Map.of("updating", Boolean.toString(updating.getAsBoolean()), "trouble", trouble);
         context.registerService(Supplier.class, service, new Hashtable<>(Map.of("bowline.installer", "hindrance")));
     }
 
     /**
      * Takes what is true now.
      *
-     * @param updating whether an order is being carried out
      * @param failed why components cannot start; empty if all can
      */
-    void set(boolean updating, String failed) {
+    void set(String failed) {
         List<String> all = new ArrayList<>(failed.isEmpty() ? List.of() : List.of(failed));
         all.addAll(ofModules());
-        String trouble = FailureReasons.withFix(String.join("; ", all), base);
-        now = Map.of("updating", Boolean.toString(updating), "trouble", trouble);
+        trouble = FailureReasons.withFix(String.join("; ", all), base);
         if (!trouble.equals(written)) {
             write(trouble);
         }
@@ -82,7 +87,7 @@ final class StartupProblems {
 
     /** Whether something is in the agent's way. */
     boolean any() {
-        return !now.getOrDefault("trouble", "").isEmpty();
+        return !trouble.isEmpty();
     }
 
     private List<String> ofModules() {

@@ -45,6 +45,7 @@ final class FakeModules implements InstalledFeatures {
     /** What was restarted each time. */
     final List<String> restarted = new ArrayList<>();
 
+    Runnable onApply = () -> {};
     boolean started = true;
     boolean ending;
 
@@ -64,6 +65,7 @@ final class FakeModules implements InstalledFeatures {
     @Override
     public void apply(FeatureVersions set, Set<String> managed, Set<String> wanted) throws Exception {
         calls.add(set.toString());
+        onApply.run();
         Set<String> asked = new TreeSet<>(wanted);
         asked.addAll(List.of(set.toString().split(" ")));
         for (String each : asked) {

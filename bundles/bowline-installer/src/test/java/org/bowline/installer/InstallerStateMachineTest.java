@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.nio.file.Files;
 import java.util.Properties;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
 
 class InstallerStateMachineTest extends InstallerFixture {
@@ -35,6 +36,19 @@ class InstallerStateMachineTest extends InstallerFixture {
                 .containsEntry("features", NEW)
                 .containsEntry("kept", NEW)
                 .containsEntry("reason", "");
+    }
+
+    @Test
+    void reportsAnUpdateWhileModulesAreReplacedButNotWhileTheyAreWatched() throws Exception {
+        AtomicBoolean during = new AtomicBoolean();
+        karaf.onApply = () -> during.set(machine.phase().replacesModules());
+        order("1", NEW);
+
+        machine.step();
+
+        assertThat(during).isTrue();
+        assertThat(state()).containsEntry("phase", "installed");
+        assertThat(machine.phase().replacesModules()).isFalse();
     }
 
     @Test

@@ -38,6 +38,11 @@ public enum InstallPhase {
         };
     }
 
+    /** Whether modules may be missing because of the order. */
+    public boolean replacesModules() {
+        return open() && this != INSTALLED;
+    }
+
     public String word() {
         return name().toLowerCase(Locale.ROOT);
     }
