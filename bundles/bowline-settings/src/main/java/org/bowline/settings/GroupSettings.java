@@ -28,6 +28,7 @@ import org.bowline.api.settings.Settings;
 import org.bowline.api.settings.StaleSettingException;
 import org.bowline.base.thread.ReconcileLoop;
 import org.bowline.settings.files.ContentFileDriver;
+import org.bowline.settings.form.BuiltInForms.ContentFiles;
 import org.bowline.settings.form.Form;
 import org.bowline.settings.form.FormValues;
 import org.bowline.settings.form.Forms;
@@ -79,7 +80,7 @@ public final class GroupSettings implements Settings, HealthCheck {
     private final Group group;
     private final Presence presence;
     private final Audit audit;
-    private final Forms forms = new Forms();
+    private final Forms forms;
     private final GroupSettingStore shared;
     private final SettingViews views;
     private final ChangeListeners listeners = new ChangeListeners();
@@ -94,18 +95,20 @@ public final class GroupSettings implements Settings, HealthCheck {
             @Reference Group group,
             @Reference Presence presence,
             @Reference Audit audit,
+            @Reference Forms forms,
             @Reference Configurations configurations)
             throws IOException {
         this.group = group;
         this.presence = presence;
         this.audit = audit;
+        this.forms = forms;
         Path folder = host.data().resolve("settings");
         shared = new GroupSettingStore(group);
         HostSettingStore own = new HostSettingStore(folder, group.view().self());
         views = new SettingViews(group, presence, host, forms, Map.of(Scope.GROUP, shared, Scope.HOST, own));
         SystemDrivers system = SystemDrivers.of(
                         config.apply(), Path.of(config.root()), host.facts().osId())
-                .with(Forms.ContentFiles.PID, this::applyFiles);
+                .with(ContentFiles.PID, this::applyFiles);
         SettingsReconciler reconciler =
                 new SettingsReconciler(host, group, presence, forms, shared, own, configurations, system, folder);
         loop = new ReconcileLoop("bowline-settings", reconciler::round);
@@ -113,7 +116,7 @@ public final class GroupSettings implements Settings, HealthCheck {
 
     @Activate
     void start() {
-        watches = List.of(group.watch(this::changed), presence.watch(listeners::wake));
+        watches = List.of(group.watch(this::changed), forms.watch(this::changed), presence.watch(listeners::wake));
         loop.start();
     }
 
@@ -159,7 +162,9 @@ public final class GroupSettings implements Settings, HealthCheck {
     @Override
     public Map<String, List<String>> effective(String pid) throws RefusedException {
         Form form = forms.get(pid);
-        return form.effective(shared.opened(form, shared.get(pid).values())).byField();
+        return form.effective(
+                        shared.opened(form, views.store(form.scope()).get(pid).values()))
+                .byField();
     }
 
     @Override
@@ -233,14 +238,17 @@ public final class GroupSettings implements Settings, HealthCheck {
         Form.Draft of(Form form, Stored stored) throws RefusedException;
     }
 
+    private record Written(Form form, List<FieldChange> fields) {}
+
     private Setting write(String action, String pid, Actor actor, Edit edit) throws IOException {
-        audit.during(actor, action, pid, () -> write(forms.get(pid), actor, edit), GroupSettings::text);
+        Written written =
+                audit.during(actor, action, pid, () -> write(forms.get(pid), actor, edit), done -> text(done.fields()));
         changed(); // the group tells nothing about a change of this host's own settings
-        return views.setting(forms.get(pid));
+        return views.setting(written.form());
     }
 
     /** Answers what has changed; nothing if all values were so already. */
-    private List<FieldChange> write(Form form, Actor actor, Edit edit) throws IOException {
+    private Written write(Form form, Actor actor, Edit edit) throws IOException {
         SettingStore store = views.store(form.scope());
         return Attempt.untilFresh(
                 () -> { // others may change other settings at the same time
@@ -249,9 +257,9 @@ public final class GroupSettings implements Settings, HealthCheck {
                     Form.Draft next = edit.of(form, stored);
                     List<StoredFieldChange> differences = StoredFieldChange.between(stored.values(), next.values());
                     if (!differences.isEmpty()) {
-                        store.write(form, stored, next, actor);
+                        store.write(form.pid(), stored, next, actor);
                     }
-                    return SettingViews.fields(form, differences);
+                    return new Written(form, SettingViews.fields(form, differences));
                 });
     }
 
@@ -283,14 +291,21 @@ public final class GroupSettings implements Settings, HealthCheck {
         return List.of("system");
     }
 
-    /** Reports a setting that this host could not apply. */
+    /** Reports a setting that this host could not apply, or a form that is ignored. */
     @Override
     public Optional<Complaint> complaint() {
-        return views.hosts().faults().entrySet().stream().findFirst().map(fault -> {
-            String name = forms.find(fault.getKey()).map(Form::name).orElse(fault.getKey());
-            return new Complaint(
-                    "A setting is not applied here. " + name + ": " + fault.getValue(),
-                    "Mend the cause, or change the setting on the Configuration page.");
-        });
+        return views.hosts().faults().entrySet().stream()
+                .findFirst()
+                .map(fault -> {
+                    String name = forms.find(fault.getKey()).map(Form::name).orElse(fault.getKey());
+                    return new Complaint(
+                            "A setting is not applied here. " + name + ": " + fault.getValue(),
+                            "Mend the cause, or change the setting on the Configuration page.");
+                })
+                .or(() -> forms.problems().stream()
+                        .findFirst()
+                        .map(problem -> new Complaint(
+                                "A settings form is ignored. " + problem,
+                                "Update or remove the plug-in that registers the form.")));
     }
 }

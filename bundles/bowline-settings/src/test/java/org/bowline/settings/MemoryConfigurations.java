@@ -5,6 +5,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
 import org.bowline.settings.host.Configurations;
 
 /** What other modules of one host would be handed. */
@@ -27,6 +28,11 @@ final class MemoryConfigurations implements Configurations {
     @Override
     public void clear(String pid) {
         byPid.remove(pid);
+    }
+
+    @Override
+    public void deleteIf(Predicate<String> pid) {
+        byPid.keySet().removeIf(pid.and(name -> !name.equals("org.ops4j.pax.logging")));
     }
 
     @Override

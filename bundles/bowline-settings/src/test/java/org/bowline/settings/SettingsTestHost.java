@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import org.bowline.api.Actor;
 import org.bowline.api.group.Change;
@@ -19,6 +20,7 @@ import org.bowline.api.group.Group;
 import org.bowline.api.group.Member;
 import org.bowline.api.settings.Setting;
 import org.bowline.api.settings.Setting.OnHost;
+import org.bowline.settings.form.Forms;
 import org.bowline.testkit.MemoryAudit;
 import org.bowline.testkit.MemoryGroup;
 import org.bowline.testkit.MemoryPresence;
@@ -39,6 +41,8 @@ final class SettingsTestHost implements AutoCloseable {
 
     final TestIdentity identity = new TestIdentity();
     final MemoryConfigurations configurations = new MemoryConfigurations();
+    final AtomicLong nanoTime = new AtomicLong();
+    final Forms forms = new Forms(nanoTime::get);
     final MemoryAudit audit = new MemoryAudit(identity.id());
     final TestHost host;
     final MemoryGroup group;
@@ -64,7 +68,7 @@ final class SettingsTestHost implements AutoCloseable {
 
     private GroupSettings start(boolean apply) throws IOException {
         GroupSettings next =
-                new GroupSettings(new Config(apply, system()), host, watched(), presence, audit, configurations);
+                new GroupSettings(new Config(apply, system()), host, watched(), presence, audit, forms, configurations);
         threads.during(next::start);
         return next;
     }

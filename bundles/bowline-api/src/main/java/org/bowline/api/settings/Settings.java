@@ -36,10 +36,11 @@ public interface Settings {
     List<Setting> all();
 
     /**
-     * The values of one of the group's settings, with defaults and with the texts of its secrets. It is for the module
-     * that applies the setting, which must not show or log them.
+     * The values of a setting, with defaults and with the texts of its secrets. It is for the module that applies the
+     * setting, which must not show or log them. {@link #watch} reports when they may have changed.
      *
-     * @throws RefusedException {@code SETTING_UNKNOWN}
+     * @throws RefusedException {@code SETTING_UNKNOWN}; {@code BEING_UPDATED}, like all methods that take a PID, during
+     *     the first minute after its {@link SettingsForm} was unregistered
      * @since 1.1
      */
     Map<String, List<String>> effective(String pid) throws RefusedException;
@@ -85,6 +86,6 @@ public interface Settings {
      */
     Setting revert(String id, Actor actor) throws IOException;
 
-    /** Calls back after a setting, or its state on a host, has changed; must not block. */
+    /** Calls back after a setting, its state on a host, or the list of forms has changed; must not block. */
     Subscription watch(Runnable changed);
 }

@@ -5,22 +5,38 @@ import java.io.InterruptedIOException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.LongSupplier;
+import org.bowline.api.settings.SettingsForm;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Modified;
+import org.osgi.service.metatype.annotations.AttributeDefinition;
+import org.osgi.service.metatype.annotations.ObjectClassDefinition;
 
 /**
  * Limits how much content this host receives in a second, by the group's setting {@code bowline.transfer}. A change
  * counts at once, also for running transfers. Safe for use by any thread: a reader that is too fast waits here, and so
  * its sender has to wait too.
  */
-@Component(service = TransferRateLimit.class, configurationPid = "bowline.transfer")
-public final class TransferRateLimit {
+@Component(
+        service = {TransferRateLimit.class, SettingsForm.class},
+        configurationPid = TransferRateLimit.PID)
+public final class TransferRateLimit implements SettingsForm {
+    static final String PID = "bowline.transfer";
+
     private static final long SECOND = TimeUnit.SECONDS.toNanos(1);
 
-    /** The setting's field. */
+    /** The setting's field, which is 0 while it is not set. */
+    @ObjectClassDefinition(
+            id = PID,
+            name = "Transfer limit",
+            description = "How much of the network content may take on its way to the hosts.")
     public @interface Config {
-        int mibPerSecond() default 0;
+        @AttributeDefinition(
+                name = "MiB per second",
+                description = "That each host fetches at most. None: as fast as it goes.",
+                min = "1",
+                max = "10000")
+        int mibPerSecond();
     }
 
     private final LongSupplier nanoTime;
@@ -42,6 +58,11 @@ public final class TransferRateLimit {
     /** Without a limit. */
     public static TransferRateLimit unlimited() {
         return new TransferRateLimit(0, System::nanoTime);
+    }
+
+    @Override
+    public String pid() {
+        return PID;
     }
 
     @Modified

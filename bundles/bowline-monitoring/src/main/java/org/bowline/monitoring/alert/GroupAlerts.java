@@ -45,7 +45,7 @@ public final class GroupAlerts implements Alerts {
     }
 
     private static final Logger LOG = LoggerFactory.getLogger(GroupAlerts.class);
-    private static final String PID = "bowline.alerts";
+    private static final String PID = AlertsForm.PID;
     private static final Duration PAUSE = Duration.ofSeconds(1);
     private static final Duration WEBHOOK_LIMIT = Duration.ofSeconds(10);
     private static final Duration COMMAND_LIMIT = Duration.ofSeconds(30);
@@ -98,11 +98,16 @@ public final class GroupAlerts implements Alerts {
     }
 
     private Duration round() {
-        List<AlertReceiver> receivers = receivers();
-        String seconds = value(PID, "delaySeconds");
-        Duration delay = Duration.ofSeconds(seconds.matches("[0-9]{1,4}") ? Integer.parseInt(seconds) : 60);
-        sender.round(receivers, delay, this::conditions);
-        return receivers.isEmpty() ? ReconcileLoop.IDLE : PAUSE;
+        try {
+            List<AlertReceiver> receivers = receivers();
+            String seconds = value(PID, "delaySeconds");
+            Duration delay = Duration.ofSeconds(seconds.matches("[0-9]{1,4}") ? Integer.parseInt(seconds) : 60);
+            sender.round(receivers, delay, this::conditions);
+            return receivers.isEmpty() ? ReconcileLoop.IDLE : PAUSE;
+        } catch (RefusedException e) {
+            LOG.debug("The form {} is not registered yet", PID, e);
+            return PAUSE;
+        }
     }
 
     private AlertConditions conditions() {
@@ -111,7 +116,7 @@ public final class GroupAlerts implements Alerts {
                 Optional.ofNullable(updates).map(Updates::view));
     }
 
-    private List<AlertReceiver> receivers() {
+    private List<AlertReceiver> receivers() throws RefusedException {
         List<AlertReceiver> receivers = new ArrayList<>();
         String url = value(PID, "webhook");
         if (!url.isEmpty()) {
@@ -125,15 +130,10 @@ public final class GroupAlerts implements Alerts {
         return receivers;
     }
 
-    private String value(String pid, String field) {
-        try {
-            return settings.effective(pid).getOrDefault(field, List.of()).stream()
-                    .findFirst()
-                    .orElse("");
-        } catch (RefusedException e) {
-            LOG.debug("The module of settings does not know {}, so nothing is set", pid, e);
-            return "";
-        }
+    private String value(String pid, String field) throws RefusedException {
+        return settings.effective(pid).getOrDefault(field, List.of()).stream()
+                .findFirst()
+                .orElse("");
     }
 
     @Override

@@ -49,11 +49,6 @@ public final class FieldValidators {
         return EXCEPTION.matcher(text).matches();
     }
 
-    /** At least 12 digits of the SHA-256 of a public key. */
-    static boolean isKeyId(String text) {
-        return text.matches("[0-9a-f]{12,64}");
-    }
-
     static boolean isUser(String text) {
         return USER.matcher(text).matches();
     }
@@ -80,19 +75,6 @@ public final class FieldValidators {
                     && List.of("", "/").contains(uri.getRawPath())
                     && uri.getRawQuery() == null
                     && uri.getRawFragment() == null;
-        } catch (URISyntaxException e) {
-            return false;
-        }
-    }
-
-    /** A URL without a password; its path and its query may contain <code>{token}</code>. */
-    static boolean isWebhook(String text) {
-        try {
-            URI uri = new URI(text.replace("{token}", "%20")); // no host name has that
-            return List.of("http", "https").contains(String.valueOf(uri.getScheme()))
-                    && uri.getHost() != null
-                    && uri.getUserInfo() == null
-                    && uri.getPort() <= 65535;
         } catch (URISyntaxException e) {
             return false;
         }

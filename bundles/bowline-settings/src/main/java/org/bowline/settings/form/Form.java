@@ -16,6 +16,7 @@ import org.bowline.api.settings.Setting.Field;
 import org.bowline.api.settings.Setting.Scope;
 import org.bowline.api.settings.Setting.Type;
 import org.bowline.api.settings.Settings;
+import org.bowline.api.settings.SettingsForm.Check;
 
 /**
  * The form of one setting.
@@ -24,7 +25,7 @@ import org.bowline.api.settings.Settings;
  * @param scope whose it is
  * @param check of its values
  */
-public record Form(String pid, Scope scope, String name, String help, List<Field> fields, FormCheck check) {
+public record Form(String pid, Scope scope, String name, String help, List<Field> fields, Check check) {
     private static final int MOST_VALUES = 100;
     private static final long LONGEST = 4000; // characters, where the form does not say
     private static final long LONG = 1000; // a text that may be longer has several lines
@@ -44,10 +45,6 @@ public record Form(String pid, Scope scope, String name, String help, List<Field
         public String toString() {
             return "draft of " + values.byField().keySet();
         }
-    }
-
-    Form(String pid, Scope scope, MetatypeFile file, FormCheck check) {
-        this(pid, scope, file.name(), file.help(), file.fields(), check);
     }
 
     public Optional<Field> field(String id) {
@@ -73,17 +70,6 @@ public record Form(String pid, Scope scope, String name, String help, List<Field
             }
         }
         return effective;
-    }
-
-    /** Stored values without secrets. */
-    public FormValues withoutSecrets(FormValues kept) {
-        FormValues rest = kept;
-        for (Field field : fields) {
-            if (field.type() == Type.SECRET) {
-                rest = rest.with(field.id(), List.of());
-            }
-        }
-        return rest;
     }
 
     /** The values of a field as people may see them. */
@@ -129,7 +115,11 @@ public record Form(String pid, Scope scope, String name, String help, List<Field
 
     /** Why these values cannot be used together; empty if they can. */
     public Optional<Reason> unfit(FormValues values) {
-        return check.complaint(values).map(why -> new Reason(Refusal.SETTING_INVALID, why));
+        try {
+            return check.problem(values.byField()).map(why -> new Reason(Refusal.SETTING_INVALID, why));
+        } catch (RuntimeException e) { // a plug-in's bug must not break the journal of all settings
+            return Optional.of(new Reason(Refusal.SETTING_INVALID, "The check of " + pid + " failed: " + e));
+        }
     }
 
     private void require(Field field, List<String> values) throws RefusedException {

@@ -3,8 +3,9 @@ package org.bowline.settings.host;
 import java.io.IOException;
 import java.util.Dictionary;
 import java.util.Hashtable;
+import java.util.List;
 import java.util.Map;
-import java.util.Optional;
+import java.util.function.Predicate;
 import org.osgi.framework.InvalidSyntaxException;
 import org.osgi.service.cm.Configuration;
 import org.osgi.service.cm.Configuration.ConfigurationAttribute;
@@ -16,6 +17,9 @@ import org.osgi.service.component.annotations.Reference;
 /** Configuration Admin of this agent. */
 @Component
 public final class AdminConfigurations implements Configurations {
+    /** The property that marks the configurations of this module. */
+    private static final String MARK = "bowline.setting";
+
     private final ConfigurationAdmin admin;
 
     @Activate
@@ -25,20 +29,31 @@ public final class AdminConfigurations implements Configurations {
 
     @Override
     public void put(String pid, Map<String, Object> values) throws IOException {
-        admin.getConfiguration(pid, "?").updateIfDifferent(new Hashtable<>(values));
+        Dictionary<String, Object> properties = new Hashtable<>(values);
+        properties.put(MARK, "true");
+        admin.getConfiguration(pid, "?").updateIfDifferent(properties);
     }
 
     /** It is not deleted: components that take changes as they run would be made anew. */
     @Override
     public void clear(String pid) throws IOException {
-        if (find(pid).isPresent()) {
+        if (!list("(&(service.pid=" + pid + ")(" + MARK + "=*))").isEmpty()) {
             put(pid, Map.of());
         }
     }
 
     @Override
+    public void deleteIf(Predicate<String> pid) throws IOException {
+        for (Configuration configuration : list("(" + MARK + "=*)")) {
+            if (pid.test(configuration.getPid())) {
+                configuration.delete();
+            }
+        }
+    }
+
+    @Override
     public void amend(String pid, String key, String value) throws IOException {
-        if (find(pid).isPresent()) {
+        if (!list("(service.pid=" + pid + ")").isEmpty()) {
             Configuration found = admin.getConfiguration(pid, "?"); // what others see; a listed one may be a copy
             Dictionary<String, Object> properties = found.getProperties();
             properties.put(key, value);
@@ -49,12 +64,12 @@ public final class AdminConfigurations implements Configurations {
     }
 
     /** Asking for it by name would make it. */
-    private Optional<Configuration> find(String pid) throws IOException {
+    private List<Configuration> list(String filter) throws IOException {
         try {
-            Configuration[] found = admin.listConfigurations("(service.pid=" + pid + ")");
-            return found == null ? Optional.empty() : Optional.of(found[0]);
+            Configuration[] found = admin.listConfigurations(filter);
+            return found == null ? List.of() : List.of(found);
         } catch (InvalidSyntaxException e) {
-            throw new IllegalArgumentException("PID " + pid, e);
+            throw new IllegalArgumentException(filter, e);
         }
     }
 }

@@ -19,11 +19,11 @@ import org.bowline.api.identity.Host;
 import org.bowline.api.peers.Presence;
 import org.bowline.api.settings.Setting.Field;
 import org.bowline.api.settings.Setting.Scope;
+import org.bowline.settings.form.BuiltInForms.Log;
+import org.bowline.settings.form.BuiltInForms.ThisHost;
 import org.bowline.settings.form.Form;
 import org.bowline.settings.form.FormValues;
 import org.bowline.settings.form.Forms;
-import org.bowline.settings.form.Forms.Log;
-import org.bowline.settings.form.Forms.ThisHost;
 import org.bowline.settings.state.GroupSettingStore;
 import org.bowline.settings.state.HostSettingStore;
 import org.bowline.settings.state.JsonFile;
@@ -136,12 +136,11 @@ public final class SettingsReconciler {
         if (!left) {
             return;
         }
-        for (Form form : forms.all(Scope.GROUP)) {
-            FormValues before = memory.values().getOrDefault(form.pid(), FormValues.NONE);
-            if (!before.isEmpty() && shared.get(form.pid()).revision() == 0) {
-                Form.Draft draft = new Form.Draft(before, Map.of());
-                shared.write(form, Stored.NEVER, draft, Actor.SYSTEM);
-                LOG.info("{}: as in the group that this host has left", form.name());
+        for (Map.Entry<String, FormValues> before : memory.values().entrySet()) {
+            String pid = before.getKey();
+            if (!before.getValue().isEmpty() && shared.get(pid).revision() == 0) {
+                shared.write(pid, Stored.NEVER, new Form.Draft(before.getValue(), Map.of()), Actor.SYSTEM);
+                LOG.info("{}: as in the group that this host has left", pid);
             }
         }
     }
@@ -155,22 +154,23 @@ public final class SettingsReconciler {
     /** Answers false if this host came to another group while it read the settings: then nothing was applied. */
     private boolean applyAll(GroupView view) throws IOException {
         Map<String, Stored> all = shared.all();
+        Outcome outcome = new Outcome();
+        all.forEach((pid, stored) -> outcome.values.put(pid, shared.withoutSecrets(stored.values())));
         if (!group.view().id().equals(view.id())) {
             return false; // the settings of the last group have to be kept first
         }
-        Outcome outcome = new Outcome();
-        begin(all);
-        long revision = 0;
-        for (Form form : forms.all(Scope.GROUP)) {
-            Stored stored = all.getOrDefault(form.pid(), Stored.NEVER);
-            revision = Math.max(revision, stored.revision());
-            outcome.values.put(form.pid(), form.withoutSecrets(stored.values()));
-            FormValues opened = shared.opened(form, stored.values());
-            apply(form, opened, outcome);
+        begin(outcome.values);
+        Map<String, Stored> withoutForm = new TreeMap<>(all);
+        for (Form form : forms.all()) {
+            Stored stored = form.scope() == Scope.GROUP ? withoutForm.remove(form.pid()) : own.get(form.pid());
+            apply(form, stored == null ? FormValues.NONE : stored.values(), outcome);
         }
-        for (Form form : forms.all(Scope.HOST)) {
-            apply(form, own.get(form.pid()).values(), outcome);
-        }
+        withoutForm.forEach((pid, stored) -> {
+            if (!stored.values().isEmpty()) {
+                outcome.pending.put(pid, "Its module is not running on this host.");
+            }
+        });
+        long revision = all.values().stream().mapToLong(Stored::revision).max().orElse(0);
         Reach reach = system.reach();
         SettingsReport report =
                 new SettingsReport(view.id(), revision, reach, outcome.kept, outcome.pending, outcome.failed);
@@ -181,34 +181,28 @@ public final class SettingsReconciler {
             file.write(next);
             memory = next;
         }
+        configurations.deleteIf(forms::isGone);
         return true;
     }
 
     /** Noted on the disk first: if the agent is killed on the way, it applies all of them again. */
-    private void begin(Map<String, Stored> all) throws IOException {
-        Set<String> changed = new TreeSet<>();
-        for (Form form : forms.all(Scope.GROUP)) {
-            FormValues now = form.withoutSecrets(
-                    all.getOrDefault(form.pid(), Stored.NEVER).values());
-            boolean same = now.equals(memory.values().getOrDefault(form.pid(), FormValues.NONE));
-            if (!same && system.drivers().containsKey(form.pid())) {
-                changed.add(form.pid());
-            }
-        }
+    private void begin(Map<String, FormValues> values) throws IOException {
+        Set<String> changed = new TreeSet<>(system.drivers().keySet());
+        changed.removeIf(pid ->
+                values.getOrDefault(pid, FormValues.NONE).equals(memory.values().getOrDefault(pid, FormValues.NONE)));
         if (!changed.isEmpty() && system.reach() == Reach.OPEN) {
             memory = memory.beginning(changed);
             file.write(memory);
         }
     }
 
-    private void apply(Form form, FormValues set, Outcome outcome) {
+    private void apply(Form form, FormValues stored, Outcome outcome) {
+        FormValues set = shared.opened(form, stored);
         String pid = form.pid();
         boolean again = memory.isIncomplete(pid);
         boolean failed = memory.failed().contains(pid);
         try {
-            if (form.scope() == Scope.GROUP) {
-                configure(form, form.withoutSecrets(set));
-            }
+            configure(form, shared.withoutSecrets(stored));
             if (agent.containsKey(pid)) {
                 agent.get(pid).apply(form.effective(set), again);
             }

@@ -47,15 +47,21 @@ public record SettingsReport(
         return said.text(KEY).flatMap(text -> Json.parse(text, SettingsReport.class));
     }
 
-    /** As presence carries it: all settings are named, reasons are cut until it fits. */
+    /**
+     * As presence carries it. Reasons are cut until it fits. If even the PIDs are too long, it has revision 0, so that
+     * no setting is shown as applied, and names only the first failure.
+     */
     byte[] bytes() {
-        for (int length = LONGEST_REASON; ; length /= 2) {
+        for (int length = LONGEST_REASON; length > 0; length /= 2) {
             byte[] bytes = Json.bytes(
                     new SettingsReport(group, revision, reach, kept, cut(pending, length), cut(failed, length)));
-            if (bytes.length <= Presence.MAX_VALUE || length == 0) {
+            if (bytes.length <= Presence.MAX_VALUE) {
                 return bytes;
             }
         }
+        Map<String, String> first = new TreeMap<>();
+        failed.entrySet().stream().limit(1).forEach(one -> first.put(one.getKey(), one.getValue()));
+        return new SettingsReport(group, 0, reach, Set.of(), Map.of(), first).bytes();
     }
 
     private static Map<String, String> cut(Map<String, String> reasons, int most) {

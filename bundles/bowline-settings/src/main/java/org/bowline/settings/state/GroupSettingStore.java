@@ -100,6 +100,13 @@ public final class GroupSettingStore implements SettingStore {
                 entry.time());
     }
 
+    /** The same values without the ids of secrets. Needs no form, since this host may not have it. */
+    public FormValues withoutSecrets(FormValues kept) {
+        Map<String, List<String>> rest = new TreeMap<>(kept.byField());
+        rest.values().removeIf(texts -> secrets.get(texts.get(0)).isPresent());
+        return new FormValues(rest);
+    }
+
     /** The same values with the texts of their secrets, for who has to apply them. */
     public FormValues opened(Form form, FormValues kept) {
         FormValues opened = kept;
@@ -121,24 +128,23 @@ public final class GroupSettingStore implements SettingStore {
 
     /** Each change writes the next line of the journal, so of two changes at the same time one is refused as stale. */
     @Override
-    public void write(Form form, Stored read, Form.Draft next, Actor actor) throws IOException {
+    public void write(String pid, Stored read, Form.Draft next, Actor actor) throws IOException {
         TreeMap<String, Entry<Written>> lines = new TreeMap<>(journal.all());
         long number = lines.isEmpty() ? 1 : Long.parseLong(lines.lastKey()) + 1;
         String key = String.format("%010d", number);
-        Written line = new Written(form.pid(), StoredFieldChange.between(read.values(), next.values()));
+        Written line = new Written(pid, StoredFieldChange.between(read.values(), next.values()));
         List<Change> changes = new ArrayList<>();
-        changes.add(values.put(form.pid(), next.values()));
+        changes.add(values.put(pid, next.values()));
         changes.add(journal.put(key, line));
         next.secrets().forEach((id, text) -> changes.add(secrets.put(id, new Secret(text))));
         Set<String> dropped = dropped(lines, line);
         dropped.forEach(old -> changes.add(journal.remove(old)));
         lines.keySet().removeAll(dropped);
-        Set<String> named = named(form.pid(), next.values(), lines, line);
+        Set<String> named = named(pid, next.values(), lines, line);
         secrets.all().keySet().stream()
                 .filter(id -> !named.contains(id))
                 .forEach(id -> changes.add(secrets.remove(id)));
-        List<Precondition> preconditions =
-                List.of(new Precondition(SLICE, form.pid(), read.revision()), journal.absent(key));
+        List<Precondition> preconditions = List.of(new Precondition(SLICE, pid, read.revision()), journal.absent(key));
         group.commit(new Commit(changes, preconditions, actor));
     }
 

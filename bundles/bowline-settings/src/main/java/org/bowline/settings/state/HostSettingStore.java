@@ -69,17 +69,17 @@ public final class HostSettingStore implements SettingStore {
     }
 
     @Override
-    public synchronized void write(Form form, Stored read, Form.Draft next, Actor actor) throws IOException {
+    public synchronized void write(String pid, Stored read, Form.Draft next, Actor actor) throws IOException {
         Content now = content;
-        if (get(form.pid()).revision() != read.revision()) {
+        if (get(pid).revision() != read.revision()) {
             throw new RefusedException(Refusal.STALE_REVISION, "It was changed at the same time");
         }
         long number = now.changes() + 1;
         Map<String, Stored> values = new TreeMap<>(now.values());
-        values.put(form.pid(), new Stored(next.values(), number));
+        values.put(pid, new Stored(next.values(), number));
         List<Noted> journal = new ArrayList<>();
-        journal.add(new Noted(
-                number, form.pid(), StoredFieldChange.between(read.values(), next.values()), actor, Instant.now()));
+        journal.add(
+                new Noted(number, pid, StoredFieldChange.between(read.values(), next.values()), actor, Instant.now()));
         now.journal().stream().limit(MOST_LINES - 1).forEach(journal::add);
         Content changed = new Content(number, values, journal);
         file.write(changed);

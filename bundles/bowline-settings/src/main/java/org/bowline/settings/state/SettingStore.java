@@ -41,5 +41,5 @@ public interface SettingStore {
      * @throws RefusedException {@code STALE_REVISION} if anything in this store was changed meanwhile: read again, and
      *     try again
      */
-    void write(Form form, Stored read, Form.Draft next, Actor actor) throws IOException;
+    void write(String pid, Stored read, Form.Draft next, Actor actor) throws IOException;
 }

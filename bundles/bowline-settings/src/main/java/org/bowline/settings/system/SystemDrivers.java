@@ -4,12 +4,12 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
-import org.bowline.settings.form.Forms.Certificates;
-import org.bowline.settings.form.Forms.ContentFiles;
-import org.bowline.settings.form.Forms.Dns;
-import org.bowline.settings.form.Forms.Ntp;
-import org.bowline.settings.form.Forms.Proxy;
-import org.bowline.settings.form.Forms.SshKeys;
+import org.bowline.settings.form.BuiltInForms.Certificates;
+import org.bowline.settings.form.BuiltInForms.ContentFiles;
+import org.bowline.settings.form.BuiltInForms.Dns;
+import org.bowline.settings.form.BuiltInForms.Ntp;
+import org.bowline.settings.form.BuiltInForms.Proxy;
+import org.bowline.settings.form.BuiltInForms.SshKeys;
 
 /**
  * The drivers that apply settings to the operating system, and whether they may do so.

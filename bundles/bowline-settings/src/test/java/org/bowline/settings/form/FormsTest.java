@@ -32,7 +32,11 @@ class FormsTest {
                 assertThat(field.help()).as(field.name()).isNotBlank();
             });
         }
-        assertThat(forms.all(Scope.HOST)).extracting(Form::pid).containsExactly("bowline.host");
+        assertThat(forms.problems()).isEmpty();
+        assertThat(forms.all())
+                .filteredOn(form -> form.scope() == Scope.HOST)
+                .extracting(Form::pid)
+                .containsExactly("bowline.host");
     }
 
     @ParameterizedTest
@@ -48,8 +52,6 @@ class FormsTest {
                 "bowline.files | names | maps/**.png",
                 "bowline.files | folder | /srv/.site/",
                 "bowline.files | owner | 1000:www-data",
-                "bowline.alerts | webhook | https://chat.example/hooks/{token}",
-                "bowline.alerts | command | /usr/local/bin/page",
                 "bowline.tags | tags | line=4",
                 "bowline.host | name | Tor Süd"
             })
@@ -78,10 +80,6 @@ class FormsTest {
                 "bowline.files | folder | srv",
                 "bowline.files | folder | /srv/..",
                 "bowline.files | mode | 4755",
-                "bowline.alerts | webhook | file:///etc/passwd",
-                "bowline.alerts | webhook | https://ann:pw@chat.example",
-                "bowline.alerts | webhook | https://{token}.example",
-                "bowline.alerts | command | mail root",
                 "bowline.tags | tags | two words"
             })
     void refusesWhatCouldMeanSomethingElseInAFileOfTheSystem(String pid, String field, String value) {

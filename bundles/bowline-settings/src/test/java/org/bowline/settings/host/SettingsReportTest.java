@@ -32,6 +32,20 @@ class SettingsReportTest {
         assertThat(heard(bytes).failed()).containsOnlyKeys(failed.keySet());
     }
 
+    @Test
+    void claimsNoRevisionIfItCannotNameAllSettings() {
+        Map<String, String> many = new TreeMap<>();
+        for (int i = 0; i < 100; i++) {
+            many.put("com.example.plugin" + i, "absent");
+        }
+
+        byte[] bytes = new SettingsReport("g", 7, Reach.OPEN, Set.of(), many, Map.of("bowline.ntp", "why")).bytes();
+
+        assertThat(bytes.length).isLessThanOrEqualTo(Presence.MAX_VALUE);
+        assertThat(heard(bytes).revision()).isZero();
+        assertThat(heard(bytes).failed()).containsOnlyKeys("bowline.ntp");
+    }
+
     @ParameterizedTest
     @ValueSource(
             strings = {

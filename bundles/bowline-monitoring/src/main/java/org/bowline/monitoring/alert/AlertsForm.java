@@ -1,0 +1,77 @@
+package org.bowline.monitoring.alert;
+
+import java.net.URI;
+import java.net.URISyntaxException;
+import java.util.List;
+import org.bowline.api.settings.SettingsForm;
+import org.osgi.service.component.annotations.Component;
+import org.osgi.service.metatype.annotations.AttributeDefinition;
+import org.osgi.service.metatype.annotations.AttributeType;
+import org.osgi.service.metatype.annotations.ObjectClassDefinition;
+
+/** The form of the setting that {@link GroupAlerts} applies. */
+@Component
+public final class AlertsForm implements SettingsForm {
+    static final String PID = "bowline.alerts";
+
+    @ObjectClassDefinition(
+            id = PID,
+            name = "Alerts",
+            description =
+                    "Who is told when a host is unreachable or unhealthy, content or a rollout fails, or the leader"
+                            + " is lost. Send a test on the page Diagnostics.")
+    @interface Config {
+        @AttributeDefinition(
+                name = "Webhook",
+                description = "A URL to which JSON is posted. Every user sees it, so write {token} for a secret part.",
+                max = "200")
+        String webhook() default "";
+
+        @AttributeDefinition(
+                name = "Token",
+                description = "Replaces {token} in the URL; otherwise it is sent as a bearer token.",
+                type = AttributeType.PASSWORD,
+                max = "200")
+        String token() default "";
+
+        @AttributeDefinition(
+                name = "Command",
+                description = "The path of a program that reads the JSON. It runs only on hosts with system.apply.",
+                max = "200")
+        String command() default "";
+
+        @AttributeDefinition(
+                name = "Delay in seconds",
+                description = "For how long a problem must last before it is sent, and be over before the all-clear.",
+                min = "1",
+                max = "3600")
+        int delaySeconds() default 60;
+    }
+
+    @Override
+    public String pid() {
+        return PID;
+    }
+
+    @Override
+    public Check check() {
+        return Check.each("webhook", AlertsForm::isWebhook, "an http or https URL without a user")
+                .and(Check.each(
+                        "command",
+                        path -> path.matches("(/(?!\\.\\.?(/|$))[^/]+)+"),
+                        "the absolute path of a program"));
+    }
+
+    /** A URL without a password; its path and its query may contain <code>{token}</code>. */
+    private static boolean isWebhook(String text) {
+        try {
+            URI uri = new URI(text.replace("{token}", "%20")); // no host name has that
+            return List.of("http", "https").contains(String.valueOf(uri.getScheme()))
+                    && uri.getHost() != null
+                    && uri.getUserInfo() == null
+                    && uri.getPort() <= 65535;
+        } catch (URISyntaxException e) {
+            return false;
+        }
+    }
+}
