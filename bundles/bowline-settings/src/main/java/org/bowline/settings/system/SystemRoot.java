@@ -11,9 +11,9 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import java.util.function.IntPredicate;
 import org.bowline.base.file.AtomicFiles;
+import org.bowline.base.process.SystemProgram;
 
 /**
  * The files of an operating system: the one that runs, or one that lies in another folder. The agent makes its own
@@ -22,7 +22,6 @@ import org.bowline.base.file.AtomicFiles;
 final class SystemRoot {
     private static final String DIRECTORY = "rwxr-xr-x";
     private static final String FILE = "rw-r--r--";
-    private static final int PATIENCE = 60; // seconds for a command
     private static final int NO_PROGRAM = 127; // as a shell says it
     private static final int NO_UNIT = 5; // as systemctl says it
 
@@ -126,47 +125,7 @@ final class SystemRoot {
             return;
         }
         IntPredicate absent = code -> code == NO_PROGRAM || code == NO_UNIT && command.startsWith("systemctl ");
-        execute(command, List.of("sh", "-c", "umask 022 && exec " + command), code -> !set && absent.test(code));
-    }
-
-    /** Runs a program that lies in this root, and waits until it has ended well. */
-    void runProgram(String path, String... arguments) throws IOException {
-        List<String> line = new ArrayList<>(List.of(arguments));
-        line.add(0, of(path).toString());
-        execute(path, line, code -> false);
-    }
-
-    /**
-     * @param command what a failure calls it
-     * @param harmless the exit codes besides 0 that are no failure
-     */
-    private static void execute(String command, List<String> line, IntPredicate harmless) throws IOException {
-        Path output = Files.createTempFile("bowline-command", null);
-        try {
-            Process process = new ProcessBuilder(line)
-                    .redirectErrorStream(true)
-                    .redirectOutput(output.toFile())
-                    .start();
-            if (!process.waitFor(PATIENCE, TimeUnit.SECONDS)) {
-                process.destroyForcibly();
-                throw new IOException(command + " did not end in " + PATIENCE + " s");
-            }
-            int code = process.exitValue();
-            if (code != 0 && !harmless.test(code)) {
-                throw new IOException(command + " failed: " + last(output));
-            }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new IOException(command + " was interrupted", e);
-        } finally {
-            Files.delete(output);
-        }
-    }
-
-    private static String last(Path output) throws IOException {
-        List<String> lines = Files.readAllLines(output, BYTES);
-        return lines.isEmpty()
-                ? "it does not say why"
-                : lines.get(lines.size() - 1).strip();
+        SystemProgram.run(
+                command, List.of("sh", "-c", "umask 022 && exec " + command), code -> !set && absent.test(code));
     }
 }

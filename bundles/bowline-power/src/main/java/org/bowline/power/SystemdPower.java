@@ -1,6 +1,8 @@
-package org.bowline.settings.system;
+package org.bowline.power;
 
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
@@ -14,7 +16,7 @@ import org.bowline.api.group.Group;
 import org.bowline.api.group.GroupView;
 import org.bowline.api.identity.Host;
 import org.bowline.api.settings.Power;
-import org.bowline.settings.GroupSettings;
+import org.bowline.base.process.SystemProgram;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.ConfigurationPolicy;
@@ -26,22 +28,28 @@ import org.osgi.service.component.annotations.Reference;
  */
 @Component(configurationPid = "bowline.settings", configurationPolicy = ConfigurationPolicy.REQUIRE)
 public final class SystemdPower implements Power {
+    /** {@code system.apply} and {@code system.root} of {@code bowline.yaml}. */
+    public @interface Config {
+        boolean apply() default false;
+
+        String root() default "/";
+    }
+
     /** Below {@code system.root}, never from the PATH: a test with another root cannot reach the real program. */
     private static final String SYSTEMD_RUN = "/usr/bin/systemd-run";
 
     private static final int DELAY = 5; // seconds
 
     private final boolean allowed;
-    private final SystemRoot root;
+    private final Path program;
     private final Host host;
     private final Group group;
     private final Audit audit;
 
     @Activate
-    public SystemdPower(
-            GroupSettings.Config config, @Reference Host host, @Reference Group group, @Reference Audit audit) {
+    public SystemdPower(Config config, @Reference Host host, @Reference Group group, @Reference Audit audit) {
         allowed = config.apply();
-        root = new SystemRoot(Path.of(config.root()));
+        program = Path.of(config.root(), SYSTEMD_RUN);
         this.host = host;
         this.group = group;
         this.audit = audit;
@@ -57,9 +65,9 @@ public final class SystemdPower implements Power {
         if (!allowed) {
             return Optional.of(new Reason(Refusal.SYSTEM_APPLY_OFF, "system.apply is off on " + name));
         }
-        return root.has(SYSTEMD_RUN)
+        return Files.exists(program, LinkOption.NOFOLLOW_LINKS)
                 ? Optional.empty()
-                : Optional.of(new Reason(Refusal.POWER_FAILED, name + " has no " + root.of(SYSTEMD_RUN)));
+                : Optional.of(new Reason(Refusal.POWER_FAILED, name + " has no " + program));
     }
 
     static List<String> warnings(GroupView view) {
@@ -92,13 +100,10 @@ public final class SystemdPower implements Power {
             throw new RefusedException(Refusal.HOST_NOT_CONFIRMED, "This host is " + plan.host());
         }
         try {
-            root.runProgram(
-                    SYSTEMD_RUN,
-                    "--no-ask-password",
-                    "--on-active=" + DELAY,
-                    "--timer-property=AccuracySec=1s", // else up to a minute later
-                    "systemctl",
-                    verb);
+            String accuracy = "--timer-property=AccuracySec=1s"; // else up to a minute later
+            List<String> line = List.of(
+                    program.toString(), "--no-ask-password", "--on-active=" + DELAY, accuracy, "systemctl", verb);
+            SystemProgram.run(SYSTEMD_RUN, line, code -> false);
         } catch (IOException e) {
             throw new RefusedException(Refusal.POWER_FAILED, String.valueOf(e.getMessage()), e);
         }

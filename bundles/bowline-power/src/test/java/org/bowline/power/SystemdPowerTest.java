@@ -1,4 +1,4 @@
-package org.bowline.settings.system;
+package org.bowline.power;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
