@@ -5,7 +5,8 @@ import { Button } from '../../parts/Button';
 import { Field } from '../../parts/Field';
 import { Icon } from '../../parts/Icon';
 import { Views, type View } from '../../parts/Views';
-import { leaderLost, leaderOf, groupRole, useStore, type State } from '../../store';
+import { useStore } from '../../store';
+import { cannotUpload } from './actions';
 import { ContentList } from './ContentList';
 import { DropZone } from './DropZone';
 import { Matrix } from './Matrix';
@@ -84,17 +85,6 @@ function Bundles({ all }: { all: ContentItem[] }) {
       )}
     </section>
   );
-}
-
-export function cannotUpload(state: State): string | null {
-  if (state.session?.role === 'viewer') return 'A viewer may not upload.';
-  if (groupRole(state) === 'follower') {
-    const leader = leaderOf(state);
-    return `Use the leader ${leader ? leader.addresses[0] : 'of this group'}.`;
-  }
-  const challenge = state.leader?.cannotStart && state.leader.challenge;
-  if (challenge) return `${challenge.name} has taken over this group. Follow it, or take over.`;
-  return leaderLost(state) > 0 ? 'Most control-plane nodes do not answer.' : null;
 }
 
 function Empty({ closed }: { closed: string | null }) {

@@ -9,7 +9,7 @@ import { Icon } from '../../parts/Icon';
 import { Menu, type Entry } from '../../parts/Menu';
 import { TableHead } from '../../parts/TableHead';
 import { needsRole, self, useStore, type State } from '../../store';
-import { cannotUpload } from './Content';
+import { cannotUpload } from './actions';
 import { ImageNames } from './Images';
 
 /** What is to be removed: a bundle, or the folder of that name. */

@@ -5,10 +5,7 @@ import { useNow, useStore } from '../../store';
 import { ForgetHost, UnlinkHost } from './HostActions';
 import { HostCheckDialog } from './HostCheckDialog';
 import { HostDetails } from './HostDetails';
-import { Row } from './Row';
-
-/** What the menu beside the IP address asks for. */
-export type Ask = 'details' | 'check' | 'unlink' | 'forget';
+import { Row, type Ask } from './Row';
 
 const COLUMNS = [
   'IP address',

@@ -4,7 +4,9 @@ import { Chip, ContentCell, HealthCell, StatusChip, Why } from '../../parts/Chip
 import { Icon } from '../../parts/Icon';
 import { Menu, type Entry } from '../../parts/Menu';
 import { needsRole, self, useStore } from '../../store';
-import type { Ask } from './HostTable';
+
+/** What the menu beside the IP address asks for. */
+export type Ask = 'details' | 'check' | 'unlink' | 'forget';
 
 /** One host; what is not green says why and what to do. */
 export function Row({ host, ask }: { host: HostRow; ask: (what: Ask) => void }) {

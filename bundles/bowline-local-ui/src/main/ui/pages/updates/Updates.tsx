@@ -6,7 +6,7 @@ import { Views, type View } from '../../parts/Views';
 import { useTopic } from '../../topic';
 import { useStore } from '../../store';
 import { AGENT, featuresWanted, type Updates as UpdatesView } from '../../updates';
-import { cannotUpload } from '../content/Content';
+import { cannotUpload } from '../content/actions';
 import { DropZone } from '../content/DropZone';
 import { UploadButton } from '../content/UploadButton';
 import { UploadList } from '../content/UploadList';
