@@ -1,4 +1,5 @@
 import type { ComponentChildren } from 'preact';
+import { Link } from '../parts/Link';
 import { follow, usePath } from '../router';
 import { useStore } from '../store';
 import { Icon, Logo, type IconName } from '../parts/Icon';
@@ -47,10 +48,10 @@ function MainMenu() {
   const path = usePath();
   return (
     <nav class="main-menu" aria-labelledby="main-menu-title">
-      <a class="brand" href="/" aria-label="Bowline" onClick={(event) => follow(event, '/')}>
+      <Link class="brand" href="/" aria-label="Bowline">
         <Logo />
         <span>Bowline</span>
-      </a>
+      </Link>
       <h2 id="main-menu-title">Main Menu</h2>
       <ul>
         {PAGES.map((page) => (

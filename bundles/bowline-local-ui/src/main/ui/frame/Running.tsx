@@ -1,5 +1,5 @@
 import { Chip } from '../parts/Chip';
-import { follow } from '../router';
+import { Link } from '../parts/Link';
 import { useStore, type State } from '../store';
 import { hostsDone } from '../updates';
 
@@ -13,9 +13,9 @@ export function Running() {
   return (
     <span class="running">
       {running(useStore()).map(({ path, text }) => (
-        <a key={path} href={path} onClick={(event) => follow(event, path)}>
+        <Link key={path} href={path}>
           <Chip tone="busy" icon="sync" text={text} />
-        </a>
+        </Link>
       ))}
     </span>
   );

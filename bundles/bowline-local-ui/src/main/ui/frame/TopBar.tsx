@@ -4,7 +4,6 @@ import { clock, seconds } from '../format';
 import { hostNow, problem, remove, told } from '../http';
 import { leave } from '../live';
 import { ChangePassword } from '../pages/access/Password';
-import { Button } from '../parts/Button';
 import { Chip } from '../parts/Chip';
 import { Dialog } from '../parts/Dialog';
 import { Icon } from '../parts/Icon';
@@ -148,11 +147,7 @@ function UserMenu() {
 /** Who believes to be signed out leaves the browser to others. */
 function StillIn({ failed, onClose }: { failed: Problem; onClose: () => void }) {
   return (
-    <Dialog
-      title="You are still signed in"
-      onClose={onClose}
-      actions={<Button onClick={onClose}>Close</Button>}
-    >
+    <Dialog title="You are still signed in" onClose={onClose}>
       <ProblemNotice problem={failed} />
     </Dialog>
   );

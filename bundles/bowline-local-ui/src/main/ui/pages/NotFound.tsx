@@ -1,13 +1,13 @@
-import { follow } from '../router';
+import { Link } from '../parts/Link';
 
 export function NotFound() {
   return (
     <section class="empty">
       <h1>Nothing here</h1>
       <p>The Local UI has no page of that name.</p>
-      <a class="button primary" href="/" onClick={(event) => follow(event, '/')}>
+      <Link class="button primary" href="/">
         Go to the Overview
-      </a>
+      </Link>
     </section>
   );
 }

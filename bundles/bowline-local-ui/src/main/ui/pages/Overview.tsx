@@ -5,7 +5,7 @@ import { hostNow } from '../http';
 import { Button } from '../parts/Button';
 import { Chip } from '../parts/Chip';
 import { Icon } from '../parts/Icon';
-import { follow } from '../router';
+import { Link } from '../parts/Link';
 import { leaderOf, self, groupRole, useNow, useStore, write, type State } from '../store';
 import { ClusterTile } from './ClusterTile';
 import { nextStep, synced } from './nextStep';
@@ -63,9 +63,9 @@ function NextStep({ state }: { state: State }) {
         <h2>{step.title}</h2>
         <p>{step.text}</p>
       </div>
-      <a class="button primary" href={step.path} onClick={(event) => follow(event, step.path)}>
+      <Link class="button primary" href={step.path}>
         {step.action} <Icon name="arrow" />
-      </a>
+      </Link>
     </section>
   );
 }

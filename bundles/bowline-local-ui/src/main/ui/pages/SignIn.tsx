@@ -1,6 +1,7 @@
 import { useState } from 'preact/hooks';
-import type { Problem, Session } from '../api';
-import { post, problem } from '../http';
+import type { Session } from '../api';
+import { useAction } from '../hooks';
+import { post } from '../http';
 import { enter } from '../live';
 import { Button } from '../parts/Button';
 import { Field } from '../parts/Field';
@@ -10,20 +11,10 @@ import { EntryPage } from './EntryPage';
 export function SignIn() {
   const [name, setName] = useState('');
   const [password, setPassword] = useState('');
-  const [busy, setBusy] = useState(false);
-  const [failed, setFailed] = useState<Problem | null>(null);
-  const submit = async (event: Event) => {
+  const [busy, failed, signIn] = useAction(() => post<Session>('/session', { name, password }).then(enter));
+  const submit = (event: Event) => {
     event.preventDefault();
-    if (busy) return;
-    setBusy(true);
-    setFailed(null);
-    try {
-      const session = await post<Session>('/session', { name, password });
-      enter(session);
-    } catch (error) {
-      setFailed(problem(error));
-      setBusy(false);
-    }
+    if (!busy) signIn();
   };
   return (
     <EntryPage title="Sign in">

@@ -1,7 +1,7 @@
 import type { ComponentChildren } from 'preact';
-import { useEffect, useId, useRef, useState } from 'preact/hooks';
-import type { Problem, Reason } from '../api';
-import { problem } from '../http';
+import { useEffect, useId, useRef } from 'preact/hooks';
+import type { Reason } from '../api';
+import { useAction } from '../hooks';
 import { useStore } from '../store';
 import { Button } from './Button';
 import { Icon } from './Icon';
@@ -11,6 +11,7 @@ interface Props {
   title: string;
   onClose: () => void;
   children: ComponentChildren;
+  /** The buttons at the bottom; a Close button if left out. */
   actions?: ComponentChildren;
   wide?: boolean;
   /** Stays open meanwhile: a refusal must reach whoever asked. */
@@ -61,7 +62,7 @@ export function Dialog({ title, onClose, children, actions, wide, busy: begun }:
         </button>
       </header>
       <div class="dialog-body">{children}</div>
-      {actions && <footer role="none">{actions}</footer>}
+      <footer role="none">{actions ?? <Button onClick={onClose}>Close</Button>}</footer>
     </dialog>
   );
 }
@@ -108,28 +109,6 @@ interface ConfirmProps {
   back?: string;
   action: () => Promise<unknown>;
   onClose: () => void;
-}
-
-type RunningAction = [busy: boolean, failed: Problem | null, begin: () => void];
-
-/** Runs an action; the dialog closes when it is done, and otherwise shows why not. */
-export function useAction(action: () => Promise<unknown>, onClose: () => void): RunningAction {
-  const [busy, setBusy] = useState(false);
-  const [failed, setFailed] = useState<Problem | null>(null);
-  const shown = useRef(true);
-  useEffect(() => () => void (shown.current = false), []);
-  const begin = async () => {
-    setBusy(true);
-    setFailed(null);
-    try {
-      await action();
-      if (shown.current) onClose(); // else it would close the box that came after this one
-    } catch (error) {
-      setFailed(problem(error));
-      setBusy(false);
-    }
-  };
-  return [busy, failed, () => void begin()];
 }
 
 /** Asks for confirmation, then runs the action; stays open with the reason if that is refused. */

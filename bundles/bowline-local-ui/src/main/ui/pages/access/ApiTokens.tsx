@@ -1,12 +1,13 @@
 import { useState } from 'preact/hooks';
 import type { ApiToken, Items, NewApiToken } from '../../api';
 import { dateTime } from '../../format';
+import { usePolled } from '../../hooks';
 import { post, remove } from '../../http';
 import { Button } from '../../parts/Button';
 import { Copy } from '../../parts/Copy';
 import { Confirm, Dialog } from '../../parts/Dialog';
 import { Choice, Field } from '../../parts/Field';
-import { FormDialog, RoleChoice, TableCard, usePolled } from './parts';
+import { FormDialog, RoleChoice, TableCard } from './parts';
 
 const DAYS = { 1: 'In a day', 30: 'In 30 days', 90: 'In 90 days', 365: 'In a year', never: 'Never' };
 

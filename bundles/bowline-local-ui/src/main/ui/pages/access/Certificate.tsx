@@ -1,11 +1,13 @@
 import { useId, useState } from 'preact/hooks';
 import type { ServedCertificate } from '../../api';
 import { dateTime } from '../../format';
+import { usePolled } from '../../hooks';
 import { call, remove } from '../../http';
 import { Button } from '../../parts/Button';
+import { Card } from '../../parts/Card';
 import { Confirm } from '../../parts/Dialog';
 import { Notice, ProblemNotice } from '../../parts/Notice';
-import { FormDialog, usePolled } from './parts';
+import { FormDialog } from './parts';
 
 const WARN_MS = 30 * 86_400_000;
 
@@ -14,28 +16,23 @@ export function Certificate() {
   const [served, failed, after] = usePolled<ServedCertificate>('/certificate');
   const [asked, ask] = useState<'install' | 'remove' | null>(null);
   const reason = served?.inFiles ? 'It comes from the files in etc/tls on this host.' : null;
+  const hint = served?.ofSite
+    ? 'This host serves the site’s certificate.'
+    : 'Browsers warn until the site’s own certificate is installed.';
+  const actions = (
+    <>
+      {served?.ofSite && (
+        <Button reason={reason} reasonAs="tip" onClick={() => ask('remove')}>
+          Remove certificate
+        </Button>
+      )}
+      <Button icon="shield" reason={reason} reasonAs="tip" onClick={() => ask('install')}>
+        Install certificate
+      </Button>
+    </>
+  );
   return (
-    <section class="card flush access" aria-labelledby="certificate-title">
-      <div class="card-head">
-        <div>
-          <h2 id="certificate-title">Certificate</h2>
-          <p class="hint">
-            {served?.ofSite
-              ? 'This host serves the site’s certificate.'
-              : 'Browsers warn until the site’s own certificate is installed.'}
-          </p>
-        </div>
-        <div class="buttons">
-          {served?.ofSite && (
-            <Button reason={reason} reasonAs="tip" onClick={() => ask('remove')}>
-              Remove certificate
-            </Button>
-          )}
-          <Button icon="shield" reason={reason} reasonAs="tip" onClick={() => ask('install')}>
-            Install certificate
-          </Button>
-        </div>
-      </div>
+    <Card title="Certificate" hint={hint} actions={actions}>
       <ProblemNotice problem={failed ?? served?.problem ?? null} />
       {served && <Facts served={served} />}
       {asked === 'install' && <Install after={after} onClose={() => ask(null)} />}
@@ -50,7 +47,7 @@ export function Certificate() {
           <p class="hint">A name that only the certificate had stops working; use an address then.</p>
         </Confirm>
       )}
-    </section>
+    </Card>
   );
 }
 

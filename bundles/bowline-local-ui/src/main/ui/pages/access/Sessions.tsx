@@ -1,11 +1,12 @@
 import { useState } from 'preact/hooks';
 import type { Items, OpenSession } from '../../api';
 import { ago, since } from '../../format';
+import { usePolled } from '../../hooks';
 import { remove } from '../../http';
 import { Button } from '../../parts/Button';
 import { Confirm } from '../../parts/Dialog';
 import { useStore } from '../../store';
-import { TableCard, usePolled } from './parts';
+import { TableCard } from './parts';
 
 /** The browsers that are signed in here. */
 export function Sessions() {

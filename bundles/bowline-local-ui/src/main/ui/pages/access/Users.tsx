@@ -1,5 +1,6 @@
 import { useState } from 'preact/hooks';
 import type { Items, User } from '../../api';
+import { usePolled } from '../../hooks';
 import { call, post, remove } from '../../http';
 import { Button } from '../../parts/Button';
 import { Confirm } from '../../parts/Dialog';
@@ -7,7 +8,7 @@ import { Choice, Field } from '../../parts/Field';
 import { Icon } from '../../parts/Icon';
 import { Menu, type Entry } from '../../parts/Menu';
 import { groupRole, useStore } from '../../store';
-import { FormDialog, RoleChoice, TableCard, usePolled } from './parts';
+import { FormDialog, RoleChoice, TableCard } from './parts';
 import { useNewPassword } from './Password';
 
 const SCOPES: Record<User['scope'], string> = {

@@ -1,35 +1,12 @@
 import type { ComponentChildren } from 'preact';
-import { useEffect, useId, useState } from 'preact/hooks';
 import type { Problem } from '../../api';
-import { look, problem } from '../../http';
+import { useAction } from '../../hooks';
 import { Button } from '../../parts/Button';
-import { Back, Dialog, useAction } from '../../parts/Dialog';
+import { Card } from '../../parts/Card';
+import { Back, Dialog } from '../../parts/Dialog';
 import { Choice } from '../../parts/Field';
 import { ProblemNotice } from '../../parts/Notice';
-import { TableHead } from '../../parts/TableHead';
-
-const AGAIN_MS = 5000;
-
-/** What a path answers, read again every few seconds: no event tells of it. */
-export function usePolled<T>(path: string): [T | null, Problem | null, () => Promise<void>] {
-  const [value, show] = useState<T | null>(null);
-  const [failed, fail] = useState<Problem | null>(null);
-  const read = async () => {
-    try {
-      const answer = await look<T>(path);
-      show(answer);
-      fail(null);
-    } catch (error) {
-      fail(problem(error));
-    }
-  };
-  useEffect(() => {
-    void read();
-    const timer = setInterval(() => void read(), AGAIN_MS);
-    return () => clearInterval(timer);
-  }, [path]);
-  return [value, failed, read];
-}
+import { Table } from '../../parts/Table';
 
 interface TableProps {
   title: string;
@@ -42,26 +19,15 @@ interface TableProps {
 }
 
 export function TableCard({ title, hint, button, failed, columns, rows }: TableProps) {
-  const id = useId();
   return (
-    <section class="card flush access" aria-labelledby={id}>
-      <div class="card-head">
-        <div>
-          <h2 id={id}>{title}</h2>
-          <p class="hint">{hint}</p>
-        </div>
-        {button}
-      </div>
+    <Card title={title} hint={hint} actions={button} class="access">
       <ProblemNotice problem={failed} />
       {rows.length > 0 && (
-        <div class="scroll" tabIndex={0} role="group" aria-labelledby={id}>
-          <table class="stacked" aria-labelledby={id}>
-            <TableHead columns={columns} actions />
-            <tbody>{rows}</tbody>
-          </table>
-        </div>
+        <Table label={title} columns={columns} actions>
+          {rows}
+        </Table>
       )}
-    </section>
+    </Card>
   );
 }
 

@@ -1,6 +1,7 @@
-import { useId, useRef } from 'preact/hooks';
+import { useRef } from 'preact/hooks';
 import type { AuditLine } from '../../api';
 import { Button } from '../../parts/Button';
+import { Pick } from '../../parts/Pick';
 import { actorName, useStore } from '../../store';
 import { ALL, type Filter } from './audit';
 
@@ -35,34 +36,10 @@ export function Filters({ filter, onFilter, lines }: Props) {
   const narrowed = Object.values(filter).some((value) => value !== '');
   return (
     <div class="filters" role="group" aria-label="Filters">
-      <Select
-        label="Host"
-        all="All hosts"
-        value={filter.host}
-        options={names}
-        onPick={pick('host')}
-      />
-      <Select
-        label="Action"
-        all="All actions"
-        value={filter.action}
-        options={actions}
-        onPick={pick('action')}
-      />
-      <Select
-        label="Actor"
-        all="Everyone"
-        value={filter.actor}
-        options={actors}
-        onPick={pick('actor')}
-      />
-      <Select
-        label="Outcome"
-        all="All outcomes"
-        value={filter.outcome}
-        options={OUTCOMES}
-        onPick={pick('outcome')}
-      />
+      <Pick label="Host" all="All hosts" value={filter.host} options={names} onPick={pick('host')} />
+      <Pick label="Action" all="All actions" value={filter.action} options={actions} onPick={pick('action')} />
+      <Pick label="Actor" all="Everyone" value={filter.actor} options={actors} onPick={pick('actor')} />
+      <Pick label="Outcome" all="All outcomes" value={filter.outcome} options={OUTCOMES} onPick={pick('outcome')} />
       {narrowed && (
         <Button kind="quiet" onClick={() => onFilter(ALL)}>
           Show all
@@ -79,29 +56,4 @@ function useSeen(values: string[]): Option[] {
   return Array.from(seen.current)
     .sort()
     .map((value) => [value, value]);
-}
-
-interface SelectProps {
-  label: string;
-  all: string;
-  value: string;
-  options: Option[];
-  onPick: (value: string) => void;
-}
-
-function Select({ label, all, value, options, onPick }: SelectProps) {
-  const id = useId();
-  return (
-    <span class="select">
-      <label for={id}>{label}</label>
-      <select id={id} value={value} onChange={(event) => onPick(event.currentTarget.value)}>
-        <option value="">{all}</option>
-        {options.map(([key, text]) => (
-          <option key={key} value={key}>
-            {text}
-          </option>
-        ))}
-      </select>
-    </span>
-  );
 }

@@ -1,7 +1,8 @@
 import { useState } from 'preact/hooks';
-import type { AuditVerdict, HostRow, Problem } from '../../api';
+import type { AuditVerdict, HostRow } from '../../api';
 import { sentence } from '../../format';
-import { get, problem } from '../../http';
+import { useAction } from '../../hooks';
+import { get } from '../../http';
 import { Button } from '../../parts/Button';
 import { Chip } from '../../parts/Chip';
 import { useStore } from '../../store';
@@ -27,20 +28,10 @@ export function Logs({ missing }: { missing: Record<string, string> }) {
 
 function One({ host, missing }: { host: HostRow; missing?: string }) {
   const [verdict, setVerdict] = useState<AuditVerdict | null>(null);
-  const [failed, setFailed] = useState<Problem | null>(null);
-  const [busy, setBusy] = useState(false);
-  const verify = async () => {
-    setBusy(true);
-    setFailed(null);
+  const [busy, failed, verify] = useAction(() => {
     setVerdict(null);
-    try {
-      const answer = await get<AuditVerdict>(`/audit/verify?host=${host.id}`);
-      setVerdict(answer);
-    } catch (error) {
-      setFailed(problem(error));
-    }
-    setBusy(false);
-  };
+    return get<AuditVerdict>(`/audit/verify?host=${host.id}`).then(setVerdict);
+  });
   return (
     <li>
       <div>

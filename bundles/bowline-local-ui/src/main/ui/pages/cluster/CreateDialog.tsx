@@ -1,8 +1,9 @@
 import { useState } from 'preact/hooks';
 import type { Clusters, ClusterRequest, Provider } from '../../cluster';
+import { useAction } from '../../hooks';
 import { post } from '../../http';
 import { Button } from '../../parts/Button';
-import { Back, Dialog, useAction } from '../../parts/Dialog';
+import { Back, Dialog } from '../../parts/Dialog';
 import { ProblemNotice } from '../../parts/Notice';
 import { PlannedRows, usePlan, whyNot } from '../../parts/Planned';
 import { useStore, type State } from '../../store';

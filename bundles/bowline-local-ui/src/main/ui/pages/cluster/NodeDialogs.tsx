@@ -1,8 +1,5 @@
-import { useEffect, useState } from 'preact/hooks';
-import type { Problem } from '../../api';
 import type { ClusterNode } from '../../cluster';
-import { get, problem } from '../../http';
-import { Button } from '../../parts/Button';
+import { useGet } from '../../hooks';
 import { Copy } from '../../parts/Copy';
 import { Dialog } from '../../parts/Dialog';
 import { LogDialog } from '../../parts/LogDialog';
@@ -21,21 +18,10 @@ export function NodeLogs({ node, onClose }: Props) {
 
 /** The secrets by which a deployer reaches what a node runs. */
 export function NodeCredentials({ node, onClose }: Props) {
-  const [found, setFound] = useState<[string, string][] | null>(null);
-  const [failed, setFailed] = useState<Problem | null>(null);
-  useEffect(() => {
-    get<{ credentials: Record<string, string> }>(`${NODES}/${node.host}/credentials`).then(
-      ({ credentials }) => setFound(Object.entries(credentials)),
-      (error) => setFailed(problem(error)),
-    );
-  }, [node.host]);
+  const [answer, failed] = useGet<{ credentials: Record<string, string> }>(`${NODES}/${node.host}/credentials`);
+  const found = answer && Object.entries(answer.credentials);
   return (
-    <Dialog
-      wide
-      title={`Credentials of ${node.name}`}
-      onClose={onClose}
-      actions={<Button onClick={onClose}>Close</Button>}
-    >
+    <Dialog wide title={`Credentials of ${node.name}`} onClose={onClose}>
       <ProblemNotice problem={failed} />
       {found?.length === 0 && <p>What this node runs has no credentials.</p>}
       {found?.map(([name, text]) => (

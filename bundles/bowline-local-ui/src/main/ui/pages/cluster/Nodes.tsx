@@ -2,7 +2,7 @@ import { useState } from 'preact/hooks';
 import { STATE_WORDS, type Cluster, type ClusterNode } from '../../cluster';
 import { since } from '../../format';
 import { Bar, Chip } from '../../parts/Chip';
-import { TableHead } from '../../parts/TableHead';
+import { Table } from '../../parts/Table';
 import { nameOf, useStore } from '../../store';
 import { RemoveNode, ReplaceNode, RestartNode } from './Changes';
 import { NodeCredentials, NodeLogs } from './NodeDialogs';
@@ -42,16 +42,11 @@ export function Nodes({ cluster }: { cluster: Cluster }) {
           />
         )}
       </header>
-      <div class="scroll" tabIndex={0} role="group" aria-label="Nodes">
-        <table class="stacked" aria-label="Nodes">
-          <TableHead columns={COLUMNS} actions />
-          <tbody>
-            {cluster.nodes.map((node) => (
-              <NodeRow key={node.host} node={node} ask={(what) => ask({ node, what })} />
-            ))}
-          </tbody>
-        </table>
-      </div>
+      <Table label="Nodes" columns={COLUMNS} actions>
+        {cluster.nodes.map((node) => (
+          <NodeRow key={node.host} node={node} ask={(what) => ask({ node, what })} />
+        ))}
+      </Table>
       {asked?.what === 'remove' && <RemoveNode node={asked.node} onClose={close} />}
       {asked?.what === 'replace' && <ReplaceNode node={asked.node} onClose={close} />}
       {asked?.what === 'restart' && <RestartNode node={asked.node} onClose={close} />}

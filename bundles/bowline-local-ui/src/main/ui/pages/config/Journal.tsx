@@ -9,7 +9,7 @@ import { Confirm } from '../../parts/Dialog';
 import { Icon } from '../../parts/Icon';
 import { ProblemNotice } from '../../parts/Notice';
 import { useLook, whyNot } from '../../parts/Planned';
-import { TableHead } from '../../parts/TableHead';
+import { Table } from '../../parts/Table';
 import { actorName, useStore } from '../../store';
 import { notYours, planRevert, revert } from './actions';
 import { HostStates } from './HostStates';
@@ -32,42 +32,39 @@ export function Journal({ config }: { config: Setting[] }) {
     );
   }
   return (
-    <div class="scroll" tabIndex={0} role="group" aria-label="Journal">
-      <table class="stacked" aria-label="Journal">
-        <TableHead columns={COLUMNS} actions />
-        <tbody>
-          {lines.map((line) => (
-            <tr key={line.id}>
-              <td class="number">{dateTime(line.time)}</td>
-              <th scope="row">
-                {line.name} <ScopeChip scope={line.scope} />
-              </th>
-              <td>
-                <Differences fields={line.fields} />
-              </td>
-              <td data-label="Who">
-                {actorName(state, line.actor.name)} <small class="whole">on {line.hostName}</small>
-              </td>
-              <td data-label="Hosts">
-                <Outcome line={line} lines={lines} config={config} />
-              </td>
-              <td class="end">
-                <Button
-                  icon="undo"
-                  label={`Revert ${line.name}`}
-                  reason={notYours(state) ?? line.cannotRevert}
-                  reasonAs="tip"
-                  onClick={() => ask(line)}
-                >
-                  Revert
-                </Button>
-              </td>
-            </tr>
-          ))}
-        </tbody>
-      </table>
+    <>
+      <Table label="Journal" columns={COLUMNS} actions>
+        {lines.map((line) => (
+          <tr key={line.id}>
+            <td class="number">{dateTime(line.time)}</td>
+            <th scope="row">
+              {line.name} <ScopeChip scope={line.scope} />
+            </th>
+            <td>
+              <Differences fields={line.fields} />
+            </td>
+            <td data-label="Who">
+              {actorName(state, line.actor.name)} <small class="whole">on {line.hostName}</small>
+            </td>
+            <td data-label="Hosts">
+              <Outcome line={line} lines={lines} config={config} />
+            </td>
+            <td class="end">
+              <Button
+                icon="undo"
+                label={`Revert ${line.name}`}
+                reason={notYours(state) ?? line.cannotRevert}
+                reasonAs="tip"
+                onClick={() => ask(line)}
+              >
+                Revert
+              </Button>
+            </td>
+          </tr>
+        ))}
+      </Table>
       {asked && <RevertDialog line={asked} onClose={() => ask(null)} />}
-    </div>
+    </>
   );
 }
 

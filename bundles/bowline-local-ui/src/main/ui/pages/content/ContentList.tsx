@@ -7,7 +7,7 @@ import { Bar, Chip, Why } from '../../parts/Chip';
 import { Confirm } from '../../parts/Dialog';
 import { Icon } from '../../parts/Icon';
 import { Menu, type Entry } from '../../parts/Menu';
-import { TableHead } from '../../parts/TableHead';
+import { Table } from '../../parts/Table';
 import { needsRole, self, useStore, type State } from '../../store';
 import { cannotUpload } from './actions';
 import { ImageNames } from './Images';
@@ -19,21 +19,18 @@ export function ContentList({ content }: { content: ContentItem[] }) {
   const [asked, ask] = useState<Asked | null>(null);
   const close = () => ask(null);
   return (
-    <div class="scroll" tabIndex={0} role="group" aria-label="Content bundles">
-      <table class="stacked" aria-label="Content bundles">
-        <TableHead columns={['Name', 'Kind', 'Size', 'Hosts', 'Added']} actions />
-        <tbody>
-          {content.map((item) => (
-            <Row key={`${item.digest} ${item.name}`} item={item} ask={ask} />
-          ))}
-        </tbody>
-      </table>
+    <>
+      <Table label="Content bundles" columns={['Name', 'Kind', 'Size', 'Hosts', 'Added']} actions>
+        {content.map((item) => (
+          <Row key={`${item.digest} ${item.name}`} item={item} ask={ask} />
+        ))}
+      </Table>
       {typeof asked === 'string' ? (
         <RemoveFolder folder={asked} onClose={close} />
       ) : (
         asked && <RemoveContent item={asked} onClose={close} />
       )}
-    </div>
+    </>
   );
 }
 

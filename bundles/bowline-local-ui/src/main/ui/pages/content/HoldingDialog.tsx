@@ -1,7 +1,7 @@
-import { useState } from 'preact/hooks';
-import type { ContentItem, HostRow, Problem } from '../../api';
+import type { ContentItem, HostRow } from '../../api';
 import { bytes } from '../../format';
-import { post, problem } from '../../http';
+import { useAction } from '../../hooks';
+import { post } from '../../http';
 import { Button } from '../../parts/Button';
 import { Dialog } from '../../parts/Dialog';
 import { ProblemNotice } from '../../parts/Notice';
@@ -45,18 +45,7 @@ export function HoldingDialog({ item, host, onClose }: Props) {
 }
 
 function RetryNow({ host }: { host: HostRow }) {
-  const [busy, setBusy] = useState(false);
-  const [failed, setFailed] = useState<Problem | null>(null);
-  const retry = async () => {
-    setBusy(true);
-    setFailed(null);
-    try {
-      await post('/sync/retry');
-    } catch (error) {
-      setFailed(problem(error));
-    }
-    setBusy(false);
-  };
+  const [busy, failed, retry] = useAction(() => post('/sync/retry'));
   return (
     <>
       <ProblemNotice problem={failed} />

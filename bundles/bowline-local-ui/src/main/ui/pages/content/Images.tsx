@@ -1,11 +1,10 @@
-import { useEffect, useState } from 'preact/hooks';
-import type { ContentItem, ImageSharing, Items, Problem } from '../../api';
+import { useState } from 'preact/hooks';
+import type { ContentItem, ImageSharing, Items } from '../../api';
 import { bytes, shortDigest } from '../../format';
-import { get, problem } from '../../http';
-import { Button } from '../../parts/Button';
+import { useGet } from '../../hooks';
 import { Dialog } from '../../parts/Dialog';
 import { ProblemNotice } from '../../parts/Notice';
-import { TableHead } from '../../parts/TableHead';
+import { Table } from '../../parts/Table';
 
 const SHOWN = 3; // names in a row of the list
 
@@ -28,39 +27,24 @@ export function ImageNames({ item }: { item: ContentItem }) {
 }
 
 function ImagesDialog({ item, onClose }: { item: ContentItem; onClose: () => void }) {
-  const [sharing, setSharing] = useState<ImageSharing[]>([]);
-  const [failed, setFailed] = useState<Problem | null>(null);
-  useEffect(() => {
-    get<Items<ImageSharing>>(`/images/${item.digest}`).then(
-      ({ items }) => setSharing(items),
-      (error) => setFailed(problem(error)),
-    );
-  }, [item.digest]);
-  const shared = new Map(sharing.map(({ image, shared }) => [image.digest, bytes(shared)]));
+  const [sharing, failed] = useGet<Items<ImageSharing>>(`/images/${item.digest}`);
+  const shared = new Map(sharing?.items.map(({ image, shared }) => [image.digest, bytes(shared)]));
   return (
-    <Dialog
-      wide
-      title={`Images in ${item.name}`}
-      onClose={onClose}
-      actions={<Button onClick={onClose}>Close</Button>}
-    >
+    <Dialog wide title={`Images in ${item.name}`} onClose={onClose}>
       <ProblemNotice problem={failed} />
-      <table class="stacked images" aria-label="Images">
-        <TableHead columns={['Name', 'Platform', 'Size', 'Shared']} />
-        <tbody>
-          {item.images.map((image) => (
-            <tr key={image.digest}>
-              <th scope="row">
-                {image.names.join(', ') || 'No name'}
-                <small class="digest">{image.digest}</small>
-              </th>
-              <td data-label="Platform">{image.platforms.join(', ') || 'Artifact'}</td>
-              <td class="number" data-label="Size">{bytes(image.size)}</td>
-              <td class="number" data-label="Shared">{shared.get(image.digest)}</td>
-            </tr>
-          ))}
-        </tbody>
-      </table>
+      <Table label="Images" class="images" columns={['Name', 'Platform', 'Size', 'Shared']}>
+        {item.images.map((image) => (
+          <tr key={image.digest}>
+            <th scope="row">
+              {image.names.join(', ') || 'No name'}
+              <small class="digest">{image.digest}</small>
+            </th>
+            <td data-label="Platform">{image.platforms.join(', ') || 'Artifact'}</td>
+            <td class="number" data-label="Size">{bytes(image.size)}</td>
+            <td class="number" data-label="Shared">{shared.get(image.digest)}</td>
+          </tr>
+        ))}
+      </Table>
       {item.images.some(({ converted }) => converted) && (
         <p class="hint">
           This archive has no manifests, so its digests differ from those in the original registry.

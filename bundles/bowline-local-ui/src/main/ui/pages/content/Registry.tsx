@@ -24,12 +24,7 @@ function RegistryDialog({ onClose }: { onClose: () => void }) {
     get<RegistryView>('/registry').then(setView, (error) => setFailed(problem(error)));
   }, []);
   return (
-    <Dialog
-      wide
-      title="Registry of this host"
-      onClose={onClose}
-      actions={<Button onClick={onClose}>Close</Button>}
-    >
+    <Dialog wide title="Registry of this host" onClose={onClose}>
       <ProblemNotice problem={failed} />
       {view?.problem && <Notice kind="warn">There is no registry. {view.problem}</Notice>}
       {view && (

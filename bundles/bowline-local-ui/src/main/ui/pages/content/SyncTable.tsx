@@ -3,7 +3,7 @@ import type { ContentItem, HostRow } from '../../api';
 import { many } from '../../format';
 import { isWhole, runs } from '../../holdings';
 import { Chip } from '../../parts/Chip';
-import { TableHead } from '../../parts/TableHead';
+import { Table } from '../../parts/Table';
 import { useStore } from '../../store';
 import { HoldingCell } from './HoldingCell';
 import { HoldingDialog } from './HoldingDialog';
@@ -19,45 +19,42 @@ export function SyncTable({ content }: { content: ContentItem[] }) {
   const [asked, ask] = useState<Asked>(null);
   const table = useMemo(
     () => (
-      <table class="stacked" aria-label="Bundles on hosts">
-        <TableHead columns={['Name'].concat(hosts.map((host) => host.name))} />
-        <tbody>
-          {content.map((item) => (
-            <tr>
-              <th scope="row">
-                {item.name} {item.revision > 1 && <span class="tag">revision {item.revision}</span>}
-              </th>
-              {runs(holdings, item.digest, hosts).flatMap(({ hosts: those, holding }) =>
-                isWhole(holding) && hosts.length > MANY ? (
-                  <td colSpan={those.length} class="whole" data-label={many(those.length, 'host')}>
-                    <Chip tone="good" icon="check" text="Synced" />
+      <Table label="Bundles on hosts" columns={['Name'].concat(hosts.map((host) => host.name))}>
+        {content.map((item) => (
+          <tr>
+            <th scope="row">
+              {item.name} {item.revision > 1 && <span class="tag">revision {item.revision}</span>}
+            </th>
+            {runs(holdings, item.digest, hosts).flatMap(({ hosts: those, holding }) =>
+              isWhole(holding) && hosts.length > MANY ? (
+                <td colSpan={those.length} class="whole" data-label={many(those.length, 'host')}>
+                  <Chip tone="good" icon="check" text="Synced" />
+                </td>
+              ) : (
+                those.map((host) => (
+                  <td data-label={host.name}>
+                    <button
+                      type="button"
+                      class="cell-button"
+                      aria-label={`${item.name} on ${host.name}: details`}
+                      onClick={() => ask({ item, host })}
+                    >
+                      <HoldingCell holding={holding} />
+                    </button>
                   </td>
-                ) : (
-                  those.map((host) => (
-                    <td data-label={host.name}>
-                      <button
-                        type="button"
-                        class="cell-button"
-                        aria-label={`${item.name} on ${host.name}: details`}
-                        onClick={() => ask({ item, host })}
-                      >
-                        <HoldingCell holding={holding} />
-                      </button>
-                    </td>
-                  ))
-                ),
-              )}
-            </tr>
-          ))}
-        </tbody>
-      </table>
+                ))
+              ),
+            )}
+          </tr>
+        ))}
+      </Table>
     ),
     [hosts, content, holdings],
   );
   return (
-    <div class="scroll" tabIndex={0} role="group" aria-label="Bundles on hosts">
+    <>
       {table}
       {asked && <HoldingDialog {...asked} onClose={() => ask(null)} />}
-    </div>
+    </>
   );
 }

@@ -3,9 +3,10 @@ import type { HostCheck, HostRow, Problem } from '../../api';
 import { sentence } from '../../format';
 import { post, problem } from '../../http';
 import { Button } from '../../parts/Button';
+import { Card } from '../../parts/Card';
 import { Chip, HealthCell, Why } from '../../parts/Chip';
 import { Icon } from '../../parts/Icon';
-import { TableHead } from '../../parts/TableHead';
+import { Table } from '../../parts/Table';
 import { self, useNow, useStore } from '../../store';
 import { LastContact } from '../hosts/Row';
 
@@ -46,56 +47,54 @@ export function Reachability() {
     setBusy(false);
   };
   const viewer = state.session?.role === 'viewer' ? 'A viewer may not dial hosts.' : null;
+  const button = (
+    <Button
+      icon="pulse"
+      reason={viewer ?? (others.length === 0 ? 'This host is linked to no other.' : null)}
+      reasonAs="tip"
+      busy={busy}
+      onClick={() => void checkAll()}
+    >
+      Check all
+    </Button>
+  );
   return (
-    <section class="card flush" aria-labelledby="health-title">
-      <div class="card-head">
-        <h2 id="health-title">Health and reachability</h2>
-        <Button
-          icon="pulse"
-          reason={viewer ?? (others.length === 0 ? 'This host is linked to no other.' : null)}
-          reasonAs="tip"
-          busy={busy}
-          onClick={() => void checkAll()}
-        >
-          Check all
-        </Button>
-      </div>
-      <div class="scroll" tabIndex={0} role="group" aria-labelledby="health-title">
-        <table class="stacked" aria-labelledby="health-title">
-          <TableHead columns={['Host', 'Health', 'Last contact', `Dialled from ${here}`]} actions />
-          <tbody>
-            {state.hosts.map((host) => (
-              <tr key={host.id} class={host.self ? 'mine' : undefined}>
-                <th scope="row">
-                  {host.name} {host.self && <span class="tag">this host</span>}
-                  <small>{host.addresses.join(', ')}</small>
-                </th>
-                <td>
-                  <HealthCell cell={host.health} lastContact={host.lastContact} />
-                </td>
-                <td class="number" data-label="Last contact">
-                  <LastContact host={host} />
-                </td>
-                <td aria-live="polite">
-                  <Answer host={host} seen={seen[host.id]} />
-                </td>
-                <td class="end">
-                  <Button
-                    label={`Run check of ${host.name}`}
-                    busy={seen[host.id] === 'busy'}
-                    reason={host.self ? 'This page comes from this very host.' : viewer}
-                    reasonAs="tip"
-                    onClick={() => void check(host)}
-                  >
-                    Run check
-                  </Button>
-                </td>
-              </tr>
-            ))}
-          </tbody>
-        </table>
-      </div>
-    </section>
+    <Card title="Health and reachability" actions={button}>
+      <Table
+        label="Health and reachability"
+        columns={['Host', 'Health', 'Last contact', `Dialled from ${here}`]}
+        actions
+      >
+        {state.hosts.map((host) => (
+          <tr key={host.id} class={host.self ? 'mine' : undefined}>
+            <th scope="row">
+              {host.name} {host.self && <span class="tag">this host</span>}
+              <small>{host.addresses.join(', ')}</small>
+            </th>
+            <td>
+              <HealthCell cell={host.health} lastContact={host.lastContact} />
+            </td>
+            <td class="number" data-label="Last contact">
+              <LastContact host={host} />
+            </td>
+            <td aria-live="polite">
+              <Answer host={host} seen={seen[host.id]} />
+            </td>
+            <td class="end">
+              <Button
+                label={`Run check of ${host.name}`}
+                busy={seen[host.id] === 'busy'}
+                reason={host.self ? 'This page comes from this very host.' : viewer}
+                reasonAs="tip"
+                onClick={() => void check(host)}
+              >
+                Run check
+              </Button>
+            </td>
+          </tr>
+        ))}
+      </Table>
+    </Card>
   );
 }
 

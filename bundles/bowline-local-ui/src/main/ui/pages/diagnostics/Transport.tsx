@@ -1,8 +1,9 @@
 import { useState } from 'preact/hooks';
 import { call } from '../../http';
 import { Button } from '../../parts/Button';
+import { Card } from '../../parts/Card';
 import { Confirm } from '../../parts/Dialog';
-import { TableHead } from '../../parts/TableHead';
+import { Table } from '../../parts/Table';
 import { needsRole, useStore } from '../../store';
 import { overWhat, transportName, useTransports, type Transports } from '../../transports';
 
@@ -18,46 +19,33 @@ export function Transport() {
   const notAdmin = needsRole(state, 'admin');
   const all = [...new Set([...KNOWN, ...known.offered])];
   const others = hosts.filter((host) => !host.self);
+  const buttons = all
+    .filter((transport) => transport !== known.preferred)
+    .map((transport) => (
+      <Button
+        key={transport}
+        reason={notAdmin ?? whyNot(known, transport)}
+        reasonAs="tip"
+        onClick={() => ask(transport)}
+      >
+        Prefer {transportName(transport)}
+      </Button>
+    ));
+  const hint = `This host prefers ${transportName(known.preferred)}, and uses it if the other host offers it too.`;
   return (
-    <section class="card flush" aria-labelledby="transport-title">
-      <div class="card-head">
-        <div>
-          <h2 id="transport-title">Transport</h2>
-          <p class="hint">
-            This host prefers {transportName(known.preferred)}: it dials over it where the other
-            host offers it too.
-          </p>
-        </div>
-        {all
-          .filter((transport) => transport !== known.preferred)
-          .map((transport) => (
-            <Button
-              key={transport}
-              reason={notAdmin ?? whyNot(known, transport)}
-              reasonAs="tip"
-              onClick={() => ask(transport)}
-            >
-              Prefer {transportName(transport)}
-            </Button>
-          ))}
-      </div>
+    <Card title="Transport" hint={hint} actions={buttons}>
       {others.length > 0 && (
-        <div class="scroll" tabIndex={0} role="group" aria-labelledby="transport-title">
-          <table aria-labelledby="transport-title">
-            <TableHead columns={['Host', 'Connected over']} />
-            <tbody>
-              {others.map((host) => (
-                <tr key={host.id}>
-                  <th scope="row">{host.name}</th>
-                  <td>{overWhat(known, host.id)}</td>
-                </tr>
-              ))}
-            </tbody>
-          </table>
-        </div>
+        <Table label="Transport" columns={['Host', 'Connected over']}>
+          {others.map((host) => (
+            <tr key={host.id}>
+              <th scope="row">{host.name}</th>
+              <td data-label="Connected over">{overWhat(known, host.id)}</td>
+            </tr>
+          ))}
+        </Table>
       )}
       {asked && <PreferDialog transport={asked} after={know} onClose={() => ask(null)} />}
-    </section>
+    </Card>
   );
 }
 

@@ -1,7 +1,8 @@
 import { useEffect, useState } from 'preact/hooks';
-import type { HostCheck, HostRow, Problem } from '../../api';
+import type { HostCheck, HostRow } from '../../api';
 import { sentence } from '../../format';
-import { post, problem } from '../../http';
+import { useAction } from '../../hooks';
+import { post } from '../../http';
 import { Button } from '../../parts/Button';
 import { Dialog } from '../../parts/Dialog';
 import { Icon } from '../../parts/Icon';
@@ -12,22 +13,9 @@ import { self, useStore } from '../../store';
 /** Whether a host can be reached from this one now, address by address. */
 export function HostCheckDialog({ host, onClose }: { host: HostRow; onClose: () => void }) {
   const [found, setFound] = useState<HostCheck | null>(null);
-  const [failed, setFailed] = useState<Problem | null>(null);
-  const [busy, setBusy] = useState(true);
+  const [busy, failed, check] = useAction(() => post<HostCheck>(`/hosts/${host.id}/check`).then(setFound));
   const here = self(useStore())?.name ?? 'this host';
-  const check = async () => {
-    setBusy(true);
-    setFailed(null);
-    try {
-      const answer = await post<HostCheck>(`/hosts/${host.id}/check`);
-      setFound(answer);
-    } catch (error) {
-      setFound(null);
-      setFailed(problem(error));
-    }
-    setBusy(false);
-  };
-  useEffect(() => void check(), []);
+  useEffect(check, []);
   return (
     <Dialog
       title={`Check of ${host.name}`}
@@ -51,7 +39,7 @@ export function HostCheckDialog({ host, onClose }: { host: HostRow; onClose: () 
           </p>
         )}
         <ProblemNotice problem={failed} />
-        {!busy && found && <Found check={found} host={host} here={here} />}
+        {!busy && !failed && found && <Found check={found} host={host} here={here} />}
       </div>
     </Dialog>
   );

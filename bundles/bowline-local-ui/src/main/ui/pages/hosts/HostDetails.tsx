@@ -1,7 +1,6 @@
 import type { HostRow } from '../../api';
 import { dateTime, fingerprint } from '../../format';
 import { ContentCell, HealthCell, StatusChip } from '../../parts/Chip';
-import { Button } from '../../parts/Button';
 import { Dialog } from '../../parts/Dialog';
 import { useStore } from '../../store';
 import { overWhat, useTransports } from '../../transports';
@@ -12,12 +11,7 @@ export function HostDetails({ host, onClose }: { host: HostRow; onClose: () => v
   const { holdings, content } = useStore();
   const [transports] = useTransports();
   return (
-    <Dialog
-      title={host.name}
-      onClose={onClose}
-      actions={<Button onClick={onClose}>Close</Button>}
-      wide
-    >
+    <Dialog title={host.name} onClose={onClose} wide>
       <dl class="facts">
         <dt>IP addresses</dt>
         <dd>{host.addresses.join(', ')}</dd>

@@ -1,6 +1,6 @@
 import { useState } from 'preact/hooks';
 import type { HostRow } from '../../api';
-import { TableHead } from '../../parts/TableHead';
+import { Table } from '../../parts/Table';
 import { useNow, useStore } from '../../store';
 import { ForgetHost, UnlinkHost } from './HostActions';
 import { HostCheckDialog } from './HostCheckDialog';
@@ -28,16 +28,11 @@ export function HostTable({ title }: { title: string }) {
       <h2 id="hosts-title">
         {title} {hosts.length > 1 && <span class="count">{hosts.length}</span>}
       </h2>
-      <div class="scroll" tabIndex={0} role="group" aria-labelledby="hosts-title">
-        <table class="stacked" aria-labelledby="hosts-title">
-          <TableHead columns={COLUMNS} />
-          <tbody>
-            {hosts.map((host) => (
-              <Row key={host.id} host={host} ask={(what) => ask({ host, what })} />
-            ))}
-          </tbody>
-        </table>
-      </div>
+      <Table label={title} columns={COLUMNS}>
+        {hosts.map((host) => (
+          <Row key={host.id} host={host} ask={(what) => ask({ host, what })} />
+        ))}
+      </Table>
       {asked && <Asked host={asked.host} what={asked.what} onClose={() => ask(null)} />}
     </section>
   );

@@ -1,16 +1,16 @@
 import { useState } from 'preact/hooks';
 import type { Items, JoinToken, NewJoinToken } from '../../api';
 import { dateTime, many } from '../../format';
+import { useAction, usePolled } from '../../hooks';
 import { post, remove } from '../../http';
 import { Button } from '../../parts/Button';
 import { Chip, type Tone } from '../../parts/Chip';
 import { Copy } from '../../parts/Copy';
-import { Confirm, Dialog, useAction } from '../../parts/Dialog';
+import { Confirm, Dialog } from '../../parts/Dialog';
 import { Field } from '../../parts/Field';
 import { Notice, ProblemNotice } from '../../parts/Notice';
-import { TableHead } from '../../parts/TableHead';
+import { Table } from '../../parts/Table';
 import { useStore } from '../../store';
-import { usePolled } from '../access/parts';
 
 const STATES: Record<JoinToken['state'], [Tone, string]> = {
   valid: ['good', 'Valid'],
@@ -53,12 +53,7 @@ function JoinTokensDialog({ onClose }: { onClose: () => void }) {
   };
   return (
     <>
-      <Dialog
-        wide
-        title="Join tokens"
-        onClose={onClose}
-        actions={<Button onClick={onClose}>Close</Button>}
-      >
+      <Dialog wide title="Join tokens" onClose={onClose}>
         <p>
           A new host with a join token in its <code>bowline.yaml</code> links itself when it starts.
           Whoever has the token can add a host to this group.
@@ -84,28 +79,29 @@ function JoinTokensDialog({ onClose }: { onClose: () => void }) {
 function TokenTable(props: { tokens: JoinToken[]; onRevoke: (name: string) => void }) {
   if (props.tokens.length === 0) return null;
   return (
-    <table class="stacked" aria-label="Join tokens of the group">
-      <TableHead columns={['Name', 'State', 'Uses left', 'Expires']} actions />
-      <tbody>
-        {props.tokens.map((token) => (
-          <tr key={token.name}>
-            <th scope="row">{token.name}</th>
-            <td>
-              <Chip tone={STATES[token.state][0]} text={STATES[token.state][1]} />
-            </td>
-            <td data-label="Uses left">
-              {token.usesLeft} of {token.uses}
-            </td>
-            <td data-label="Expires">{dateTime(token.expiresAt)}</td>
-            <td>
-              <Button label={`Revoke ${token.name}`} onClick={() => props.onRevoke(token.name)}>
-                Revoke
-              </Button>
-            </td>
-          </tr>
-        ))}
-      </tbody>
-    </table>
+    <Table
+      label="Join tokens of the group"
+      columns={['Name', 'State', 'Uses left', 'Expires']}
+      actions
+    >
+      {props.tokens.map((token) => (
+        <tr key={token.name}>
+          <th scope="row">{token.name}</th>
+          <td>
+            <Chip tone={STATES[token.state][0]} text={STATES[token.state][1]} />
+          </td>
+          <td data-label="Uses left">
+            {token.usesLeft} of {token.uses}
+          </td>
+          <td data-label="Expires">{dateTime(token.expiresAt)}</td>
+          <td>
+            <Button label={`Revoke ${token.name}`} onClick={() => props.onRevoke(token.name)}>
+              Revoke
+            </Button>
+          </td>
+        </tr>
+      ))}
+    </Table>
   );
 }
 

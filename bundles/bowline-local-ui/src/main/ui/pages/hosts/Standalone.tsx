@@ -1,6 +1,5 @@
-import { useState } from 'preact/hooks';
-import type { Leader, Problem } from '../../api';
-import { post, problem } from '../../http';
+import { useAction } from '../../hooks';
+import { post } from '../../http';
 import { refresh } from '../../live';
 import { Button } from '../../parts/Button';
 import { Icon } from '../../parts/Icon';
@@ -20,19 +19,7 @@ export function Standalone({ onLink }: { onLink: () => void }) {
 function LeadCard() {
   const state = useStore();
   const closed = needsRole(state, 'operator') ?? state.leader?.cannotStart;
-  const [busy, setBusy] = useState(false);
-  const [failed, setFailed] = useState<Problem | null>(null);
-  const lead = async () => {
-    setBusy(true);
-    setFailed(null);
-    try {
-      await post<Leader>('/leader');
-      await refresh(['leader', 'hosts', 'link']);
-    } catch (error) {
-      setFailed(problem(error));
-    }
-    setBusy(false);
-  };
+  const [busy, failed, lead] = useAction(() => post('/leader').then(() => refresh(['leader', 'hosts', 'link'])));
   return (
     <section class="card choice">
       <span class="emblem">

@@ -2,23 +2,18 @@ import { useState } from 'preact/hooks';
 import { many, sentence } from '../../format';
 import { Chip, Why, type Tone } from '../../parts/Chip';
 import { Disclose } from '../../parts/Disclose';
-import { TableHead } from '../../parts/TableHead';
+import { Table } from '../../parts/Table';
 import type { BundleRow, ComponentRow } from '../../updates';
 
 const COLUMNS = ['Id', 'Bundle', 'Version', 'State', 'Components'];
 
 export function BundleTable({ bundles }: { bundles: BundleRow[] }) {
   return (
-    <div class="scroll" tabIndex={0} role="group" aria-label="Bundles">
-      <table class="stacked osgi" aria-label="Bundles">
-        <TableHead columns={COLUMNS} />
-        <tbody>
-          {bundles.map((bundle) => (
-            <Row key={bundle.id} bundle={bundle} />
-          ))}
-        </tbody>
-      </table>
-    </div>
+    <Table label="Bundles" class="osgi" columns={COLUMNS}>
+      {bundles.map((bundle) => (
+        <Row key={bundle.id} bundle={bundle} />
+      ))}
+    </Table>
   );
 }
 

@@ -1,6 +1,6 @@
 import { dateTime } from '../../format';
 import { Icon } from '../../parts/Icon';
-import { TableHead } from '../../parts/TableHead';
+import { Table } from '../../parts/Table';
 import { actorName, useStore } from '../../store';
 import type { Updates } from '../../updates';
 import { KeyName } from './Releases';
@@ -21,39 +21,34 @@ export function History({ updates }: { updates: Updates }) {
     );
   }
   return (
-    <div class="scroll" tabIndex={0} role="group" aria-label="History">
-      <table class="stacked" aria-label="History">
-        <TableHead columns={COLUMNS} />
-        <tbody>
-          {updates.history.map((line) => (
-            <tr key={line.number}>
-              <td class="number" data-label="Number">
-                {line.number}
-              </td>
-              <th scope="row">{line.title}</th>
-              <td data-label="Signed by">
-                {line.signedBy.length === 0 && (
-                  <span class="hint">led back, needs no signature</span>
-                )}
-                {line.signedBy.map((key) => (
-                  <div>
-                    <KeyName id={key} publishers={updates.publishers} />
-                  </div>
-                ))}
-              </td>
-              <td data-label="Ordered by">
-                {actorName(state, line.orderedBy.name)} <small>{line.orderedBy.via}</small>
-              </td>
-              <td class="number" data-label="When">
-                {dateTime(line.at)}
-              </td>
-              <td data-label="Outcome">
-                {line.outcome || (rollout && <RolloutChip state={rollout.state} />)}
-              </td>
-            </tr>
-          ))}
-        </tbody>
-      </table>
-    </div>
+    <Table label="History" columns={COLUMNS}>
+      {updates.history.map((line) => (
+        <tr key={line.number}>
+          <td class="number" data-label="Number">
+            {line.number}
+          </td>
+          <th scope="row">{line.title}</th>
+          <td data-label="Signed by">
+            {line.signedBy.length === 0 && (
+              <span class="hint">led back, needs no signature</span>
+            )}
+            {line.signedBy.map((key) => (
+              <div>
+                <KeyName id={key} publishers={updates.publishers} />
+              </div>
+            ))}
+          </td>
+          <td data-label="Ordered by">
+            {actorName(state, line.orderedBy.name)} <small>{line.orderedBy.via}</small>
+          </td>
+          <td class="number" data-label="When">
+            {dateTime(line.at)}
+          </td>
+          <td data-label="Outcome">
+            {line.outcome || (rollout && <RolloutChip state={rollout.state} />)}
+          </td>
+        </tr>
+      ))}
+    </Table>
   );
 }

@@ -3,7 +3,7 @@ import { sentence, shortDigest } from '../../format';
 import { because, Button } from '../../parts/Button';
 import { Chip, Why } from '../../parts/Chip';
 import { Icon } from '../../parts/Icon';
-import { TableHead } from '../../parts/TableHead';
+import { Table } from '../../parts/Table';
 import { useStore, type State } from '../../store';
 import type { Publisher, Release, Updates } from '../../updates';
 import { notYours } from './actions';
@@ -30,20 +30,17 @@ export function Releases({ updates }: { updates: Updates }) {
     );
   }
   return (
-    <div class="scroll" tabIndex={0} role="group" aria-label="Releases">
-      <table class="stacked" aria-label="Releases">
-        <TableHead columns={COLUMNS} actions />
-        <tbody>
-          {updates.releases.map((release) => (
-            <Row
-              key={release.digest}
-              release={release}
-              updates={updates}
-              onPlan={() => ask(release)}
-            />
-          ))}
-        </tbody>
-      </table>
+    <>
+      <Table label="Releases" columns={COLUMNS} actions>
+        {updates.releases.map((release) => (
+          <Row
+            key={release.digest}
+            release={release}
+            updates={updates}
+            onPlan={() => ask(release)}
+          />
+        ))}
+      </Table>
       <Trusted publishers={updates.publishers} />
       {asked && (
         <PlanDialog
@@ -52,7 +49,7 @@ export function Releases({ updates }: { updates: Updates }) {
           onClose={() => ask(null)}
         />
       )}
-    </div>
+    </>
   );
 }
 

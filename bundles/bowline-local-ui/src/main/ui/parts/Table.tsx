@@ -1,0 +1,35 @@
+import type { ComponentChildren } from 'preact';
+
+interface Props {
+  /** The table's name for screen readers. */
+  label: string;
+  columns: string[];
+  /** Whether one more column follows, which holds the actions of each row. */
+  actions?: boolean;
+  class?: string;
+  /** The rows. */
+  children: ComponentChildren;
+}
+
+/** In a narrow window, the cells of a row are stacked, and each shows its `data-label`. */
+export function Table({ label, columns, actions, class: style = '', children }: Props) {
+  return (
+    <div class="scroll" tabIndex={0} role="group" aria-label={label}>
+      <table class={`stacked ${style}`} aria-label={label}>
+        <thead>
+          <tr>
+            {columns.map((column) => (
+              <th scope="col">{column}</th>
+            ))}
+            {actions && (
+              <th scope="col">
+                <span class="unseen">Actions</span>
+              </th>
+            )}
+          </tr>
+        </thead>
+        <tbody>{children}</tbody>
+      </table>
+    </div>
+  );
+}
