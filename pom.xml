@@ -27,6 +27,7 @@
     <module>karaf-assembly</module>
     <module>itests/plugin</module>
     <module>itests/transport</module>
+    <module>itests/ui-check</module>
     <module>itests</module>
   </modules>
 

@@ -43,6 +43,17 @@
     <module>bowline-join-tokens</module>
   </modules>
 
+  <!-- For a bundle with src/main/ui or docs; see docs/ui-extensions.md. -->
+  <properties>
+    <ui.folder>bowline-ui</ui.folder>
+    <ui.imports>--external:bowline --alias:preact/jsx-runtime=bowline</ui.imports>
+    <ui.docs>docs</ui.docs>
+    <ui.tools>${maven.multiModuleProjectDirectory}/bundles/target/ui-tools</ui.tools>
+    <!-- Where esbuild has no artifact for this system, name an installed one: -Desbuild.executable=... -->
+    <esbuild.system>linux-x64</esbuild.system>
+    <esbuild.executable>${ui.tools}/esbuild/bin/esbuild</esbuild.executable>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>org.bowline</groupId>
@@ -93,7 +104,74 @@
   </dependencies>
 
   <build>
+    <resources>
+      <resource>
+        <directory>src/main/resources</directory>
+      </resource>
+      <resource>
+        <directory>${ui.docs}</directory>
+        <includes>
+          <include>*.md</include>
+        </includes>
+        <targetPath>bowline-ui/docs</targetPath>
+      </resource>
+    </resources>
     <plugins>
+      <!-- All bundles share the markers, so the tools are unpacked once: by this project, unless it is left out. -->
+      <plugin>
+        <artifactId>maven-dependency-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>ui-tools</id>
+            <phase>generate-resources</phase>
+            <goals>
+              <goal>unpack</goal>
+            </goals>
+            <configuration>
+              <artifactItems>
+                <artifactItem>
+                  <groupId>org.webjars.npm</groupId>
+                  <artifactId>preact</artifactId>
+                  <version>${version.preact}</version>
+                  <fileMappers>
+                    <org.codehaus.plexus.components.io.filemappers.RegExpFileMapper>
+                      <pattern>META-INF/resources/webjars/preact/[^/]+/</pattern>
+                      <replacement>node_modules/preact/</replacement>
+                    </org.codehaus.plexus.components.io.filemappers.RegExpFileMapper>
+                  </fileMappers>
+                </artifactItem>
+                <artifactItem>
+                  <groupId>org.webjars.npm</groupId>
+                  <artifactId>typescript</artifactId>
+                  <version>${version.typescript}</version>
+                  <includes>META-INF/resources/webjars/typescript/*/lib/typescript.js,META-INF/resources/webjars/typescript/*/lib/lib*.d.ts</includes>
+                  <fileMappers>
+                    <org.codehaus.plexus.components.io.filemappers.RegExpFileMapper>
+                      <pattern>META-INF/resources/webjars/typescript/[^/]+/</pattern>
+                      <replacement>node_modules/typescript/</replacement>
+                    </org.codehaus.plexus.components.io.filemappers.RegExpFileMapper>
+                  </fileMappers>
+                </artifactItem>
+                <artifactItem>
+                  <groupId>org.webjars.npm</groupId>
+                  <artifactId>esbuild__${esbuild.system}</artifactId>
+                  <version>${version.esbuild}</version>
+                  <fileMappers>
+                    <org.codehaus.plexus.components.io.filemappers.RegExpFileMapper>
+                      <pattern>META-INF/resources/webjars/esbuild__[^/]+/[^/]+/</pattern>
+                      <replacement>esbuild/</replacement>
+                    </org.codehaus.plexus.components.io.filemappers.RegExpFileMapper>
+                  </fileMappers>
+                </artifactItem>
+              </artifactItems>
+              <includes>META-INF/resources/webjars/**</includes>
+              <outputDirectory>${ui.tools}</outputDirectory>
+              <markersDirectory>${ui.tools}</markersDirectory>
+              <silent>true</silent>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
       <!-- bnd copies the classes of bowline-base to these; the compiler would see the copies of the last build. -->
       <plugin>
         <artifactId>maven-clean-plugin</artifactId>
@@ -121,4 +199,70 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <profile>
+      <id>ui</id>
+      <activation>
+        <file>
+          <exists>src/main/ui/index.tsx</exists>
+        </file>
+      </activation>
+      <build>
+        <plugins>
+          <plugin>
+            <artifactId>maven-antrun-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>ui</id>
+                <phase>process-resources</phase>
+                <goals>
+                  <goal>run</goal>
+                </goals>
+                <configuration>
+                  <target>
+                    <chmod file="${esbuild.executable}" perm="u+x" />
+                    <exec executable="${esbuild.executable}" dir="src/main/ui" failonerror="true">
+                      <arg line="index.tsx --bundle --format=esm --target=es2022 --charset=utf8 ${ui.imports}" />
+                      <!-- No async, and otherwise the syntax as written, so that HtmlUnit can run it in tests. Its
+                        parser rejects classes, spread in a call, and await as an argument. -->
+                      <arg line="--supported:async-await=false --minify-whitespace --minify-identifiers" />
+                      <arg line="--legal-comments=none --log-level=warning" />
+                      <arg value="--outdir=${project.build.outputDirectory}/${ui.folder}" />
+                    </exec>
+                  </target>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
+      <id>esbuild-mac-arm64</id>
+      <activation>
+        <os>
+          <family>mac</family>
+          <arch>aarch64</arch>
+        </os>
+      </activation>
+      <properties>
+        <esbuild.system>darwin-arm64</esbuild.system>
+      </properties>
+    </profile>
+    <profile>
+      <id>esbuild-windows-x64</id>
+      <activation>
+        <os>
+          <family>windows</family>
+        </os>
+      </activation>
+      <properties>
+        <!-- The newest that was published for Windows. -->
+        <version.esbuild>0.25.9</version.esbuild>
+        <esbuild.system>win32-x64</esbuild.system>
+        <esbuild.executable>${ui.tools}/esbuild/esbuild.exe</esbuild.executable>
+      </properties>
+    </profile>
+  </profiles>
 </project>

@@ -13,13 +13,32 @@
   <name>Bowline :: local ui</name>
 
   <properties>
-    <ui.tools>${project.build.directory}/ui-tools</ui.tools>
-    <!-- Where esbuild has no artifact for this system, name an installed one: -Desbuild.executable=... -->
-    <esbuild.system>linux-x64</esbuild.system>
-    <esbuild.executable>${ui.tools}/esbuild/bin/esbuild</esbuild.executable>
+    <!-- This is the page itself: it contains Preact, and the project's documentation. -->
+    <ui.folder>ui</ui.folder>
+    <ui.imports />
+    <ui.docs>../../docs</ui.docs>
   </properties>
 
   <dependencies>
+    <dependency>
+      <groupId>org.bowline</groupId>
+      <artifactId>bowline-spi</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.commonmark</groupId>
+      <artifactId>commonmark-ext-gfm-tables</artifactId>
+      <version>${version.commonmark}</version>
+      <scope>provided</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.osgi</groupId>
+      <artifactId>osgi.core</artifactId>
+      <scope>provided</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.slf4j</groupId>
+      <artifactId>slf4j-api</artifactId>
+    </dependency>
     <dependency>
       <groupId>org.apache.felix</groupId>
       <artifactId>org.apache.felix.http.servlet-api</artifactId>
@@ -56,111 +75,15 @@
       <artifactId>jackson-databind</artifactId>
       <scope>test</scope>
     </dependency>
-    <!-- The types of the Local UI are checked against the records that REST answers. -->
     <dependency>
-      <groupId>org.bowline</groupId>
-      <artifactId>bowline-rest</artifactId>
-      <version>${project.version}</version>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>cz.habarta.typescript-generator</groupId>
-      <artifactId>typescript-generator-core</artifactId>
-      <version>${version.typescript.generator}</version>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>com.caoccao.javet</groupId>
-      <artifactId>javet</artifactId>
-      <version>${version.javet}</version>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>com.caoccao.javet</groupId>
-      <artifactId>javet-v8-linux-x86_64</artifactId>
-      <version>${version.javet}</version>
+      <groupId>org.slf4j</groupId>
+      <artifactId>slf4j-simple</artifactId>
       <scope>test</scope>
     </dependency>
   </dependencies>
 
   <build>
     <plugins>
-      <plugin>
-        <artifactId>maven-dependency-plugin</artifactId>
-        <executions>
-          <execution>
-            <id>ui-tools</id>
-            <phase>generate-resources</phase>
-            <goals>
-              <goal>unpack</goal>
-            </goals>
-            <configuration>
-              <artifactItems>
-                <artifactItem>
-                  <groupId>org.webjars.npm</groupId>
-                  <artifactId>preact</artifactId>
-                  <version>${version.preact}</version>
-                  <fileMappers>
-                    <org.codehaus.plexus.components.io.filemappers.RegExpFileMapper>
-                      <pattern>META-INF/resources/webjars/preact/[^/]+/</pattern>
-                      <replacement>node_modules/preact/</replacement>
-                    </org.codehaus.plexus.components.io.filemappers.RegExpFileMapper>
-                  </fileMappers>
-                </artifactItem>
-                <artifactItem>
-                  <groupId>org.webjars.npm</groupId>
-                  <artifactId>typescript</artifactId>
-                  <version>${version.typescript}</version>
-                  <includes>META-INF/resources/webjars/typescript/*/lib/typescript.js,META-INF/resources/webjars/typescript/*/lib/lib*.d.ts</includes>
-                  <fileMappers>
-                    <org.codehaus.plexus.components.io.filemappers.RegExpFileMapper>
-                      <pattern>META-INF/resources/webjars/typescript/[^/]+/</pattern>
-                      <replacement>node_modules/typescript/</replacement>
-                    </org.codehaus.plexus.components.io.filemappers.RegExpFileMapper>
-                  </fileMappers>
-                </artifactItem>
-                <artifactItem>
-                  <groupId>org.webjars.npm</groupId>
-                  <artifactId>esbuild__${esbuild.system}</artifactId>
-                  <version>${version.esbuild}</version>
-                  <fileMappers>
-                    <org.codehaus.plexus.components.io.filemappers.RegExpFileMapper>
-                      <pattern>META-INF/resources/webjars/esbuild__[^/]+/[^/]+/</pattern>
-                      <replacement>esbuild/</replacement>
-                    </org.codehaus.plexus.components.io.filemappers.RegExpFileMapper>
-                  </fileMappers>
-                </artifactItem>
-              </artifactItems>
-              <includes>META-INF/resources/webjars/**</includes>
-              <outputDirectory>${ui.tools}</outputDirectory>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
-      <plugin>
-        <artifactId>maven-antrun-plugin</artifactId>
-        <dependencies>
-          <dependency>
-            <groupId>org.commonmark</groupId>
-            <artifactId>commonmark-ext-gfm-tables</artifactId>
-            <version>${version.commonmark}</version>
-          </dependency>
-        </dependencies>
-        <executions>
-          <execution>
-            <id>ui</id>
-            <phase>process-resources</phase>
-            <goals>
-              <goal>run</goal>
-            </goals>
-            <configuration>
-              <target>
-                <ant antfile="${basedir}/build-ui.xml" inheritRefs="true" />
-              </target>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
       <plugin>
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
@@ -177,33 +100,4 @@
       </plugin>
     </plugins>
   </build>
-
-  <profiles>
-    <profile>
-      <id>esbuild-mac-arm64</id>
-      <activation>
-        <os>
-          <family>mac</family>
-          <arch>aarch64</arch>
-        </os>
-      </activation>
-      <properties>
-        <esbuild.system>darwin-arm64</esbuild.system>
-      </properties>
-    </profile>
-    <profile>
-      <id>esbuild-windows-x64</id>
-      <activation>
-        <os>
-          <family>windows</family>
-        </os>
-      </activation>
-      <properties>
-        <!-- The newest that was published for Windows. -->
-        <version.esbuild>0.25.9</version.esbuild>
-        <esbuild.system>win32-x64</esbuild.system>
-        <esbuild.executable>${ui.tools}/esbuild/esbuild.exe</esbuild.executable>
-      </properties>
-    </profile>
-  </profiles>
 </project>

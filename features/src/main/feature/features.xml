@@ -177,6 +177,7 @@
   </feature>
 
   <feature name="bowline-local-ui" version="${project.version}" description="The Local UI">
+    <feature version="${project.version}" dependency="true">bowline-spi</feature>
     <feature version="${version.felix.http.jetty12}" dependency="true">bowline-http</feature>
     <bundle>mvn:org.bowline/bowline-local-ui/${project.version}</bundle>
   </feature>

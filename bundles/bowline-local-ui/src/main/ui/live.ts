@@ -1,3 +1,4 @@
+import { useEffect } from 'preact/hooks';
 import type {
   AsideRow,
   ContentItem,
@@ -25,22 +26,22 @@ import {
   url,
   useCsrf,
 } from './http';
-import { read, write } from './store';
+import { read, useStore, write } from './store';
 import type { Updates } from './updates';
 
-/** Subjects of the event stream; each carries the whole new value of one resource. */
-const SUBJECTS = [
-  'hosts',
-  'leader',
-  'link',
-  'content',
-  'sync',
-  'updates',
-  'cluster',
-  'config',
-] as const;
+/** Stores the value of each core topic. The route of the same name returns the same value. */
+const SUBJECTS = {
+  hosts: (value: Items<HostRow>) => takeHosts(value.items),
+  leader: takeLeader,
+  link: takeLink,
+  content: (value: Items<ContentItem>) => write({ content: value.items }),
+  sync: (value: Sync) => write({ holdings: holdings(value) }),
+  updates: (updates: Updates) => write({ updates }),
+  cluster: (cluster: Clusters) => write({ cluster }),
+  config: (value: Items<Setting>) => takeConfig(value.items),
+};
 
-export type Subject = (typeof SUBJECTS)[number];
+export type Subject = keyof typeof SUBJECTS;
 
 /** Of the matrix of content only what is not synced. */
 const BRIEF = '?brief=true';
@@ -53,17 +54,11 @@ const ANSWER_MS = 10_000; // for a host to say who is signed in
 const ATTEND_MS = 60_000; // the agent signs out whom it did not hear of for minutes
 const SETTLE_MS = 1000; // from a word of updates to the next page, at most
 
-/** How often the stream told of each. */
-const events: Record<Subject, number> = {
-  hosts: 0,
-  leader: 0,
-  link: 0,
-  content: 0,
-  sync: 0,
-  updates: 0,
-  cluster: 0,
-  config: 0,
-};
+/** The number of events received, by topic. */
+const events: Record<string, number> = {};
+
+/** A browser delivers only the events whose name has a listener. */
+const followed = new Set(Object.keys(SUBJECTS).concat(ASIDE, 'ui'));
 
 let stream: EventSource | null = null;
 let retry: ReturnType<typeof setTimeout> | undefined;
@@ -128,7 +123,7 @@ export function enter(session: Session) {
 
 export async function leave() {
   close();
-  write({ phase: 'sign-in', session: null, loaded: false, connected: false });
+  write({ phase: 'sign-in', session: null, loaded: false, connected: false, topics: {} });
 }
 
 /**
@@ -141,6 +136,16 @@ export async function refresh(subjects: Subject[]) {
   subjects.forEach((subject, index) => {
     if (events[subject] === before[index]) take(subject, values[index]);
   });
+}
+
+/** The latest value of an event topic, or null until the first arrives. Renders the component again on each event. */
+export function useTopic<T>(name: string): T | null {
+  useEffect(() => {
+    if (followed.has(name)) return;
+    followed.add(name);
+    if (stream) open(); // earlier events were dropped, and a new stream begins with a snapshot
+  }, [name]);
+  return (useStore().topics[name] as T | undefined) ?? null;
 }
 
 function open() {
@@ -157,20 +162,15 @@ function open() {
     if (stream?.readyState === EventSource.CLOSED) again();
   };
   stream.addEventListener('snapshot', (event) => {
-    const values = JSON.parse((event as MessageEvent<string>).data) as Record<Subject, unknown>;
-    SUBJECTS.filter((subject) => values[subject]).forEach((s) => hear(s, values[s]));
-    takeAside((values as Record<string, unknown>)[ASIDE]);
+    const values = JSON.parse((event as MessageEvent<string>).data) as Record<string, unknown>;
+    followed.forEach((name) => values[name] != null && hear(name, values[name]));
     heard();
   });
-  SUBJECTS.forEach((subject) => {
-    stream?.addEventListener(subject, (event) => {
-      hear(subject, JSON.parse((event as MessageEvent<string>).data));
+  followed.forEach((name) => {
+    stream?.addEventListener(name, (event) => {
+      hear(name, JSON.parse((event as MessageEvent<string>).data));
       heard();
     });
-  });
-  stream.addEventListener(ASIDE, (event) => {
-    takeAside(JSON.parse((event as MessageEvent<string>).data));
-    heard();
   });
   stream.addEventListener('ping', () => {
     heard();
@@ -227,24 +227,20 @@ function checkSilence() {
 
 async function loadAll() {
   // Each alone, as a module may be away; the stream or its next start brings the rest.
-  await Promise.all(SUBJECTS.map((subject) => refresh([subject]).catch(() => {})));
+  const subjects = Object.keys(SUBJECTS) as Subject[];
+  await Promise.all(subjects.map((subject) => refresh([subject]).catch(() => {})));
 }
 
-function hear(subject: Subject, value: unknown) {
-  events[subject]++;
-  take(subject, value);
-  if (subject === 'updates') lookSoon();
+function hear(name: string, value: unknown) {
+  events[name] = (events[name] ?? 0) + 1;
+  take(name, value);
+  if (name === 'updates') lookSoon();
 }
 
-function take(subject: Subject, value: unknown) {
-  if (subject === 'leader') takeLeader(value as Leader);
-  else if (subject === 'link') takeLink(value as Link);
-  else if (subject === 'hosts') takeHosts((value as Items<HostRow>).items);
-  else if (subject === 'config') takeConfig((value as Items<Setting>).items);
-  else if (subject === 'updates') write({ updates: value as Updates });
-  else if (subject === 'cluster') write({ cluster: value as Clusters });
-  else if (subject === 'content') write({ content: (value as Items<ContentItem>).items });
-  else write({ holdings: holdings(value as Sync) });
+function take(name: string, value: unknown) {
+  write({ topics: { ...read().topics, [name]: value } });
+  if (name in SUBJECTS) SUBJECTS[name as Subject](value as never);
+  if (name === ASIDE) write({ aside: (value as Items<AsideRow>).items });
   const state = read();
   if (!state.loaded && state.leader && state.link && state.hosts.length) write({ loaded: true });
 }
@@ -262,10 +258,6 @@ function takeHosts(hosts: HostRow[]) {
 
 function takeConfig(config: Setting[]) {
   write({ config, banner: valuesOf(config, 'bowline.banner', 'text').join('') });
-}
-
-function takeAside(value: unknown) {
-  if (value) write({ aside: (value as Items<AsideRow>).items });
 }
 
 function takeLink(link: Link) {

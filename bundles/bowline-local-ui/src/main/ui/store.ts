@@ -1,9 +1,11 @@
 import { useEffect, useState } from 'preact/hooks';
+import type { UiModuleView } from 'rest';
 import type {
   AsideRow,
   ContentItem,
   HostName,
   HostRow,
+  Items,
   Leader,
   Link,
   Problem,
@@ -11,13 +13,14 @@ import type {
 } from './api';
 import type { Clusters } from './cluster';
 import type { Setting } from './config';
+import { ROLES, type Extension, type UserRole } from './extension';
 import { sentence } from './format';
 import { holdings, type Holdings } from './holdings';
 import type { Updates } from './updates';
 
 export type Phase = 'loading' | 'away' | 'setup' | 'sign-in' | 'ready';
 
-/** What the pages show. Written by `live.ts` and the sign-in pages alone. */
+/** What the pages show. Written by `live.ts`, the registry and the sign-in pages. */
 export interface State {
   phase: Phase;
   /** Why nobody can sign in now. */
@@ -40,6 +43,10 @@ export interface State {
   cluster: Clusters | null;
   /** Null while the module of settings is away. */
   config: Setting[] | null;
+  /** The latest value of each event topic, by name. */
+  topics: Record<string, unknown>;
+  /** What the loaded modules contribute, by the URL of their script. */
+  extensions: Record<string, Extension>;
   /** What everybody is to read before signing in. */
   banner: string;
   /** What has changed since this browser was here last, a line each. */
@@ -67,6 +74,8 @@ export const EMPTY: State = {
   updates: null,
   cluster: null,
   config: null,
+  topics: {},
+  extensions: {},
   banner: '',
   news: [],
   loaded: false,
@@ -119,8 +128,12 @@ export const leaderOf = (state: State) =>
 export const nameOf = (state: State, id: string) =>
   state.hosts.find((host) => host.id === id)?.name ?? `${id.slice(0, 10)} …`;
 
-const ROLES = ['viewer', 'operator', 'deployer', 'admin'] as const;
-export type UserRole = (typeof ROLES)[number];
+/** The installed modules that have a UI or documentation; undefined until the agent has listed them. */
+export const uiModules = (state: State) => (state.topics.ui as Items<UiModuleView> | undefined)?.items;
+
+/** The documentation pages of all modules, by title. */
+export const documents = (state: State) =>
+  (uiModules(state) ?? []).flatMap((module) => module.documents).sort((a, b) => a.title.localeCompare(b.title));
 
 /** Why the signed-in user cannot do what needs that role; null if they can. */
 export function needsRole(state: State, needed: UserRole): string | null {

@@ -6,7 +6,7 @@ import { refresh, type Subject } from './live';
 const AGAIN_MS = 3000;
 
 /** Reads a topic that no event has brought yet; returns why it cannot be read. */
-export function useTopic(subject: Subject, there: boolean): Problem | null {
+export function useSubject(subject: Subject, there: boolean): Problem | null {
   const [failed, fail] = useState<Problem | null>(null);
   useEffect(() => {
     if (there) return;

@@ -13,6 +13,16 @@ navigator.clipboard = {
   },
 };
 
+// Replaces import(). EsModules has turned the module into a script whose value is the object of its exports.
+window.importModule = function (url) {
+  return fetch(url).then(function (answer) {
+    if (!answer.ok) throw new TypeError('Failed to fetch ' + url);
+    return answer.text().then(function (script) {
+      return new Function('return ' + script)();
+    });
+  });
+};
+
 // Asks the fake agent for what it missed, four times a second.
 window.EventSource = function (url) {
   var self = this;

@@ -1,28 +1,12 @@
 import type { ComponentChildren } from 'preact';
 import { Link } from '../parts/Link';
-import { follow, usePath } from '../router';
+import { hidden, pagesOf } from '../registry';
+import { usePath } from '../router';
 import { useStore } from '../store';
-import { Icon, Logo, type IconName } from '../parts/Icon';
+import { Icon, Logo } from '../parts/Icon';
 import { useLastVisit } from '../visit';
+import { Modules } from './Modules';
 import { TopBar } from './TopBar';
-
-interface Page {
-  path: string;
-  title: string;
-  icon: IconName;
-}
-
-const PAGES: Page[] = [
-  { path: '/', title: 'Overview', icon: 'overview' },
-  { path: '/hosts', title: 'Linked Edge Hosts', icon: 'hosts' },
-  { path: '/content', title: 'Content', icon: 'content' },
-  { path: '/cluster', title: 'Cluster', icon: 'cluster' },
-  { path: '/updates', title: 'Updates', icon: 'updates' },
-  { path: '/config', title: 'Configuration', icon: 'sliders' },
-  { path: '/access', title: 'Access', icon: 'key' },
-  { path: '/activity', title: 'Activity', icon: 'activity' },
-  { path: '/diagnostics', title: 'Diagnostics', icon: 'pulse' },
-];
 
 /** Main Menu on the left, top bar, and the page. */
 export function Frame({ children }: { children: ComponentChildren }) {
@@ -37,6 +21,7 @@ export function Frame({ children }: { children: ComponentChildren }) {
         <TopBar />
         <UpdateBanner />
         <main id="page" tabIndex={-1}>
+          <Modules />
           {children}
         </main>
       </div>
@@ -46,6 +31,8 @@ export function Frame({ children }: { children: ComponentChildren }) {
 
 function MainMenu() {
   const path = usePath();
+  const state = useStore();
+  const pages = pagesOf(state).filter((page) => !hidden(state, page));
   return (
     <nav class="main-menu" aria-labelledby="main-menu-title">
       <Link class="brand" href="/" aria-label="Bowline">
@@ -54,17 +41,12 @@ function MainMenu() {
       </Link>
       <h2 id="main-menu-title">Main Menu</h2>
       <ul>
-        {PAGES.map((page) => (
-          <li>
-            <a
-              href={page.path}
-              title={page.title}
-              aria-current={path === page.path ? 'page' : undefined}
-              onClick={(event) => follow(event, page.path)}
-            >
-              <Icon name={page.icon} />
+        {pages.map((page) => (
+          <li key={page.path}>
+            <Link href={page.path} title={page.title} aria-current={path === page.path ? 'page' : undefined}>
+              <Icon name={page.icon ?? 'box'} />
               <span>{page.title}</span>
-            </a>
+            </Link>
           </li>
         ))}
       </ul>

@@ -1,36 +1,19 @@
 import { useEffect, useState } from 'preact/hooks';
 import type { Problem } from '../api';
 import { away, problem, problemOf, refused } from '../http';
+import { Link } from '../parts/Link';
 import { ProblemNotice } from '../parts/Notice';
 import { follow } from '../router';
+import { documents, useStore } from '../store';
 
-/** The documents in `docs/`, in the order of the README. */
-export const DOCS: Record<string, string> = {
-  operating: 'Operating',
-  configuration: 'Configuration',
-  users: 'Users',
-  images: 'Images',
-  workloads: 'Workloads',
-  containers: 'Containers',
-  providers: 'Providers',
-  updates: 'Updates',
-  monitoring: 'Monitoring',
-  backup: 'Backup',
-  plugins: 'Plug-ins',
-  architecture: 'Architecture',
-  limits: 'Limits',
-  testing: 'Tests',
-  measurements: 'Measurements',
-};
-
-/** One document, as the build has rendered it; links between documents stay inside the page. */
-export function Docs({ name }: { name: string }) {
+/** One documentation page, as the agent has rendered it. Links between documents do not reload the page. */
+export function Docs({ url }: { url: string }) {
   const [html, show] = useState('');
   const [failed, fail] = useState<Problem | null>(null);
   useEffect(() => {
     fail(null);
-    read(name).then(show, (error) => fail(problem(error)));
-  }, [name]);
+    read(url).then(show, (error) => fail(problem(error)));
+  }, [url]);
   const click = (event: MouseEvent) => {
     const link = (event.target as HTMLElement).closest('a');
     const path = link?.getAttribute('href') ?? '';
@@ -39,15 +22,10 @@ export function Docs({ name }: { name: string }) {
   return (
     <div class="docs">
       <nav aria-label="Documents">
-        {Object.entries(DOCS).map(([key, title]) => (
-          <a
-            key={key}
-            href={`/docs/${key}`}
-            aria-current={key === name ? 'page' : undefined}
-            onClick={(event) => follow(event, `/docs/${key}`)}
-          >
-            {title}
-          </a>
+        {documents(useStore()).map((doc) => (
+          <Link key={doc.url} href={`/docs/${doc.name}`} aria-current={doc.url === url ? 'page' : undefined}>
+            {doc.title}
+          </Link>
         ))}
       </nav>
       <ProblemNotice problem={failed} />
@@ -58,8 +36,8 @@ export function Docs({ name }: { name: string }) {
   );
 }
 
-async function read(name: string): Promise<string> {
-  const answer = await fetch(`/docs/${name}.html`).catch(() => {
+async function read(url: string): Promise<string> {
+  const answer = await fetch(url).catch(() => {
     throw refused(away());
   });
   if (!answer.ok) throw refused(problemOf('', answer.status));

@@ -6,6 +6,7 @@ import { Button } from '../parts/Button';
 import { Chip } from '../parts/Chip';
 import { Icon } from '../parts/Icon';
 import { Link } from '../parts/Link';
+import { PageHead } from '../parts/PageHead';
 import { leaderOf, self, groupRole, useNow, useStore, write, type State } from '../store';
 import { ClusterTile } from './ClusterTile';
 import { nextStep, synced } from './nextStep';
@@ -17,12 +18,7 @@ export function Overview() {
   const state = useStore();
   return (
     <>
-      <div class="page-head">
-        <div>
-          <h1>Overview</h1>
-          <p class="lead">How this host and its group are.</p>
-        </div>
-      </div>
+      <PageHead title="Overview" />
       <NextStep state={state} />
       <News lines={state.news} />
       <div class="tiles">

@@ -16,7 +16,7 @@ export function Notice({ kind, children }: { kind: Kind; children: ComponentChil
 }
 
 /** What went wrong, what exactly, and what to do: the three sentences of every refusal. */
-export function ProblemNotice({ problem }: { problem: Problem | Reason | null }) {
+export function ProblemNotice({ problem }: { problem: Pick<Problem | Reason, 'title' | 'detail' | 'fix'> | null }) {
   if (!problem) return null;
   return (
     <Notice kind="bad">

@@ -9,7 +9,7 @@ interface Props extends Call {
   children: ComponentChildren;
   danger?: boolean;
   /** Brings what the action has changed onto the page. */
-  after: () => Promise<unknown>;
+  after?: () => Promise<unknown>;
   onClose: () => void;
 }
 
@@ -19,7 +19,7 @@ export function PlanConfirm(props: Props) {
   const planned = usePlan(props);
   const action = async () => {
     await call(method, path, body);
-    await after();
+    await after?.();
   };
   return (
     <Confirm

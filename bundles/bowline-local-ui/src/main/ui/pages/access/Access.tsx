@@ -1,4 +1,5 @@
 import { Notice } from '../../parts/Notice';
+import { PageHead } from '../../parts/PageHead';
 import { useStore } from '../../store';
 import { ApiTokens } from './ApiTokens';
 import { Certificate } from './Certificate';
@@ -10,12 +11,10 @@ export function Access() {
   const { session } = useStore();
   return (
     <>
-      <div class="page-head">
-        <div>
-          <h1>Access</h1>
-          <p class="lead">Who may use the Local UI and the REST API of this host, and the certificate that they see.</p>
-        </div>
-      </div>
+      <PageHead
+        title="Access"
+        lead="Who may use the Local UI and the REST API of this host, and the certificate that they see."
+      />
       {session?.role === 'admin' ? (
         <>
           <Users />

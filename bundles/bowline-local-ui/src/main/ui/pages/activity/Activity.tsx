@@ -2,6 +2,7 @@ import { useState } from 'preact/hooks';
 import { Button } from '../../parts/Button';
 import { Icon } from '../../parts/Icon';
 import { Notice, ProblemNotice } from '../../parts/Notice';
+import { PageHead } from '../../parts/PageHead';
 import { nameOf, useStore } from '../../store';
 import { ALL, exported, useLog } from './audit';
 import { Filters } from './Filters';
@@ -17,26 +18,20 @@ export function Activity() {
   const missing = Object.keys(log.missing).filter((id) => !filter.host || filter.host === id);
   return (
     <>
-      <div class="page-head">
-        <div>
-          <h1>Activity</h1>
-          <p class="lead">
-            What was done, and what was refused, on every host of the group. Times are those of each
-            host’s own clock.
-          </p>
-        </div>
-        <div class="head-actions">
-          <Button icon="sync" busy={log.busy} onClick={newest}>
-            Refresh
-          </Button>
-          {!forbidden && (
-            <a class="button" href={exported(filter)} download="audit.jsonl">
-              <Icon name="download" />
-              Export
-            </a>
-          )}
-        </div>
-      </div>
+      <PageHead
+        title="Activity"
+        lead="What was done, and what was refused, on every host of the group. Times are those of each host’s own clock."
+      >
+        <Button icon="sync" busy={log.busy} onClick={newest}>
+          Refresh
+        </Button>
+        {!forbidden && (
+          <a class="button" href={exported(filter)} download="audit.jsonl">
+            <Icon name="download" />
+            Export
+          </a>
+        )}
+      </PageHead>
       {forbidden && (
         <Notice kind="info">
           <strong>The audit log is not shown to your role</strong>

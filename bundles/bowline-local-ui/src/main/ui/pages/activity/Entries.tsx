@@ -5,8 +5,8 @@ import { Chip, ProgressChip, type Tone } from '../../parts/Chip';
 import { Disclose } from '../../parts/Disclose';
 import { Icon, type IconName } from '../../parts/Icon';
 import { Steps, type StepRow } from '../../parts/Steps';
+import { auditTitle } from '../../registry';
 import { actorName, nameOf, self, useStore } from '../../store';
-import { titleOf } from './titles';
 import { lastOf } from './audit';
 import { CancelOperation } from './CancelOperation';
 
@@ -31,7 +31,7 @@ export function AuditEntry({ line }: { line: AuditLine }) {
       </span>
       <div class="told">
         <p class="what">
-          <strong>{titleOf(event.action)}</strong> <span>{event.detail}</span>
+          <strong>{auditTitle(event.action)}</strong> <span>{event.detail}</span>
           {event.outcome !== 'done' && <Chip tone={tone} text={cause(word, event.cause)} />}
         </p>
         <p class="hint">

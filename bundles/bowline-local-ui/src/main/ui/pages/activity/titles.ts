@@ -1,5 +1,5 @@
-/** Titles of audited actions; one that is not here is shown by its code. */
-const TITLES: Record<string, string> = {
+/** Titles of the audited actions of the core features. */
+export const AUDIT_TITLES: Record<string, string> = {
   'alert.send': 'Alert sent',
   'alert.test': 'Test of alerts',
   'audit.dropped': 'Audit lines dropped',
@@ -72,5 +72,3 @@ const TITLES: Record<string, string> = {
   'user.reset': 'Password reset',
   'user.role': 'Role changed',
 };
-
-export const titleOf = (action: string) => TITLES[action] ?? action;

@@ -4,7 +4,8 @@ import { many } from '../../format';
 import { Button } from '../../parts/Button';
 import { Icon } from '../../parts/Icon';
 import { ProblemNotice } from '../../parts/Notice';
-import { useTopic } from '../../topic';
+import { PageHead } from '../../parts/PageHead';
+import { useSubject } from '../../topic';
 import { useStore } from '../../store';
 import { notYours, notYoursToDelete, notYoursToRun } from './actions';
 import { AddNodes, DeleteCluster } from './Changes';
@@ -16,19 +17,13 @@ import { UpgradeStopped, VersionButtons } from './Upgrade';
 /** The group's cluster: none yet, or its nodes and what can be done with them. */
 export function Cluster() {
   const { cluster: clusters } = useStore();
-  const failed = useTopic('cluster', clusters !== null);
+  const failed = useSubject('cluster', clusters !== null);
   const cluster = clusters?.cluster ?? null;
   return (
     <>
-      <div class="page-head">
-        <div>
-          <h1>Cluster</h1>
-          <p class="lead">
-            {cluster ? summary(cluster) : 'Linked hosts that run something together.'}
-          </p>
-        </div>
+      <PageHead title="Cluster" lead={cluster ? summary(cluster) : 'Linked hosts that run something together.'}>
         {clusters && cluster && <Actions clusters={clusters} cluster={cluster} />}
-      </div>
+      </PageHead>
       {!clusters && <ProblemNotice problem={failed} />}
       {clusters && !cluster && <Empty clusters={clusters} />}
       {cluster && <UpgradeStopped cluster={cluster} />}
@@ -81,7 +76,7 @@ function Actions({ clusters, cluster }: { clusters: Clusters; cluster: Running }
   const [asked, ask] = useState<'add' | 'delete' | null>(null);
   const close = () => ask(null);
   return (
-    <div class="head-actions">
+    <>
       <VersionButtons clusters={clusters} cluster={cluster} />
       <Button
         icon="link"
@@ -102,6 +97,6 @@ function Actions({ clusters, cluster }: { clusters: Clusters; cluster: Running }
       </Button>
       {asked === 'add' && <AddNodes hosts={clusters.hosts} onClose={close} />}
       {asked === 'delete' && <DeleteCluster cluster={cluster} onClose={close} />}
-    </div>
+    </>
   );
 }

@@ -2,8 +2,9 @@ import { useState } from 'preact/hooks';
 import type { Setting } from '../../config';
 import { many } from '../../format';
 import { ProblemNotice } from '../../parts/Notice';
+import { PageHead } from '../../parts/PageHead';
 import { Views, type View } from '../../parts/Views';
-import { useTopic } from '../../topic';
+import { useSubject } from '../../topic';
 import { useStore } from '../../store';
 import { Journal } from './Journal';
 import { SettingDialog } from './SettingDialog';
@@ -20,15 +21,10 @@ const VIEWS: View<Way>[] = [
 export function Configuration() {
   const { config } = useStore();
   const [view, setView] = useState<Way>('settings');
-  const failed = useTopic('config', config !== null);
+  const failed = useSubject('config', config !== null);
   return (
     <>
-      <div class="page-head">
-        <div>
-          <h1>Configuration</h1>
-          <p class="lead">{config ? summary(config) : 'What is set on this site.'}</p>
-        </div>
-      </div>
+      <PageHead title="Configuration" lead={config ? summary(config) : 'What is set on this site.'} />
       {!config && <ProblemNotice problem={failed} />}
       {config && (
         <section class="card flush" aria-label="Configuration">

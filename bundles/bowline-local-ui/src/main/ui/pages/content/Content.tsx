@@ -4,6 +4,7 @@ import { bytes, many } from '../../format';
 import { Button } from '../../parts/Button';
 import { Field } from '../../parts/Field';
 import { Icon } from '../../parts/Icon';
+import { PageHead } from '../../parts/PageHead';
 import { Views, type View } from '../../parts/Views';
 import { useStore } from '../../store';
 import { cannotUpload } from './actions';
@@ -31,23 +32,17 @@ export function Content() {
   const closed = cannotUpload(state);
   const sizes = new Map(state.content.map((item) => [item.digest, item.size]));
   const size = [...sizes.values()].reduce((sum, one) => sum + one, 0);
+  const lead =
+    state.content.length > 0
+      ? `${many(state.content.length, 'bundle')}, ${bytes(size)} in all, wanted on every host of the group.`
+      : 'What is uploaded on the leader reaches every host of the group.';
   return (
     <DropZone closed={closed}>
-      <div class="page-head">
-        <div>
-          <h1>Content</h1>
-          <p class="lead">
-            {state.content.length > 0
-              ? `${many(state.content.length, 'bundle')}, ${bytes(size)} in all, wanted on every host of the group.`
-              : 'What is uploaded on the leader reaches every host of the group.'}
-          </p>
-        </div>
-        <div class="head-actions">
-          <UploadButton text="Upload" closed={closed} />
-          <UploadButton text="Upload folder" closed={closed} folder />
-          <RegistryButton />
-        </div>
-      </div>
+      <PageHead title="Content" lead={lead}>
+        <UploadButton text="Upload" closed={closed} />
+        <UploadButton text="Upload folder" closed={closed} folder />
+        <RegistryButton />
+      </PageHead>
       <UploadList />
       <OtherUploads />
       {state.content.length === 0 ? <Empty closed={closed} /> : <Bundles all={state.content} />}

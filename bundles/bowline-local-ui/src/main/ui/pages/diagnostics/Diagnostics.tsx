@@ -1,37 +1,25 @@
 import { url } from '../../http';
 import { Button } from '../../parts/Button';
+import { Card } from '../../parts/Card';
 import { Icon } from '../../parts/Icon';
+import { PageHead } from '../../parts/PageHead';
 import { useStore } from '../../store';
 import { Bundles } from '../updates/Bundles';
-import { Alerts } from './Alerts';
-import { Backup } from './Backup';
-import { Power } from './Power';
-import { Reachability } from './Reachability';
-import { Support } from './Support';
-import { Transport } from './Transport';
 
-/** How the hosts are, what can be done about it, and what to hand to who helps. */
+/** The page consists of cards, which the core and other modules register. */
 export function Diagnostics() {
   return (
-    <>
-      <div class="page-head">
-        <div>
-          <h1>Diagnostics</h1>
-          <p class="lead">How each host is, as it says itself and as it is seen from here.</p>
-        </div>
-        <StateDump />
-      </div>
-      <Reachability />
-      <Support />
-      <Backup />
-      <Alerts />
-      <Transport />
-      <Power />
-      <section class="card flush" aria-labelledby="bundles-title">
-        <h2 id="bundles-title">Bundles and components</h2>
-        <Bundles />
-      </section>
-    </>
+    <PageHead title="Diagnostics" lead="How each host is, as it says itself and as it is seen from here.">
+      <StateDump />
+    </PageHead>
+  );
+}
+
+export function BundlesCard() {
+  return (
+    <Card title="Bundles and components">
+      <Bundles />
+    </Card>
   );
 }
 

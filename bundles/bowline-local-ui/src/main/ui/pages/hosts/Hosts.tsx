@@ -1,5 +1,6 @@
 import { useState } from 'preact/hooks';
 import { Button } from '../../parts/Button';
+import { PageHead } from '../../parts/PageHead';
 import { needsRole, leaderOf, groupRole, useStore } from '../../store';
 import { AsideCard } from './AsideCard';
 import { Challenged } from './Challenged';
@@ -24,28 +25,18 @@ export function Hosts() {
   const where = groupRole(state);
   const leader = leaderOf(state);
   const [linking, setLinking] = useState(false);
+  const linkedTo = where === 'follower' && !leader?.self && (
+    <>
+      Linked to <strong>{leader?.name ?? 'its leader'}</strong>
+      {leader && <> ({leader.addresses[0]})</>}.{' '}
+    </>
+  );
   return (
     <>
-      <div class="page-head">
-        <div>
-          <h1>Linked Edge Hosts</h1>
-          <p class="lead">
-            {where === 'follower' && !leader?.self && (
-              <>
-                Linked to <strong>{leader?.name ?? 'its leader'}</strong>
-                {leader && <> ({leader.addresses[0]})</>}.{' '}
-              </>
-            )}
-            {INTRO[where]}
-          </p>
-        </div>
+      <PageHead title="Linked Edge Hosts" lead={[linkedTo, INTRO[where]]}>
         {where === 'follower' && <UnlinkButton />}
-        {where === 'leader' && (
-          <div class="head-actions">
-            <JoinTokensButton />
-          </div>
-        )}
-      </div>
+        {where === 'leader' && <JoinTokensButton />}
+      </PageHead>
       {where === 'standalone' && <Standalone onLink={() => setLinking(true)} />}
       {where !== 'standalone' && <LeaderLost onFind={() => setLinking(true)} />}
       {where === 'leader' && <Challenged />}

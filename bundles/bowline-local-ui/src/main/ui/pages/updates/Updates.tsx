@@ -2,8 +2,9 @@ import { useState } from 'preact/hooks';
 import { valuesOf } from '../../config';
 import { many, sentence } from '../../format';
 import { Notice, ProblemNotice } from '../../parts/Notice';
+import { PageHead } from '../../parts/PageHead';
 import { Views, type View } from '../../parts/Views';
-import { useTopic } from '../../topic';
+import { useSubject } from '../../topic';
 import { useStore } from '../../store';
 import { AGENT, featuresWanted, type Updates as UpdatesView } from '../../updates';
 import { cannotUpload } from '../content/actions';
@@ -31,22 +32,14 @@ export function Updates() {
   const state = useStore();
   const { updates } = state;
   const [view, setView] = useState<Way>('releases');
-  const failed = useTopic('updates', updates !== null);
+  const failed = useSubject('updates', updates !== null);
   const closed = cannotUpload(state);
   return (
     <DropZone closed={closed}>
-      <div class="page-head">
-        <div>
-          <h1>Updates</h1>
-          <p class="lead">{updates ? summary(updates) : 'What code runs on which host.'}</p>
-        </div>
-        {updates && (
-          <div class="head-actions">
-            <FreezeButton />
-            <UploadButton text="Add release" closed={closed} />
-          </div>
-        )}
-      </div>
+      <PageHead title="Updates" lead={updates ? summary(updates) : 'What code runs on which host.'}>
+        {updates && <FreezeButton />}
+        {updates && <UploadButton text="Add release" closed={closed} />}
+      </PageHead>
       {!updates && <ProblemNotice problem={failed} />}
       <Frozen />
       {updates && <NoPublisher updates={updates} />}

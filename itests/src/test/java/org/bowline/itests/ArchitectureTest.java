@@ -270,7 +270,7 @@ class ArchitectureTest {
                     .forEach(found -> commands.add(found.group(1) + ":" + found.group(2)));
         }
         Pattern named = Pattern.compile("\\b(link|content|cluster|update|site|user|diag):[a-z][a-z-]*");
-        List<Path> texts = files("bundles/bowline-local-ui/src/main/ui", ".tsx");
+        List<Path> texts = files("bundles", ".ts", ".tsx");
         texts.addAll(files("", ".md"));
         for (Path text : texts) {
             List<String> told = named.matcher(Files.readString(text))

@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Objects;
 import java.util.jar.Attributes;
 import java.util.jar.JarEntry;
 import java.util.jar.JarInputStream;
@@ -20,8 +21,6 @@ public final class JarCopy {
     private final Map<String, String> headers = new LinkedHashMap<>();
     private final Map<String, byte[]> more = new LinkedHashMap<>();
     private boolean withoutPom;
-    private String oldName = "";
-    private String newName = "";
 
     public JarCopy(Path original) {
         this.original = original;
@@ -39,10 +38,9 @@ public final class JarCopy {
         return this;
     }
 
-    /** Gives another name to the file that matches a regular expression, also in the HTML pages that refer to it. */
-    public JarCopy rename(String file, String name) {
-        oldName = file;
-        newName = name;
+    /** Appends text to a file in the jar, or adds the file. */
+    public JarCopy append(String file, String text) {
+        more.put(file, text.getBytes(StandardCharsets.UTF_8));
         return this;
     }
 
@@ -107,29 +105,26 @@ public final class JarCopy {
     public void write(Path copy) throws IOException {
         try (InputStream raw = Files.newInputStream(original);
                 JarInputStream in = new JarInputStream(raw)) {
+            Map<String, byte[]> added = new LinkedHashMap<>(more);
             Manifest manifest = in.getManifest();
             headers.forEach((name, value) -> change(manifest.getMainAttributes(), name, value));
             try (OutputStream file = Files.newOutputStream(copy);
                     JarOutputStream out = new JarOutputStream(file, manifest)) {
                 for (JarEntry entry = in.getNextJarEntry(); entry != null; entry = in.getNextJarEntry()) {
                     if (!withoutPom || !entry.getName().startsWith("META-INF/maven/")) {
-                        out.putNextEntry(new JarEntry(entry.getName().replaceFirst(oldName, newName)));
-                        out.write(entry.getName().endsWith(".html") ? renamed(in.readAllBytes()) : in.readAllBytes());
+                        out.putNextEntry(new JarEntry(entry.getName()));
+                        in.transferTo(out);
+                        out.write(Objects.requireNonNullElse(added.remove(entry.getName()), new byte[0]));
                         out.closeEntry();
                     }
                 }
-                for (Map.Entry<String, byte[]> each : more.entrySet()) {
+                for (Map.Entry<String, byte[]> each : added.entrySet()) {
                     out.putNextEntry(new JarEntry(each.getKey()));
                     out.write(each.getValue());
                     out.closeEntry();
                 }
             }
         }
-    }
-
-    private byte[] renamed(byte[] page) {
-        String text = new String(page, StandardCharsets.UTF_8).replaceFirst(oldName, newName);
-        return text.getBytes(StandardCharsets.UTF_8);
     }
 
     /**

@@ -76,7 +76,7 @@ class UpdatesIT {
         Path jar = folder.resolve("next-ui.jar");
         new JarCopy(new ProductFeatures(HOME).jars("bowline-local-ui").get(0))
                 .version("0.1.1")
-                .rename("app-[A-Z0-9]+\\.js", "app-NEXT0000.js")
+                .append("ui/index.js", "// the next version")
                 .write(jar);
 
         a.drop(releases.of("0.1.1", 2, jar));
@@ -146,13 +146,14 @@ class UpdatesIT {
         a.look("updates-rollout-done");
         b.see(ROLLOUT, "2 of 2 hosts done", "Local UI was updated");
 
+        String oldScript = a.script();
         a.press("Reload");
         b.press("Reload");
 
         a.see("2 of 2 hosts done");
         a.see("The group’s release");
         assertThat(a.button("Reload")).hasCount(0);
-        Assertions.assertThat(a.script()).isEqualTo("/assets/app-NEXT0000.js");
+        Assertions.assertThat(a.script()).startsWith("/assets/app-").isNotEqualTo(oldScript);
     }
 
     @Test
@@ -164,7 +165,7 @@ class UpdatesIT {
         a.lookNarrow("updates-versions");
         a.press("Bundles");
         a.pick("Host", "beta");
-        a.seeRow("org.bowline.local.ui", "0.1.1", "active", "2 components");
+        a.seeRow("org.bowline.local.ui", "0.1.1", "active", "3 components");
         a.press("All components of org.bowline.local.ui");
         a.seeRow("org.bowline.local.ui", "UiServlet", "UiContext");
         a.look("updates-bundles");

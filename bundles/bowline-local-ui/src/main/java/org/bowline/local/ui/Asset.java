@@ -15,9 +15,12 @@ record Asset(byte[] bytes, String type, String etag) {
             "html", "text/html; charset=utf-8",
             "js", "text/javascript; charset=utf-8",
             "css", "text/css; charset=utf-8",
-            "json", "application/problem+json",
+            "json", "application/json",
+            "problem", "application/problem+json",
+            "png", "image/png",
             "svg", "image/svg+xml");
 
+    /** @param name a file name, or only its extension */
     static Asset of(String name, byte[] bytes) {
         String type = TYPES.get(name.substring(name.lastIndexOf('.') + 1));
         String etag = '"' + Sha256.hex(bytes).substring(0, 32) + '"';

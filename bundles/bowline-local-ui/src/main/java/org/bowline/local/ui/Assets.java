@@ -1,41 +1,70 @@
 package org.bowline.local.ui;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.util.Base64;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.regex.Pattern;
+import org.bowline.base.hash.Sha256;
 
-/** The files of the Local UI inside this module, read once each. Safe for use by any thread. */
+/** The Local UI's own files, below {@code /ui} in this bundle. Immutable. */
 final class Assets {
-    private static final String ROOT = "/ui/";
+    final Asset page;
+    final Asset notFound;
 
-    /** Also what keeps a request inside {@link #ROOT}: no dot may lead a name, no other slash. */
-    private static final Pattern NAME = Pattern.compile("((assets|docs)/)?[A-Za-z0-9][A-Za-z0-9_.-]*");
+    /** A script that reloads the page. */
+    final Asset reload = Asset.of("again.js", read("again.js"));
 
-    private final Map<String, Asset> read = new ConcurrentHashMap<>();
+    final Asset apiUnavailable = Asset.of("problem", read("api-away.json"));
 
-    /** The file of that name, such as {@code index.html} or {@code assets/app-ABC.js}. */
-    Optional<Asset> find(String name) {
-        if (!NAME.matcher(name).matches()) {
-            return Optional.empty();
-        }
-        Asset known = read.get(name);
-        return known == null ? load(name) : Optional.of(known);
+    /** The source expression with which the Content Security Policy allows the page's inline import map. */
+    final String importMapSource;
+
+    private final Map<String, Asset> byPath;
+
+    Assets() {
+        Asset script = Asset.of("index.js", read("index.js"));
+        Asset style = Asset.of("index.css", read("index.css"));
+        String scriptPath = hashedPath(script, "js");
+        String stylePath = hashedPath(style, "css");
+        String imports = "{\"imports\":{\"bowline\":\"" + scriptPath + "\"}}";
+        Map<String, String> values = Map.of("@script@", scriptPath, "@style@", stylePath, "@imports@", imports);
+        page = template("index.html", values);
+        notFound = template("404.html", values);
+        byte[] digest = Sha256.digest().digest(imports.getBytes(UTF_8));
+        importMapSource = "'sha256-" + Base64.getEncoder().encodeToString(digest) + "'";
+        byPath = Map.of(scriptPath, script, stylePath, style, "/favicon.svg", Asset.of("svg", read("favicon.svg")));
     }
 
-    private Optional<Asset> load(String name) {
-        try (InputStream in = Assets.class.getResourceAsStream(ROOT + name)) {
+    /** The file at this path of a URL, such as {@code /assets/app-ABC.js}. */
+    Optional<Asset> find(String path) {
+        return Optional.ofNullable(byPath.get(path));
+    }
+
+    private static String hashedPath(Asset asset, String extension) {
+        return "/assets/app-" + asset.etag().substring(1, 13).toUpperCase(Locale.ROOT) + "." + extension;
+    }
+
+    private static Asset template(String name, Map<String, String> values) {
+        String text = new String(read(name), UTF_8);
+        for (Map.Entry<String, String> value : values.entrySet()) {
+            text = text.replace(value.getKey(), value.getValue());
+        }
+        return Asset.of(name, text.getBytes(UTF_8));
+    }
+
+    private static byte[] read(String name) {
+        try (InputStream in = Assets.class.getResourceAsStream("/ui/" + name)) {
             if (in == null) {
-                return Optional.empty();
+                throw new IOException("it is missing from the bundle");
             }
-            Asset asset = Asset.of(name, in.readAllBytes());
-            read.put(name, asset);
-            return Optional.of(asset);
+            return in.readAllBytes();
         } catch (IOException e) {
-            throw new UncheckedIOException("the Local UI's own file " + name, e);
+            throw new UncheckedIOException("Cannot read the Local UI's file " + name, e);
         }
     }
 }

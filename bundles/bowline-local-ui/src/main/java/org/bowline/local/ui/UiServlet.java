@@ -8,15 +8,18 @@ import java.io.IOException;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
+import org.osgi.service.component.annotations.Reference;
 import org.osgi.service.servlet.whiteboard.propertytypes.HttpWhiteboardContextSelect;
 import org.osgi.service.servlet.whiteboard.propertytypes.HttpWhiteboardServletAsyncSupported;
 import org.osgi.service.servlet.whiteboard.propertytypes.HttpWhiteboardServletPattern;
 import org.osgi.service.servlet.whiteboard.propertytypes.HttpWhiteboardTarget;
 
 /**
- * {@code GET /*} serves the Local UI. Assets are named by their hash and may be kept for ever; the page that names them
- * may never be kept, so that a browser sees an update at once. Paths of the page's own routes answer the page.
+ * {@code GET /*} serves the Local UI and the files of {@link UiModules}. Assets are named by their hash and may be kept
+ * for ever; the page that names them may never be kept, so that a browser sees an update at once. Paths of the page's
+ * own routes answer the page.
  *
  * <p>A page that was sent just before an update asks for the script of the generation before, and gets one that loads
  * the page again. While this bundle is away, the module of REST answers for it; while REST is, this one tells that it
@@ -30,12 +33,10 @@ import org.osgi.service.servlet.whiteboard.propertytypes.HttpWhiteboardTarget;
 public final class UiServlet extends HttpServlet {
     private static final long serialVersionUID = 1L;
 
-    static final String CONTENT_POLICY = "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self';"
-            + " connect-src 'self'; base-uri 'none'; form-action 'none';"
-            + " frame-ancestors 'none'";
+    private static final String CONTENT_POLICY = "default-src 'none'; script-src 'self' %s; style-src 'self';"
+            + " img-src 'self'; connect-src 'self'; base-uri 'none'; form-action 'none'; frame-ancestors 'none'";
 
     private static final Map<String, String> HEADERS = Map.of(
-            "Content-Security-Policy", CONTENT_POLICY,
             "X-Content-Type-Options", "nosniff",
             "X-Frame-Options", "DENY",
             "Referrer-Policy", "no-referrer",
@@ -44,8 +45,6 @@ public final class UiServlet extends HttpServlet {
             "Permissions-Policy", "camera=(), microphone=(), geolocation=()");
 
     private static final String KEEP = "public, max-age=31536000, immutable";
-    private static final String PAGE = "index.html";
-    private static final String MISSING = "404.html";
 
     /** Routes have no dot, files have one; the API and the registry never answer a page. */
     private static final Pattern ROUTE = Pattern.compile("/(?!(api|v2|assets)(/|$))([a-z0-9-]+(/[a-z0-9-]+)*)?/?");
@@ -53,15 +52,18 @@ public final class UiServlet extends HttpServlet {
     /** The script of another generation of the page. */
     private static final Pattern STALE = Pattern.compile("/assets/app-[A-Z0-9]+\\.js");
 
-    private static final String AGAIN = "again.js";
-    private static final String API = "/api/v1/";
-    private static final String API_AWAY = "api-away.json";
-
     private final transient Assets assets = new Assets();
+    private final transient UiModules modules;
+
+    @Activate
+    public UiServlet(@Reference UiModules modules) {
+        this.modules = modules;
+    }
 
     @Override
     protected void service(HttpServletRequest request, HttpServletResponse response) throws IOException {
         HEADERS.forEach(response::setHeader);
+        response.setHeader("Content-Security-Policy", CONTENT_POLICY.formatted(assets.importMapSource));
         switch (request.getMethod()) {
             case "GET", "HEAD" -> answer(request, response);
             default -> {
@@ -73,27 +75,23 @@ public final class UiServlet extends HttpServlet {
 
     private void answer(HttpServletRequest request, HttpServletResponse response) throws IOException {
         String path = request.getPathInfo() == null ? "/" : request.getPathInfo();
-        if (ROUTE.matcher(path).matches()) {
-            send(PAGE, 200, "no-store", request, response);
-        } else if (path.startsWith(API)) {
+        Optional<Asset> file = assets.find(path).or(() -> modules.find(path));
+        if (file.isPresent()) {
+            send(file.get(), 200, path.startsWith("/assets/") ? KEEP : "no-cache", request, response);
+        } else if (ROUTE.matcher(path).matches()) {
+            send(assets.page, 200, "no-store", request, response);
+        } else if (path.startsWith("/api/v1/")) {
             response.setHeader("Retry-After", "1");
-            send(API_AWAY, 503, "no-store", request, response);
-        } else if (STALE.matcher(path).matches()
-                && assets.find(path.substring(1)).isEmpty()) {
-            send(AGAIN, 200, "no-store", request, response);
-        } else if (assets.find(path.substring(1)).isEmpty()) {
-            send(MISSING, 404, "no-store", request, response);
-        } else if (path.startsWith("/assets/")) {
-            send(path.substring(1), 200, KEEP, request, response);
+            send(assets.apiUnavailable, 503, "no-store", request, response);
+        } else if (STALE.matcher(path).matches()) {
+            send(assets.reload, 200, "no-store", request, response);
         } else {
-            send(path.substring(1), 200, "no-cache", request, response);
+            send(assets.notFound, 404, "no-store", request, response);
         }
     }
 
-    private void send(String name, int status, String keep, HttpServletRequest request, HttpServletResponse response)
+    private void send(Asset asset, int status, String keep, HttpServletRequest request, HttpServletResponse response)
             throws IOException {
-        Optional<Asset> found = assets.find(name);
-        Asset asset = found.orElseThrow(() -> new IOException("the bundle lacks " + name));
         response.setHeader("Cache-Control", keep);
         response.setHeader("ETag", asset.etag());
         if (status == 200 && asset.etag().equals(request.getHeader("If-None-Match"))) {

@@ -1,4 +1,4 @@
-/** The Local UI: static files, and the one servlet that serves them. */
+/** The Local UI: its own files and those that other modules add, and the servlet that serves them. */
 @NullMarked
 package org.bowline.local.ui;
 

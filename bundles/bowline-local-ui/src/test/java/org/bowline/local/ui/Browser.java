@@ -100,6 +100,12 @@ final class Browser implements AutoCloseable {
         await(() -> assertThat(text()).contains(texts));
     }
 
+    void seeHeading(String text) {
+        await(() -> assertThat(read(() -> page.getByXPath("//h1[.='" + text + "']")))
+                .as(text)
+                .isNotEmpty());
+    }
+
     void seeNo(String text) {
         await(() -> assertThat(text()).doesNotContain(text));
     }
@@ -325,12 +331,19 @@ final class Browser implements AutoCloseable {
                 throw new ConnectException("unplugged");
             }
             WebResponse response = super.getResponse(request);
-            if (!response.getContentType().equals("text/html")) {
+            String text;
+            if (request.getUrl().getPath().endsWith(".js") && response.getStatusCode() == 200) {
+                String name = request.getUrl().getPath().startsWith("/assets/app-") ? "window.bowline=" : "";
+                text = name + EsModules.asScript(response.getContentAsString());
+            } else if (response.getContentType().equals("text/html") && response.getStatusCode() == 200) {
+                text = otherPage
+                        .orElse(response.getContentAsString())
+                        .replace("type=\"module\"", "defer")
+                        .replace("<head>", "<head><script>" + lacking() + "</script>");
+            } else {
                 return response;
             }
-            String html = otherPage.orElse(response.getContentAsString());
-            byte[] body = html.replace("<head>", "<head><script>" + lacking() + "</script>")
-                    .getBytes(StandardCharsets.UTF_8);
+            byte[] body = text.getBytes(StandardCharsets.UTF_8);
             return new WebResponse(
                     new WebResponseData(body, 200, "OK", headers(response)), request, response.getLoadTime());
         }

@@ -23,8 +23,8 @@ class DocsTest extends PageTest {
         for (Path document : documents()) {
             String title = Files.readAllLines(document).get(0).replace("# ", "");
             String name = document.getFileName().toString().replace(".md", "");
-            browser.open("/docs/" + name);
-            browser.see(title);
+            browser.press(title);
+            browser.seeHeading(title);
             assertThat(browser.attribute(".docs nav a[aria-current]", "href")).isEqualTo("/docs/" + name);
         }
     }
@@ -41,7 +41,7 @@ class DocsTest extends PageTest {
 
         browser.press("limits.md");
 
-        browser.see("What others may send, and how much of it");
+        browser.seeHeading("What others may send, and how much of it");
         assertThat(browser.attribute(".docs nav a[aria-current]", "href")).isEqualTo("/docs/limits");
     }
 
@@ -52,7 +52,7 @@ class DocsTest extends PageTest {
 
         browser.press("Read the documentation");
 
-        browser.see("Clusters and what they run");
+        browser.seeHeading("Clusters and what they run");
         assertThat(browser.attribute(".docs nav a[aria-current]", "href")).isEqualTo("/docs/workloads");
         browser.seeNo("What this page is for");
     }

@@ -1,7 +1,16 @@
 package org.bowline.local.ui;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import jakarta.servlet.http.HttpServlet;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Map;
+import java.util.TreeMap;
 import org.eclipse.jetty.ee10.servlet.ServletContextHandler;
 import org.eclipse.jetty.ee10.servlet.ServletHolder;
 import org.eclipse.jetty.server.Server;
@@ -16,25 +25,57 @@ final class FakeAgent implements AutoCloseable {
     /** As many as an agent has. */
     static final int THREADS = 24;
 
+    /** The documentation in the bundle of the Local UI. */
+    private static final UiModule OWN = new UiModule("org.bowline.local.ui", documents());
+
     private final Server server = new Server(new QueuedThreadPool(THREADS));
     private final ServerConnector connector = new ServerConnector(server);
 
     final FakeState state = new FakeState();
+    final UiModules modules = new UiModules();
 
     FakeAgent(int port) throws Exception {
+        modules.watch(() -> modules.topics()
+                .forEach(topic -> state.put(topic.name(), new ObjectMapper().<JsonNode>valueToTree(topic.value()))));
+        modules.put(0, OWN);
         connector.setHost("127.0.0.1");
         connector.setPort(port);
         connector.setAcceptedSendBufferSize(16 << 10); // a loopback's own takes whole files
         server.addConnector(connector);
         ServletContextHandler context = new ServletContextHandler("/");
         Map<String, HttpServlet> servlets = Map.of(
-                "/*", new UiServlet(),
+                "/*", new UiServlet(modules),
                 "/api/v1/*", new FakeApi(state),
                 "/api/v1/events", new FakeEvents(state),
                 "/fake/*", new FakeControl(state));
         servlets.forEach((path, servlet) -> context.addServlet(holder(servlet), path));
         server.setHandler(context);
         server.start();
+    }
+
+    private static Map<String, byte[]> documents() {
+        Map<String, byte[]> documents = new TreeMap<>();
+        try (DirectoryStream<Path> files = Files.newDirectoryStream(Path.of("target/classes/bowline-ui/docs"))) {
+            for (Path file : files) {
+                documents.put("docs/" + file.getFileName(), Files.readAllBytes(file));
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        return documents;
+    }
+
+    /** Installs or replaces a bundle that has these texts in its {@code bowline-ui} folder. */
+    UiModule.View install(String name, Map<String, String> files) {
+        Map<String, byte[]> content = new TreeMap<>();
+        files.forEach((path, text) -> content.put(path, text.getBytes(StandardCharsets.UTF_8)));
+        UiModule module = new UiModule(name, content);
+        modules.put(name.hashCode(), module);
+        return module.view();
+    }
+
+    void uninstall(String name) {
+        modules.remove(name.hashCode());
     }
 
     private static ServletHolder holder(HttpServlet servlet) {

@@ -22,8 +22,8 @@ import java.util.concurrent.TimeUnit;
  * {@code cluster.json} and {@code config.json}, by subject. A state changes some of them. Safe for use by any thread.
  */
 final class FakeState {
-    static final List<String> SUBJECTS =
-            List.of("hosts", "leader", "link", "content", "sync", "aside", "updates", "cluster", "config");
+    static final List<String> SUBJECTS = List.of(
+            "hosts", "leader", "link", "content", "sync", "aside", "updates", "cluster", "config", "ui", "greeting");
 
     /** Takes one event as it goes over the wire. */
     interface Sink {

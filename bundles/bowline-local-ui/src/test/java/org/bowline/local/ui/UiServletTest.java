@@ -12,9 +12,12 @@ import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.List;
+import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.bowline.base.hash.Sha256;
 import org.eclipse.jetty.ee10.servlet.ServletContextHandler;
 import org.eclipse.jetty.ee10.servlet.ServletHolder;
 import org.eclipse.jetty.server.Server;
@@ -77,7 +80,7 @@ class UiServletTest {
             assertThat(header(asset, "Content-Type")).startsWith("text/");
             found++;
         }
-        assertThat(found).isEqualTo(2);
+        assertThat(found).isEqualTo(3); // the import map names the script too
     }
 
     @Test
@@ -116,6 +119,43 @@ class UiServletTest {
                 .contains("frame-ancestors 'none'");
         assertThat(header(page, "X-Content-Type-Options")).isEqualTo("nosniff");
         assertThat(page.body()).doesNotContain("http://", "https://", "style=", "<style");
+    }
+
+    @Test
+    void thePolicyAllowsTheImportMapByItsHash() throws Exception {
+        HttpResponse<String> page = send("GET", "/");
+
+        String map = page.body().split("<script type=\"importmap\">|</script>")[1];
+        byte[] hash = Sha256.digest().digest(map.getBytes(StandardCharsets.UTF_8));
+        assertThat(header(page, "Content-Security-Policy"))
+                .contains("script-src 'self' 'sha256-" + Base64.getEncoder().encodeToString(hash) + "';");
+    }
+
+    @Test
+    void aChangeToAnyFileOfAModuleGivesAllItsFilesNewUrls() throws Exception {
+        String first = agent.install("acme", Map.of("index.js", "a", "lib/more.js", "1"))
+                .script();
+        HttpResponse<String> more = send("GET", first.replace("index.js", "lib/more.js"));
+        assertThat(more.body()).isEqualTo("1");
+        assertThat(header(more, "Cache-Control")).contains("immutable");
+        assertThat(header(more, "Content-Type")).startsWith("text/javascript");
+
+        String second = agent.install("acme", Map.of("index.js", "a", "lib/more.js", "2"))
+                .script();
+
+        assertThat(send("GET", second.replace("index.js", "lib/more.js")).body())
+                .isEqualTo("2");
+        assertThat(send("GET", first).statusCode()).isEqualTo(404);
+    }
+
+    @Test
+    void aDocumentCannotInjectMarkup() throws Exception {
+        String markdown = "<script>x</script>\n\n[a](javascript:x) [b](../../../docs/users.md#roles)";
+        UiModule.View view = agent.install("acme", Map.of("docs/acme.md", markdown));
+
+        assertThat(send("GET", view.documents().get(0).url()).body())
+                .doesNotContain("<script>", "javascript:")
+                .contains("href=\"/docs/users\"");
     }
 
     @Test
@@ -158,7 +198,7 @@ class UiServletTest {
     void whileRestIsAwayItsPathsTellThatItIsBeingUpdated() throws Exception {
         Server server = new Server(new InetSocketAddress("127.0.0.1", 0));
         ServletContextHandler context = new ServletContextHandler("/");
-        ServletHolder ui = new ServletHolder(new UiServlet());
+        ServletHolder ui = new ServletHolder(new UiServlet(new UiModules()));
         ui.setAsyncSupported(true);
         context.addServlet(ui, "/*");
         server.setHandler(context);

@@ -55,7 +55,7 @@ public final class UiUnavailablePage extends HttpServlet {
 
     @Override
     protected void service(HttpServletRequest request, HttpServletResponse response) throws IOException {
-        boolean script = String.valueOf(request.getPathInfo()).endsWith(".js");
+        boolean script = String.valueOf(request.getPathInfo()).matches("/assets/app-\\w+\\.js");
         response.setStatus(
                 script
                         ? HttpServletResponse.SC_OK // no browser runs a script of another status

@@ -1,11 +1,11 @@
-// Checks the types of the Local UI. Evaluated after typescript.js; `files` holds the text of every file by its path.
+// Checks the types of the UI of all modules. Evaluated after typescript.js; `files` holds the text of every file by its path.
 (function () {
   const texts = JSON.parse(files);
   const host = {
     useCaseSensitiveFileNames: () => true,
     fileExists: (path) => path in texts,
     readFile: (path) => texts[path],
-    readDirectory: () => Object.keys(texts).filter((path) => path.startsWith('/src/')),
+    readDirectory: () => Object.keys(texts).filter((path) => path.includes('/src/main/ui/')),
     directoryExists: (path) => Object.keys(texts).some((file) => file.startsWith(path.replace(/\/?$/, '/'))),
     getDirectories: () => [],
     getCurrentDirectory: () => '/',
@@ -16,8 +16,8 @@
     getSourceFile: (path, options) =>
       path in texts ? ts.createSourceFile(path, texts[path], options) : undefined,
   };
-  const config = ts.parseConfigFileTextToJson('/tsconfig.json', texts['/tsconfig.json']).config;
-  const { fileNames, options } = ts.parseJsonConfigFileContent(config, host, '/');
+  const config = ts.parseConfigFileTextToJson('/bundles/tsconfig.json', texts['/bundles/tsconfig.json']).config;
+  const { fileNames, options } = ts.parseJsonConfigFileContent(config, host, '/bundles');
   const program = ts.createProgram(fileNames, options, host);
   return fileNames.length + ' files\n' + ts.formatDiagnostics(ts.getPreEmitDiagnostics(program), host);
 })();

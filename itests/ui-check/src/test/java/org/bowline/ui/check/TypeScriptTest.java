@@ -1,4 +1,4 @@
-package org.bowline.local.ui;
+package org.bowline.ui.check;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
@@ -11,20 +11,19 @@ import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class TypeScriptTest {
-    private static final Path TYPES = Path.of("target/ui-types/rest.d.ts");
-    private static final Path PREACT = Path.of("target/ui-tools/node_modules/preact");
-    private static final Path TYPESCRIPT = Path.of("target/ui-tools/node_modules/typescript/lib");
+    private static final Path TYPES = Path.of("target/rest.d.ts").toAbsolutePath();
+    private static final Path PREACT = UiSources.BUNDLES.resolve("target/ui-tools/node_modules/preact");
+    private static final Path TYPESCRIPT = UiSources.BUNDLES.resolve("target/ui-tools/node_modules/typescript/lib");
 
     @Test
-    void theLocalUiFitsTheRecordsThatRestAnswers() throws Exception {
-        Files.createDirectories(TYPES.getParent());
+    void theUiOfAllModulesFitsTheRecordsThatRestAnswers() throws Exception {
         Files.writeString(TYPES, ApiTypes.generate());
         V8Host v8 = V8Host.getV8Instance();
         assumeTrue(v8.isLibraryLoaded(), "Javet has no library for this system here, so types are not checked");
@@ -38,23 +37,21 @@ class TypeScriptTest {
         }
     }
 
-    /** The text of all files that the compiler may ask for, by their path in the module. */
+    /** The text of all files that the compiler may ask for, by their path in the project. */
     private static Map<String, String> files() throws IOException {
         Map<String, String> files = new TreeMap<>();
-        files.put("/tsconfig.json", Files.readString(Path.of("tsconfig.json")));
-        for (Path folder : List.of(Path.of("src/main/ui"), TYPES.getParent(), PREACT, TYPESCRIPT)) {
-            try (Stream<Path> found = Files.walk(folder)) {
-                for (Path file : found.filter(TypeScriptTest::isRead).toList()) {
-                    String path = folder.equals(TYPESCRIPT) ? "lib/" + file.getFileName() : file.toString();
-                    files.put("/" + path, Files.readString(file));
-                }
-            }
+        List<Path> sources = new ArrayList<>(List.of(TYPES, UiSources.BUNDLES.resolve("tsconfig.json")));
+        sources.addAll(UiSources.files(PREACT, ".*(\\.ts|/package\\.json)"));
+        for (Path module : UiSources.modules()) {
+            sources.addAll(UiSources.of(module));
+        }
+        for (Path file : sources) {
+            files.put("/" + UiSources.ROOT.relativize(file), Files.readString(file));
+        }
+        for (Path file : UiSources.files(TYPESCRIPT, ".*\\.ts")) {
+            files.put("/lib/" + file.getFileName(), Files.readString(file));
         }
         return files;
-    }
-
-    private static boolean isRead(Path file) {
-        return file.toString().matches(".*(\\.tsx?|/package\\.json)");
     }
 
     private static String script() throws IOException {

@@ -1,0 +1,45 @@
+package org.bowline.local.ui;
+
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.commonmark.Extension;
+import org.commonmark.ext.gfm.tables.TablesExtension;
+import org.commonmark.node.Link;
+import org.commonmark.node.Node;
+import org.commonmark.parser.Parser;
+import org.commonmark.renderer.html.HtmlRenderer;
+
+/** Renders documentation as an HTML fragment. HTML in the source is escaped. Thread-safe. */
+final class Markdown {
+    private static final List<Extension> EXTENSIONS = List.of(TablesExtension.create());
+    private static final Parser PARSER = Parser.builder().extensions(EXTENSIONS).build();
+    private static final HtmlRenderer RENDERER = HtmlRenderer.builder()
+            .extensions(EXTENSIONS)
+            .escapeHtml(true)
+            .sanitizeUrls(true)
+            .attributeProviderFactory(context -> Markdown::setAttributes)
+            .build();
+
+    /** A relative link to a document of any module. */
+    private static final Pattern DOCUMENT = Pattern.compile("(?:[^:]*/)?([a-z0-9-]+)\\.md(?:#.*)?");
+
+    private Markdown() {}
+
+    static String render(String markdown) {
+        return RENDERER.render(PARSER.parse(markdown));
+    }
+
+    /** A link to another document leads to its page. Code may scroll, so the keyboard must reach it. */
+    private static void setAttributes(Node node, String tag, Map<String, String> attributes) {
+        if (node instanceof Link link) {
+            Matcher document = DOCUMENT.matcher(link.getDestination());
+            if (document.matches()) {
+                attributes.put("href", "/docs/" + document.group(1));
+            }
+        } else if (tag.equals("pre")) {
+            attributes.put("tabindex", "0");
+        }
+    }
+}

@@ -1,0 +1,40 @@
+/**
+ * What the UI of a module can import from `bowline`. Plug-ins depend on these names; docs/ui-extensions.md describes
+ * each of them.
+ */
+import type { UserRole } from './extension';
+import { groupRole, needsRole, self, useStore } from './store';
+
+export { Fragment, h } from 'preact';
+export { useEffect, useRef, useState } from 'preact/hooks';
+export { jsx, jsxs } from 'preact/jsx-runtime'; // what TSX is compiled to
+export type { Items } from './api';
+export type { Extension } from './extension';
+export { bytes, dateTime, many, sentence } from './format';
+export { useAction, useGet, usePolled } from './hooks';
+export { call, get, post, remove, url } from './http';
+export { useTopic } from './live';
+export { Button } from './parts/Button';
+export { Card } from './parts/Card';
+export { Chip, type Tone } from './parts/Chip';
+export { Copy } from './parts/Copy';
+export { Confirm, Dialog } from './parts/Dialog';
+export { Choice, Field } from './parts/Field';
+export { Icon } from './parts/Icon';
+export { Link } from './parts/Link';
+export { LogDialog } from './parts/LogDialog';
+export { Notice, ProblemNotice } from './parts/Notice';
+export { PageHead } from './parts/PageHead';
+export { Pick } from './parts/Pick';
+export { PlanConfirm } from './parts/PlanConfirm';
+export { useLook as useDryRun, whyNot } from './parts/Planned';
+export { Table } from './parts/Table';
+
+/** The current state of this host and its group. */
+export function useAgent() {
+  const state = useStore();
+  return { host: self(state), hosts: state.hosts, groupRole: groupRole(state), connected: state.connected };
+}
+
+/** Why the user cannot do what needs this role, for the `reason` of a button; null if they can. */
+export const useRole = (needed: UserRole) => needsRole(useStore(), needed);

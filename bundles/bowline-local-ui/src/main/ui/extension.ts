@@ -1,0 +1,47 @@
+/** What a module adds to the Local UI: the default export of its `index.js`. See docs/ui-extensions.md. */
+import type { ComponentType } from 'preact';
+import type { IconName } from './parts/Icon';
+
+export const ROLES = ['viewer', 'operator', 'deployer', 'admin'] as const;
+export type UserRole = (typeof ROLES)[number];
+
+export interface Extension {
+  pages?: Page[];
+  /** Shown below the content of a page. */
+  cards?: Addition[];
+  /** Shown beside the title of a page. */
+  buttons?: Addition[];
+  /** Titles of audited actions by code, for the Activity page. */
+  auditTitles?: Record<string, string>;
+}
+
+export interface Contribution {
+  component: ComponentType;
+  /** The least role that sees it. REST routes check roles themselves. */
+  role?: UserRole;
+  /** Lower numbers come first; 100 if left out. */
+  order?: number;
+  help?: Help;
+}
+
+/** A page with an entry in the main menu. */
+export interface Page extends Contribution {
+  path: string;
+  title: string;
+  icon?: IconName;
+}
+
+/** A card or a button on any module's page. */
+export interface Addition extends Contribution {
+  /** The path of that page. */
+  page: string;
+}
+
+/** Part of the Help dialog of a page. */
+export interface Help {
+  about?: string;
+  /** The name of a documentation page, without `.md`. */
+  doc?: string;
+  /** Shell commands that do the same, each with a description. */
+  commands?: Record<string, string>;
+}

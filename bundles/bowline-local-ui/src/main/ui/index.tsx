@@ -1,0 +1,59 @@
+import { render } from 'preact';
+import { useEffect } from 'preact/hooks';
+import { Frame } from './frame/Frame';
+import { begin } from './live';
+import { Away } from './pages/Away';
+import { CORE } from './pages/core';
+import { Docs } from './pages/Docs';
+import { NotFound } from './pages/NotFound';
+import { Setup } from './pages/Setup';
+import { SignIn } from './pages/SignIn';
+import { Notice } from './parts/Notice';
+import { Additions, hidden, pagesOf, register } from './registry';
+import { usePath } from './router';
+import { documents, uiModules, useStore, type State } from './store';
+import { follow } from './theme';
+import './index.css';
+
+export * from './bowline'; // index.html maps the name `bowline` to this script
+
+function App() {
+  const state = useStore();
+  const { phase, host, loaded } = state;
+  const path = usePath();
+  const { title, content } = route(state, path);
+  useEffect(() => void begin(), []);
+  useEffect(() => {
+    document.title = `${phase === 'ready' ? title : 'Sign in'} · ${host?.name ?? 'Bowline'}`;
+  }, [phase, title, host]);
+  if (phase === 'setup') return <Setup />;
+  if (phase === 'sign-in') return <SignIn />;
+  if (phase === 'away') return <Away />;
+  if (phase === 'loading') return null;
+  return <Frame>{loaded ? content : <Loading />}</Frame>;
+}
+
+function route(state: State, path: string) {
+  const page = pagesOf(state).find((one) => one.path === path);
+  if (page) {
+    const denied = hidden(state, page);
+    const content = [<page.component />, <Additions page={path} kind="cards" />];
+    return { title: page.title, content: denied ? <Notice kind="info">{denied}</Notice> : content };
+  }
+  const doc = documents(state).find(({ name }) => path === `/docs/${name}`);
+  if (doc) return { title: doc.title, content: <Docs url={doc.url} /> };
+  const complete = uiModules(state)?.every(({ script }) => !script || script in state.extensions);
+  return complete ? { title: 'Not found', content: <NotFound /> } : { title: 'Loading', content: <Loading /> };
+}
+
+function Loading() {
+  return (
+    <p class="loading" role="status">
+      Reading the state of this host …
+    </p>
+  );
+}
+
+follow();
+register('core', 'org.bowline.local.ui', CORE);
+render(<App />, document.getElementById('app')!);

@@ -1,0 +1,26 @@
+import type { ComponentChildren } from 'preact';
+import { Additions } from '../registry';
+import { usePath } from '../router';
+
+interface Props {
+  title: string;
+  /** A sentence below the title. */
+  lead?: ComponentChildren;
+  /** The page's own buttons; those of other modules follow them. */
+  children?: ComponentChildren;
+}
+
+export function PageHead({ title, lead, children }: Props) {
+  return (
+    <div class="page-head">
+      <div>
+        <h1>{title}</h1>
+        {lead && <p class="lead">{lead}</p>}
+      </div>
+      <div class="head-actions">
+        {children}
+        <Additions page={usePath()} kind="buttons" />
+      </div>
+    </div>
+  );
+}

@@ -1,0 +1,87 @@
+import { useErrorBoundary } from 'preact/hooks';
+import { ROLES, type Addition, type Contribution, type Extension, type Page } from './extension';
+import { ProblemNotice } from './parts/Notice';
+import { needsRole, read, useStore, write, type State } from './store';
+
+const DEFAULT_ORDER = 100;
+
+/** The paths for which `UiServlet` serves the page, without those of the documentation. */
+const PATH = /^\/(?!(api|v2|assets|docs)(\/|$))([a-z0-9-]+(\/[a-z0-9-]+)*)?$/;
+
+/**
+ * Adds what a module contributes. Throws, and adds nothing, if that is invalid.
+ *
+ * @param key identifies this version of the module
+ * @param module its name in error messages
+ */
+export function register(key: string, module: string, extension: Extension | undefined) {
+  if (typeof extension !== 'object' || !extension) throw new Error('The default export must be an object.');
+  const { pages = [], cards = [], buttons = [], auditTitles } = extension;
+  const paths = pagesOf(read()).map((page) => page.path);
+  pages.forEach(({ path, title }) => {
+    if (!PATH.test(path)) throw new Error(`${path} is not a valid path for a page.`);
+    if (paths.includes(path)) throw new Error(`The page ${path} already exists.`);
+    if (typeof title !== 'string') throw new Error(`The page ${path} has no title.`);
+    paths.push(path);
+  });
+  const guard = <T extends Contribution>(one: T) => guarded(module, one);
+  const checked = { pages: pages.map(guard), cards: cards.map(guard), buttons: buttons.map(guard), auditTitles };
+  write({ extensions: { ...read().extensions, [key]: checked } });
+}
+
+export function unregister(key: string) {
+  const extensions = { ...read().extensions };
+  delete extensions[key];
+  write({ extensions });
+}
+
+/** A component that throws is replaced by an error message, and the rest of the page continues to work. */
+function guarded<T extends Contribution>(module: string, one: T): T {
+  const { component: Component, role } = one as Contribution;
+  if (typeof Component !== 'function') throw new Error('Each page, card and button needs a component.');
+  if (role && !ROLES.includes(role)) throw new Error(`The role ${role} does not exist.`);
+  function Guard() {
+    const [error] = useErrorBoundary((thrown) => console.error(`The UI of ${module} failed`, thrown));
+    return error ? <ModuleError module={module} error={error} /> : <Component />;
+  }
+  return { ...one, component: Guard };
+}
+
+export function ModuleError({ module, error }: { module: string; error: unknown }) {
+  const fix = 'Reload the page. If the error remains, update or remove that module.';
+  return <ProblemNotice problem={{ title: `The UI of ${module} failed`, detail: String(error), fix }} />;
+}
+
+function collect<T extends Contribution>(state: State, select: (extension: Extension) => T[] | undefined): T[] {
+  return Object.keys(state.extensions)
+    .sort() // so that the order does not depend on which script arrived first
+    .flatMap((key) => select(state.extensions[key]) ?? [])
+    .sort((a, b) => (a.order ?? DEFAULT_ORDER) - (b.order ?? DEFAULT_ORDER));
+}
+
+/** Why the user may not see it; null if they may. */
+export const hidden = (state: State, { role }: Contribution) => (role ? needsRole(state, role) : null);
+
+/** All pages in the order of the menu, including those that are {@link hidden}. */
+export const pagesOf = (state: State): Page[] => collect(state, (extension) => extension.pages);
+
+type Kind = 'cards' | 'buttons';
+
+export const additionsTo = (state: State, page: string, kind: Kind): Addition[] =>
+  collect(state, (extension) => extension[kind]).filter((one) => one.page === page && !hidden(state, one));
+
+export function Additions({ page, kind }: { page: string; kind: Kind }) {
+  return (
+    <>
+      {additionsTo(useStore(), page, kind).map(({ component: Component }) => (
+        <Component key={Component} />
+      ))}
+    </>
+  );
+}
+
+/** The title of an audited action; its code if no module has one. */
+export const auditTitle = (action: string) =>
+  Object.values(read().extensions)
+    .map((extension) => extension.auditTitles?.[action])
+    .find((title) => typeof title === 'string') ?? action;

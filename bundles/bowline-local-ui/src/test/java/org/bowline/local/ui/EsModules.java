@@ -1,0 +1,32 @@
+package org.bowline.local.ui;
+
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * HtmlUnit has no ES modules, so this turns one into a plain script whose value is the object of its exports. It covers
+ * what esbuild writes and what the tests use: named imports from {@code bowline}, an export list, a default export, and
+ * {@code import()}, for which {@code htmlunit.js} has a replacement.
+ */
+final class EsModules {
+    private static final Pattern IMPORT = Pattern.compile("import ?\\{([^}]*)} ?from ?[\"']bowline[\"']");
+    private static final Pattern EXPORT = Pattern.compile("export\\{([^}]*)}");
+    private static final Pattern RENAMED = Pattern.compile("([\\w$]+) as ([\\w$]+)");
+
+    private EsModules() {}
+
+    static String asScript(String module) {
+        String script = replace(module, IMPORT, "var {%s}=window.bowline", "$1:$2");
+        script = replace(script, EXPORT, "return {%s}", "$2:$1")
+                .replace("export default ", "_exports.default=")
+                .replace("import(", "importModule(");
+        return "(function(_exports){'use strict';" + script + "\n;return _exports})({})";
+    }
+
+    private static String replace(String script, Pattern statement, String format, String renamed) {
+        return statement
+                .matcher(script)
+                .replaceAll(found -> Matcher.quoteReplacement(
+                        format.formatted(RENAMED.matcher(found.group(1)).replaceAll(renamed))));
+    }
+}

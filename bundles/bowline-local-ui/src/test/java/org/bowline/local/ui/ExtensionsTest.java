@@ -1,0 +1,124 @@
+package org.bowline.local.ui;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+/** Modules add to an open page, written as a plug-in would write them: by hand, without a build step. */
+class ExtensionsTest extends PageTest {
+    private static final String HELLO = """
+            import { h, Card, PageHead, useTopic } from 'bowline';
+
+            function Hello() {
+              const greeting = useTopic('greeting');
+              return h(PageHead, { title: 'Hello', lead: greeting && greeting.text });
+            }
+
+            export default {
+              pages: [{ path: '/hello', title: 'Hello', role: 'operator', component: Hello }],
+              cards: [{
+                page: '/diagnostics',
+                order: 15,
+                component: () => h(Card, { title: 'First edition' }),
+                help: { doc: 'hello', commands: { 'hello:say': 'greets' } },
+              }],
+              buttons: [{ page: '/hosts', role: 'admin', component: () => h('button', null, 'Wave') }],
+              auditTitles: { 'hello.say': 'Greeting sent' },
+            };
+            """;
+
+    private void installHello(String script) {
+        agent.install("acme.hello", Map.of("index.js", script, "docs/hello.md", "# Greetings\n\nHow to greet."));
+    }
+
+    private void greet(String text) {
+        agent.state.put("greeting", JsonNodeFactory.instance.objectNode().put("text", text));
+    }
+
+    @Test
+    void anOpenPageFollowsTheInstallationUpdateAndRemovalOfAModule() throws Exception {
+        browser.open("/diagnostics").see("Transport");
+
+        installHello(HELLO);
+        browser.see("Hello", "First edition");
+        assertThat(browser.text()).containsSubsequence("Health and reachability", "First edition", "Transport");
+
+        installHello(HELLO.replace("First", "Second"));
+        browser.see("Second edition");
+        assertThat(browser.text()).doesNotContain("First edition", "The UI of");
+
+        browser.press("Help");
+        browser.see("diag:ping HOST", "hello:say");
+        browser.press("Greetings");
+        browser.see("How to greet.");
+
+        agent.uninstall("acme.hello");
+        browser.see("Nothing here");
+        browser.press("Diagnostics");
+        browser.press("Help");
+        browser.see("diag:ping HOST");
+        assertThat(browser.text()).doesNotContain("Hello", "edition", "hello:say", "Greetings");
+    }
+
+    @Test
+    void aPageOfAModuleFollowsItsOwnTopic() throws Exception {
+        greet("Good morning");
+        installHello(HELLO);
+
+        browser.open("/hello").see("Good morning");
+        greet("Good evening");
+
+        browser.see("Good evening");
+        browser.seeStreams(1);
+    }
+
+    @Test
+    void usersSeeOnlyWhatTheirRoleAllows() throws Exception {
+        installHello(HELLO);
+        browser.open("/hosts").see("Wave");
+
+        signInAs("viewer");
+        browser.open("/hello").see("This needs the role operator");
+        browser.press("Linked Edge Hosts");
+
+        browser.see("Lead a group");
+        assertThat(browser.text()).doesNotContain("Wave", "Hello");
+    }
+
+    @Test
+    void aModuleNamesItsAuditedActions() throws Exception {
+        agent.state.set("activity");
+        ObjectNode audit = agent.state.get("audit").deepCopy();
+        audit.findParents("action").forEach(event -> ((ObjectNode) event).put("action", "hello.say"));
+        agent.state.put("audit", audit);
+        browser.open("/activity").see("hello.say");
+
+        installHello(HELLO);
+
+        browser.see("Greeting sent");
+    }
+
+    @Test
+    void brokenModulesAreReportedAndTheRestOfThePageWorks() throws Exception {
+        Map<String, String> broken = Map.of(
+                "acme.syntax", "export default {;",
+                "acme.throws", "throw new Error('at the start');",
+                "acme.empty", "",
+                "acme.clash", "export default { pages: [{ path: '/hosts', title: 'Mine', component: () => 'mine' }] };",
+                "acme.card", "export default { cards: [{ page: '/diagnostics', component: () => null.field }] };");
+        broken.forEach((name, script) -> agent.install(name, Map.of("index.js", script)));
+        installHello(HELLO);
+
+        browser.open("/diagnostics");
+
+        broken.keySet().forEach(name -> browser.see("The UI of " + name + " failed"));
+        browser.see("at the start", "/hosts already exists", "First edition", "Transport");
+        assertThat(browser.has("Mine")).isFalse();
+
+        broken.keySet().forEach(agent::uninstall);
+        browser.seeNo("The UI of");
+    }
+}
