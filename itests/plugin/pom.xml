@@ -17,7 +17,7 @@
   <dependencies>
     <dependency>
       <groupId>org.bowline</groupId>
-      <artifactId>bowline-api</artifactId>
+      <artifactId>bowline-spi</artifactId>
       <version>0.1.0</version>
       <scope>provided</scope>
     </dependency>
@@ -25,12 +25,6 @@
       <groupId>com.fasterxml.jackson.core</groupId>
       <artifactId>jackson-annotations</artifactId>
       <version>2.22</version>
-      <scope>provided</scope>
-    </dependency>
-    <dependency>
-      <groupId>org.apache.felix</groupId>
-      <artifactId>org.apache.felix.http.servlet-api</artifactId>
-      <version>3.0.0</version>
       <scope>provided</scope>
     </dependency>
     <dependency>
@@ -49,12 +43,6 @@
       <groupId>org.osgi</groupId>
       <artifactId>org.osgi.service.component.annotations</artifactId>
       <version>1.5.1</version>
-      <scope>provided</scope>
-    </dependency>
-    <dependency>
-      <groupId>org.osgi</groupId>
-      <artifactId>org.osgi.service.servlet</artifactId>
-      <version>2.0.0</version>
       <scope>provided</scope>
     </dependency>
   </dependencies>

@@ -5,7 +5,7 @@ import type {
   ActionPlan,
   AuditEvent,
   ClusterPlan,
-  ListAnswer,
+  ItemList,
   Operation as AnyOperation,
   SyncRow,
   Unsynced,
@@ -39,7 +39,7 @@ export type {
   LinkPreview,
   LinkPreviewCheck as Check,
   LinkView as Link,
-  ListAnswer as Items,
+  ItemList as Items,
   Operation,
   OperationStep,
   Problem,
@@ -63,4 +63,4 @@ export type Outcome = AuditEvent['outcome'];
 export type Plan = Omit<ActionPlan, 'action'> & Partial<Pick<ClusterPlan, 'warnings' | 'missing'>>;
 
 /** The matrix of content; with `brief`, each of those hosts holds all digests without a row. */
-export type Sync = ListAnswer<SyncRow> & Partial<Unsynced>;
+export type Sync = ItemList<SyncRow> & Partial<Unsynced>;

@@ -49,7 +49,7 @@ function HelpDialog({ onClose }: { onClose: () => void }) {
       </dl>
       <p class="hint">
         Each command explains itself with <code>--help</code>. Scripts use the{' '}
-        <a href="/api/v1/openapi.yaml">REST API</a>.
+        <a href="/api/v1/openapi.json">REST API</a>.
       </p>
       {[{ name: mainDoc, title: 'Read the documentation' }].concat(otherDocs).map(({ name, title }) => (
         <p>

@@ -1,5 +1,5 @@
 import { useState } from 'preact/hooks';
-import type { AlertsDelivery, ListAnswer } from 'rest';
+import type { AlertsDelivery, ItemList } from 'rest';
 import type { Problem } from '../../api';
 import { sentence } from '../../format';
 import { post, problem } from '../../http';
@@ -18,7 +18,7 @@ export function Alerts() {
     show([]);
     fail(null);
     try {
-      show((await post<ListAnswer<AlertsDelivery>>('/alerts/test')).items);
+      show((await post<ItemList<AlertsDelivery>>('/alerts/test')).items);
     } catch (error) {
       fail(problem(error));
     }

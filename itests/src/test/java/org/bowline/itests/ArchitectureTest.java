@@ -226,7 +226,7 @@ class ArchitectureTest {
         Map<String, String> parent = versions(Files.readString(ROOT.resolve("pom.xml")));
 
         assertThat(plugin).doesNotContain("<parent>");
-        assertThat(own).containsKey("bowline-api");
+        assertThat(own).containsKey("bowline-spi");
         assertThat(parent).containsAllEntriesOf(own);
         assertThat(ROOT.resolve("itests/plugin/README.md")).content().contains("-Dversion=" + parent.get("bowline"));
     }

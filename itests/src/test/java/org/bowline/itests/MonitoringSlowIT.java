@@ -1,5 +1,7 @@
 package org.bowline.itests;
 
+import java.util.regex.Pattern;
+
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -153,6 +155,23 @@ class MonitoringSlowIT {
         promtool(Files.writeString(files.resolve("scrape"), scrape(leader)), "metrics");
         Path rules = DOCS.resolve("prometheus-alerts.yaml");
         promtool(rules, "rules", rules.toString());
+        assertThat(metric(leader, "bowline_hosts{state=\"unreachable\"}")).isZero();
+        assertDocumented(scrape(leader));
+    }
+
+    /** The documentation lists each metric with its type, and the examples use only metrics that exist. */
+    private static void assertDocumented(String scrape) throws IOException {
+        assertThat(find("^\\| `(\\w+` \\| (gauge|counter|summary)) ", Files.readString(DOCS.resolve("monitoring.md"))))
+                .containsExactlyInAnyOrderElementsOf(find("^# TYPE (.*)", scrape));
+        for (String example : List.of("prometheus-alerts.yaml", "grafana-dashboard.json")) {
+            assertThat(find("\\b((bowline|jvm|process)_\\w+)", Files.readString(DOCS.resolve(example))))
+                    .isNotEmpty()
+                    .isSubsetOf(find("^([a-z_]+)", scrape));
+        }
+    }
+
+    private static List<String> find(String pattern, String text) {
+        return Pattern.compile(pattern, Pattern.MULTILINE).matcher(text).results().map(found -> found.group(1).replace("` | ", " ")).toList();
     }
 
     @Test
@@ -160,7 +179,7 @@ class MonitoringSlowIT {
     void aDamagedFileFailsTheChecksOfItsTagAlone() throws Exception {
         Path damaged = Files.writeString(beta.base().resolve("data/identity/name.damaged"), "");
 
-        Rest.Answer storage = beta.rest().send("GET", "/health?tags=storage", BodyPublishers.noBody());
+        Rest.Answer storage = beta.rest().send("GET", "/health/checks?tags=storage", BodyPublishers.noBody());
         Shell.Outcome shown = Shell.run(beta, "", "diag:health", "--tags", "storage");
 
         assertThat(storage.status()).isEqualTo(503);
@@ -171,7 +190,7 @@ class MonitoringSlowIT {
         assertThat(metric(beta, "bowline_health_check_ok{check=\"damaged-files\"}"))
                 .isZero();
         assertThat(Files.readString(DOCS.resolve("monitoring.md")))
-                .contains(beta.rest().get("/health?tags=-storage").findValuesAsText("name").stream()
+                .contains(beta.rest().get("/health/checks?tags=-storage").findValuesAsText("name").stream()
                         .map(name -> "| `" + name + "` |")
                         .toList());
         Files.delete(damaged);

@@ -31,13 +31,13 @@ class PluginSlowIT {
     private static final String NAME = "com.example.hello";
     private static final String TRANSPORT = "com.example.tls";
     private static final String REPLACED = "org.bowline.transport.tls";
-    private static final String PATH = "/plugins/hello";
+    private static final String PATH = "/hello";
     private static final Duration ROLLOUT = Duration.ofMinutes(5);
     private static final List<String> MAY_SEE = List.of(
             "java.",
             "javax.net.ssl",
-            "jakarta.servlet",
-            "org.bowline.api.",
+            "org.bowline.spi.",
+            "org.bowline.api",
             "org.apache.felix.hc.api",
             "org.jspecify.");
 
@@ -97,7 +97,7 @@ class PluginSlowIT {
 
     /** It is a Felix health check, which asks one of Bowline's. */
     private static void assertItsHealthCheckCounts() throws Exception {
-        assertThat(b.rest().get("/health?tags=example").findValuesAsText("name"))
+        assertThat(b.rest().get("/health/checks?tags=example").findValuesAsText("name"))
                 .containsExactly("hello");
 
         Path damaged = Files.writeString(b.base().resolve("data/identity/name.damaged"), "");
@@ -144,7 +144,7 @@ class PluginSlowIT {
         assertThat(Rollouts.versions(a, NAME)).isEmpty();
         assertThat(Rollouts.versions(b, NAME)).isEmpty();
         assertThat(hello(a).refusal()).isEqualTo("not-found");
-        assertThat(a.rest().get("/health?tags=*").findValuesAsText("name")).doesNotContain("hello");
+        assertThat(a.rest().get("/health/checks?tags=*").findValuesAsText("name")).doesNotContain("hello");
     }
 
     @Test
@@ -191,7 +191,7 @@ class PluginSlowIT {
     /** It dials the other host once for each call, and not for long. */
     private static void awaitHello(Agent agent, String text) {
         await().atMost(Site.SOON)
-                .until(() -> hello(agent).body().asText().strip().equals(text));
+                .until(() -> hello(agent).body().at("/items/0").asText().equals(text));
     }
 
     private static Rest.Answer hello(Agent agent) throws IOException {

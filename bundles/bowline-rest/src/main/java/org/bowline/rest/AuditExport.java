@@ -12,9 +12,9 @@ import org.bowline.api.audit.AuditLine;
 import org.bowline.api.audit.AuditPage;
 import org.bowline.api.audit.AuditSearch;
 import org.bowline.api.identity.HostId;
-import org.bowline.rest.http.Exchange;
 import org.bowline.rest.http.Problem;
-import org.bowline.rest.http.RestJson;
+import org.bowline.spi.rest.ApiJson;
+import org.bowline.spi.rest.Exchange;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -40,12 +40,10 @@ record AuditExport(Audit audit, AuditQuery query) {
      */
     private record End(Map<HostId, String> missing, Optional<Instant> next) {}
 
-    void answer(Exchange exchange) throws IOException {
+    void respond(Exchange exchange) throws IOException {
         AuditPage page = query.search().read(audit, AuditSearch.PAGE, query.before());
-        var response = exchange.response();
-        response.setContentType("application/jsonl");
-        response.setHeader("Content-Disposition", "attachment; filename=\"audit.jsonl\"");
-        send(page, response.getOutputStream());
+        exchange.setHeader("Content-Disposition", "attachment; filename=\"audit.jsonl\"");
+        exchange.stream("application/jsonl", out -> send(page, out));
     }
 
     void send(AuditPage first, OutputStream out) throws IOException {
@@ -85,7 +83,7 @@ record AuditExport(Audit audit, AuditQuery query) {
     }
 
     private static void line(OutputStream out, Object value) throws IOException {
-        out.write(RestJson.bytes(value));
+        out.write(ApiJson.bytes(value));
         out.write('\n');
     }
 }

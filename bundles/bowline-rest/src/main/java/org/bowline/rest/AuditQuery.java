@@ -12,7 +12,7 @@ import org.bowline.api.audit.Audit;
 import org.bowline.api.audit.AuditEvent;
 import org.bowline.api.audit.AuditSearch;
 import org.bowline.api.identity.HostId;
-import org.bowline.rest.http.Exchange;
+import org.bowline.spi.rest.Exchange;
 
 /**
  * The parameters of {@code GET /audit}.

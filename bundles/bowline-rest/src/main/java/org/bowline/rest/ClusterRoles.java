@@ -9,8 +9,7 @@ import org.bowline.api.cluster.ClusterChange;
 import org.bowline.api.cluster.ClusterView;
 import org.bowline.api.cluster.NodeRole;
 import org.bowline.api.identity.HostId;
-import org.bowline.rest.http.Client;
-import org.bowline.rest.http.Role;
+import org.bowline.spi.rest.Role;
 
 /**
  * The role that a change of the cluster needs beyond that of its route.
@@ -26,20 +25,19 @@ final class ClusterRoles {
     private ClusterRoles() {}
 
     /** @throws RefusedException {@code FORBIDDEN} if the client may not make the change to that cluster */
-    static void require(Client client, ClusterChange change, ClusterView view) throws RefusedException {
+    static void require(Role role, ClusterChange change, ClusterView view) throws RefusedException {
         if (changesLeaders(change, view)) {
-            require(client, Role.ADMIN, "Changing which hosts lead the group");
+            require(role, Role.ADMIN, "Changing which hosts lead the group");
         } else if (changesPrograms(change, view)) {
-            require(client, Role.DEPLOYER, "Changing a cluster that runs programs");
+            require(role, Role.DEPLOYER, "Changing a cluster that runs programs");
         }
     }
 
-    private static void require(Client client, Role needed, String action) throws RefusedException {
-        if (!client.role().covers(needed)) {
+    private static void require(Role role, Role needed, String action) throws RefusedException {
+        if (!role.covers(needed)) {
             throw new RefusedException(
                     Refusal.FORBIDDEN,
-                    "%s needs the role %s, but you have the role %s"
-                            .formatted(action, needed.word(), client.role().word()));
+                    "%s needs the role %s, but you have the role %s".formatted(action, needed.word(), role.word()));
         }
     }
 

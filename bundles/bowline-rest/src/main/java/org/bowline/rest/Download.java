@@ -7,7 +7,7 @@ import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import org.bowline.api.content.CatalogItem;
-import org.bowline.rest.http.Exchange;
+import org.bowline.rest.http.ServletExchange;
 
 /**
  * The bytes of one content bundle, whole or one range of them (RFC 9110, 14): the digest is the entity tag, so a
@@ -24,7 +24,7 @@ record Download(CatalogItem item, long size, Source source) {
         InputStream open(long offset) throws IOException;
     }
 
-    void answer(Exchange exchange) throws IOException {
+    void respond(ServletExchange exchange) throws IOException {
         HttpServletResponse response = exchange.response();
         String tag = '"' + item.digest().value() + '"';
         response.setHeader("Accept-Ranges", "bytes");
@@ -48,7 +48,7 @@ record Download(CatalogItem item, long size, Source source) {
         response.setContentType("application/octet-stream");
         response.setHeader("Content-Disposition", "attachment; filename*=UTF-8''" + fileName());
         ByteRange part = range.orElse(new ByteRange(0, size));
-        exchange.answer(source.open(part.first()), part.length());
+        exchange.respond(source.open(part.first()), part.length());
     }
 
     private String fileName() {

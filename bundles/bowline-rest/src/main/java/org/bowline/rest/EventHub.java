@@ -15,23 +15,23 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
-import org.bowline.api.cluster.Clusters;
-import org.bowline.api.content.Catalog;
-import org.bowline.api.group.Group;
-import org.bowline.api.pairing.Pairing;
-import org.bowline.api.settings.Settings;
-import org.bowline.api.update.Updates;
 import org.bowline.base.thread.NamedThreads;
-import org.bowline.rest.http.RestJson;
-import org.bowline.rest.http.Role;
+import org.bowline.rest.WatchedSource.Topic;
+import org.bowline.spi.rest.ApiJson;
+import org.bowline.spi.rest.EventSource;
+import org.bowline.spi.rest.EventTopic.Audience;
+import org.bowline.spi.rest.Role;
 import org.jspecify.annotations.Nullable;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Deactivate;
 import org.osgi.service.component.annotations.Reference;
+import org.osgi.service.component.annotations.ReferenceCardinality;
+import org.osgi.service.component.annotations.ReferencePolicy;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -69,12 +69,12 @@ public final class EventHub {
 
     /** What every stream knows of a topic, by which event, and since which nanoTime. */
     private record Sent(String fingerprint, String pulse, long event, long at) {
-        boolean covers(EventTopic topic, long now) {
+        boolean covers(Topic topic, long now) {
             return fingerprint.equals(topic.fingerprint()) && (pulse.equals(topic.pulse()) || now - at < CALM);
         }
     }
 
-    private final ModuleServices services;
+    private final List<EventSource> sources = new CopyOnWriteArrayList<>();
     private final Set<EventStream> streams = ConcurrentHashMap.newKeySet();
     private final LongSupplier nanos;
     private final String start = Long.toHexString(new SecureRandom().nextLong()); // tells this hub's ids from others
@@ -91,30 +91,24 @@ public final class EventHub {
     private boolean failing; // the thread's own
 
     @Activate // wiring only
-    public EventHub(@Reference ModuleServices services) {
-        this(services, System::nanoTime, PACE);
+    public EventHub() {
+        this(System::nanoTime, PACE);
     }
 
-    EventHub(ModuleServices services, LongSupplier nanos, Duration pace) {
-        this.services = services;
+    EventHub(LongSupplier nanos, Duration pace) {
         this.nanos = nanos;
         this.pace = pace.toNanos();
     }
 
-    /** All modules that events tell of, not watched yet. */
-    private List<WatchedModule<?>> modules() {
-        Runnable wakeUp = changes::release;
-        return List.of(
-                new WatchedModule<>(
-                        () -> services.pairing,
-                        Pairing::watch,
-                        pairing -> EventTopic.ofPairing(pairing, services.ready()),
-                        wakeUp),
-                new WatchedModule<>(() -> services.catalog, Catalog::watch, EventTopic::ofContent, wakeUp),
-                new WatchedModule<>(() -> services.group, Group::watch, EventTopic::ofGroup, wakeUp),
-                new WatchedModule<>(() -> services.updates, Updates::watch, EventTopic::ofUpdates, wakeUp),
-                new WatchedModule<>(() -> services.clusters, Clusters::watch, EventTopic::ofClusters, wakeUp),
-                new WatchedModule<>(() -> services.settings, Settings::watch, EventTopic::ofSettings, wakeUp));
+    @Reference(cardinality = ReferenceCardinality.MULTIPLE, policy = ReferencePolicy.DYNAMIC)
+    void addSource(EventSource source) {
+        sources.add(source);
+        changes.release();
+    }
+
+    void removeSource(EventSource source) {
+        sources.remove(source);
+        Fingerprints.clearCaches();
     }
 
     /**
@@ -127,22 +121,26 @@ public final class EventHub {
         if (streams.size() >= MAX_STREAMS || stopped) {
             return false;
         }
-        List<EventTopic> now =
-                modules().stream().flatMap(module -> module.topics().stream()).toList();
+        List<Topic> now = sources.stream()
+                .flatMap(source -> WatchedSource.read(source).stream())
+                .toList();
         if (streams.isEmpty()) {
             paced.clear();
             now.forEach(this::send); // nobody looked since the last one left
         }
         // What is away is news to this stream when it returns, as it is then.
-        sent.keySet().retainAll(now.stream().map(EventTopic::name).toList());
+        sent.keySet().retainAll(now.stream().map(Topic::name).toList());
         now.forEach(topic -> sent.computeIfAbsent(topic.name(), unknown -> next(topic)));
-        EventAudience to = stream.audience();
+        Audience to = stream.audience();
         OptionalLong last = seen.map(id -> number(id, to.role())).orElse(OptionalLong.empty());
         if (last.isPresent()) {
             resume(stream, now, last.getAsLong());
         } else {
             Map<String, Object> snapshot = new LinkedHashMap<>();
-            now.forEach(topic -> snapshot.put(topic.name(), topic.content().apply(to)));
+            now.stream()
+                    .filter(topic -> topic.isFor(to))
+                    .forEach(topic ->
+                            snapshot.put(topic.name(), topic.topic().view().apply(to)));
             stream.offer("snapshot", event(++events, to.role(), "snapshot", snapshot));
         }
         streams.add(stream);
@@ -154,10 +152,10 @@ public final class EventHub {
     }
 
     /** The ping at the end tells the page that it is up to date. */
-    private void resume(EventStream stream, List<EventTopic> now, long last) {
-        EventAudience to = stream.audience();
+    private void resume(EventStream stream, List<Topic> now, long last) {
+        Audience to = stream.audience();
         now.stream()
-                .filter(topic -> sent.get(topic.name()).event() > last)
+                .filter(topic -> topic.isFor(to) && sent.get(topic.name()).event() > last)
                 .sorted(Comparator.comparingLong(topic -> sent.get(topic.name()).event()))
                 .forEach(topic ->
                         stream.offer(topic.name(), event(sent.get(topic.name()).event(), to, topic)));
@@ -189,7 +187,7 @@ public final class EventHub {
     }
 
     private void run() {
-        List<WatchedModule<?>> modules = modules();
+        List<WatchedSource> modules = new ArrayList<>();
         try {
             long pinged = System.nanoTime();
             while (!stopped && isNeeded(modules)) {
@@ -209,17 +207,17 @@ public final class EventHub {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         } finally {
-            modules.forEach(WatchedModule::close);
+            modules.forEach(WatchedSource::close);
         }
     }
 
     /** Sends what changed, and whether the thread is still needed; a round that fails does not end it. */
-    private boolean isNeeded(List<WatchedModule<?>> modules) {
+    private boolean isNeeded(List<WatchedSource> modules) {
         try {
             if (!hasStreams()) {
                 return false;
             }
-            modules.forEach(WatchedModule::renew);
+            follow(modules);
             modules.forEach(this::send);
             failing = false;
         } catch (RuntimeException e) {
@@ -231,6 +229,20 @@ public final class EventHub {
             failing = true;
         }
         return true;
+    }
+
+    /** Watches exactly the sources that are registered now. */
+    private void follow(List<WatchedSource> watched) {
+        for (WatchedSource one : List.copyOf(watched)) {
+            if (!sources.contains(one.source())) {
+                watched.remove(one);
+                one.close();
+            }
+        }
+        sources.stream()
+                .filter(source -> watched.stream().noneMatch(one -> one.source() == source))
+                .forEach(source -> watched.add(new WatchedSource(source, changes::release)));
+        watched.forEach(WatchedSource::subscribe);
     }
 
     /** Whether anybody listens; if not, there is no thread from now on. */
@@ -245,14 +257,14 @@ public final class EventHub {
         return !streams.isEmpty();
     }
 
-    private synchronized void send(WatchedModule<?> module) {
+    private synchronized void send(WatchedSource module) {
         long began = System.nanoTime();
         if (!module.throttle().take(began)) {
             return;
         }
         long delay = 0;
         try {
-            for (EventTopic topic : module.topics()) {
+            for (Topic topic : WatchedSource.read(module.source())) {
                 long wait = send(topic);
                 if (wait > 0) {
                     delay = delay == 0 ? wait : Math.min(delay, wait);
@@ -273,12 +285,12 @@ public final class EventHub {
     }
 
     /** The next event, which tells of that topic. */
-    private Sent next(EventTopic topic) {
+    private Sent next(Topic topic) {
         return new Sent(topic.fingerprint(), topic.pulse(), ++events, nanos.getAsLong());
     }
 
     /** Sends a topic if it is news; nanoseconds it must wait for that, 0 if it need not. */
-    private long send(EventTopic topic) {
+    private long send(Topic topic) {
         Sent before = sent.get(topic.name());
         if (before != null && before.covers(topic, nanos.getAsLong())) {
             return 0;
@@ -294,10 +306,13 @@ public final class EventHub {
         }
         Sent now = next(topic);
         sent.put(topic.name(), now);
-        Map<EventAudience, byte[]> byAudience = new HashMap<>();
+        Map<Audience, byte[]> byAudience = new HashMap<>();
         for (EventStream stream : streams) {
-            byte[] event = byAudience.computeIfAbsent(stream.audience(), to -> event(now.event(), to, topic));
-            stream.offer(topic.name(), event);
+            if (topic.isFor(stream.audience())) {
+                stream.offer(
+                        topic.name(),
+                        byAudience.computeIfAbsent(stream.audience(), to -> event(now.event(), to, topic)));
+            }
         }
         closeSlowStreams();
         return 0;
@@ -322,15 +337,15 @@ public final class EventHub {
                 .sum();
     }
 
-    private byte[] event(long number, EventAudience to, EventTopic topic) {
-        return event(number, to.role(), topic.name(), topic.content().apply(to));
+    private byte[] event(long number, Audience to, Topic topic) {
+        return event(number, to.role(), topic.name(), topic.topic().view().apply(to));
     }
 
     private byte[] event(long number, Role role, String name, Object data) {
         String id = start + "-" + role.word() + "-" + number;
         String text = "id: " + id + "\nevent: " + name + "\ndata: ";
         byte[] head = text.getBytes(StandardCharsets.UTF_8);
-        byte[] json = RestJson.bytes(data); // megabytes in a large group: no copy more than it takes
+        byte[] json = ApiJson.bytes(data); // megabytes in a large group: no copy more than it takes
         ByteBuffer event = ByteBuffer.allocate(head.length + json.length + END.length);
         return event.put(head).put(json).put(END).array();
     }

@@ -12,6 +12,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import org.bowline.rest.http.Client;
+import org.bowline.spi.rest.EventTopic.Audience;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -26,7 +27,7 @@ final class EventStream implements WriteListener, AsyncListener {
     private final AsyncContext async;
     private final ServletOutputStream out;
     private final Client client;
-    private final EventAudience audience;
+    private final Audience audience;
     private final Map<String, byte[]> pending = new LinkedHashMap<>(); // guarded by this
 
     private byte @Nullable [] writing; // which the container may still hold; guarded by this
@@ -39,7 +40,7 @@ final class EventStream implements WriteListener, AsyncListener {
      * @param async begun already; this ends it
      * @param audience what may be told on it
      */
-    EventStream(AsyncContext async, Client client, EventAudience audience) throws IOException {
+    EventStream(AsyncContext async, Client client, Audience audience) throws IOException {
         this.async = async;
         this.out = async.getResponse().getOutputStream();
         this.client = client;
@@ -58,7 +59,7 @@ final class EventStream implements WriteListener, AsyncListener {
     }
 
     /** What may be told on it. */
-    EventAudience audience() {
+    Audience audience() {
         return audience;
     }
 

@@ -1,6 +1,5 @@
 package org.bowline.rest;
 
-import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
 import java.util.Base64;
 import java.util.HexFormat;
@@ -16,8 +15,9 @@ import org.bowline.api.content.Catalog;
 import org.bowline.api.content.ContentItem;
 import org.bowline.api.content.Digest;
 import org.bowline.api.content.Uploads;
-import org.bowline.rest.http.Exchange;
 import org.bowline.rest.http.RestContext;
+import org.bowline.rest.http.ServletExchange;
+import org.bowline.spi.rest.Exchange;
 
 /** Content that comes in one request, its bytes being the body; or the rest of it; or many files as a tar archive. */
 final class PlainUpload {
@@ -39,7 +39,7 @@ final class PlainUpload {
     }
 
     void take(Exchange exchange) throws IOException {
-        String media = String.valueOf(exchange.request().getContentType()).toLowerCase(Locale.ROOT);
+        String media = exchange.header("Content-Type").orElse("").toLowerCase(Locale.ROOT);
         if (FORMS.stream().anyMatch(media::startsWith)) {
             throw new RefusedException(Refusal.UPLOAD_IS_FORM, "Its Content-Type is " + media);
         }
@@ -51,16 +51,16 @@ final class PlainUpload {
     }
 
     private void unpack(Exchange exchange) throws IOException {
-        boolean named =
-                exchange.values().containsKey("id") || exchange.query("name").isPresent();
+        boolean named = ServletExchange.of(exchange).pathParameters().containsKey("id")
+                || exchange.query("name").isPresent();
         if (named
                 || expected(exchange).isPresent()
                 || exchange.header("Content-Range").isPresent()) {
             throw Exchange.invalid("With unpack the archive names the files: send it whole, without name and digest");
         }
         Uploads.Unpacked unpacked = uploads.unpack(exchange.input(), exchange.actor());
-        exchange.answer(
-                HttpServletResponse.SC_CREATED,
+        exchange.respond(
+                201,
                 new RestViews.Unpacked(
                         unpacked.items().stream().map(ContentItem::of).toList(), catalog.shortages(unpacked.added())));
     }
@@ -68,20 +68,16 @@ final class PlainUpload {
     private void takeFile(Exchange exchange) throws IOException {
         String name = name(exchange);
         Optional<Digest> expected = expected(exchange);
-        long coming = exchange.request().getContentLengthLong();
+        long coming = ServletExchange.of(exchange).request().getContentLengthLong();
         Range range = range(exchange, coming);
         Uploads.Taken taken = uploads.take(
                 new Uploads.Announced(name, range.length(), expected),
                 range.from(),
                 exchange.input(),
                 exchange.actor());
-        exchange.response()
-                .setHeader(
-                        "Location",
-                        RestContext.PATH + "/content/" + taken.item().digest());
-        exchange.answer(
-                HttpServletResponse.SC_CREATED,
-                new RestViews.Taken(ContentItem.of(taken.item()), catalog.shortages(taken.added())));
+        exchange.setHeader(
+                "Location", RestContext.PATH + "/content/" + taken.item().digest());
+        exchange.respond(201, new RestViews.Taken(ContentItem.of(taken.item()), catalog.shortages(taken.added())));
     }
 
     /**
@@ -112,7 +108,7 @@ final class PlainUpload {
     }
 
     private static String name(Exchange exchange) throws RefusedException {
-        String inPath = exchange.values().get("id");
+        String inPath = ServletExchange.of(exchange).pathParameters().get("id");
         if (inPath != null) {
             return inPath;
         }
@@ -124,7 +120,7 @@ final class PlainUpload {
     private static Optional<Digest> expected(Exchange exchange) throws RefusedException {
         Optional<String> query = exchange.query("digest");
         if (query.isPresent()) {
-            return Optional.of(ContentServlet.digest(query.get()));
+            return Optional.of(ContentRoutes.digest(query.get()));
         }
         Optional<String> header = exchange.header("Repr-Digest").or(() -> exchange.header("Digest"));
         if (header.isEmpty()) {

@@ -16,8 +16,8 @@ import org.bowline.api.group.SetAsideChanges;
 import org.bowline.api.identity.HostId;
 import org.bowline.api.pairing.HostRow;
 import org.bowline.api.pairing.LeaderView;
-import org.bowline.rest.http.ListAnswer;
-import org.bowline.rest.http.Role;
+import org.bowline.spi.rest.ItemList;
+import org.bowline.spi.rest.Role;
 
 /** What this API says otherwise than the records of the modules do; routes and events share it. */
 final class RestViews {
@@ -79,13 +79,13 @@ final class RestViews {
         }
     }
 
-    static ListAnswer<SetAsideRow> aside(Group group) {
-        return new ListAnswer<>(group.aside().stream().map(SetAsideRow::of).toList());
+    static ItemList<SetAsideRow> aside(Group group) {
+        return new ItemList<>(group.aside().stream().map(SetAsideRow::of).toList());
     }
 
     /** The whole matrix: thousands of rows in a large group. */
-    static ListAnswer<SyncRow> sync(Catalog catalog) {
-        return new ListAnswer<>(rows(catalog.holdings(), held -> true));
+    static ItemList<SyncRow> sync(Catalog catalog) {
+        return new ItemList<>(rows(catalog.holdings(), held -> true));
     }
 
     /**

@@ -1,6 +1,5 @@
 package org.bowline.rest;
 
-import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
@@ -17,9 +16,9 @@ import org.bowline.api.content.Catalog;
 import org.bowline.api.content.CatalogItem;
 import org.bowline.api.content.Uploads;
 import org.bowline.rest.auth.SignInAudit;
-import org.bowline.rest.http.Exchange;
 import org.bowline.rest.http.Problem;
 import org.bowline.rest.http.RestContext;
+import org.bowline.spi.rest.Exchange;
 
 /**
  * Resumable uploads by tus 1.0.0 (tus.io/protocols/resumable-upload): core, creation, termination, checksum. The last
@@ -27,12 +26,12 @@ import org.bowline.rest.http.RestContext;
  */
 final class TusUploads {
     private static final String VERSION = "1.0.0";
-    private static final String MEDIA_TYPE = "application/offset+octet-stream";
+    static final String MEDIA_TYPE = "application/offset+octet-stream";
     private static final int CHECKSUM_MISMATCH = 460;
     private static final int REMEMBERED = 100;
 
     /** What is said when an upload begins. */
-    private record Begun(List<Catalog.Shortage> noSpaceOn) {}
+    record Begun(List<Catalog.Shortage> noSpaceOn) {}
 
     private final Uploads uploads;
     private final Catalog catalog;
@@ -58,12 +57,11 @@ final class TusUploads {
     }
 
     void options(Exchange exchange) {
-        HttpServletResponse response = exchange.response();
-        response.setHeader("Tus-Resumable", VERSION);
-        response.setHeader("Tus-Version", VERSION);
-        response.setHeader("Tus-Extension", "creation,termination,checksum");
-        response.setHeader("Tus-Checksum-Algorithm", UploadPart.ALGORITHM);
-        exchange.done();
+        exchange.setHeader("Tus-Resumable", VERSION);
+        exchange.setHeader("Tus-Version", VERSION);
+        exchange.setHeader("Tus-Extension", "creation,termination,checksum");
+        exchange.setHeader("Tus-Checksum-Algorithm", UploadPart.ALGORITHM);
+        exchange.noContent();
     }
 
     void create(Exchange exchange) throws IOException {
@@ -72,15 +70,14 @@ final class TusUploads {
         String name = name(exchange.header("Upload-Metadata").orElse(""));
         Uploads.Upload upload = uploads.create(name, OptionalLong.of(length), exchange.actor());
         finishIfWhole(upload); // an empty one has no last part
-        HttpServletResponse response = exchange.response();
-        response.setHeader("Location", RestContext.PATH + "/uploads/" + upload.id());
-        response.setHeader("Upload-Offset", "0");
-        exchange.answer(HttpServletResponse.SC_CREATED, new Begun(catalog.shortages(length)));
+        exchange.setHeader("Location", RestContext.PATH + "/uploads/" + upload.id());
+        exchange.setHeader("Upload-Offset", "0");
+        exchange.respond(201, new Begun(catalog.shortages(length)));
     }
 
     void offset(Exchange exchange) throws IOException {
         begin(exchange);
-        String id = exchange.value("id");
+        String id = exchange.pathParameter("id");
         CatalogItem done = ended.get(id);
         Optional<Uploads.Upload> upload = Optional.empty();
         if (done == null) {
@@ -92,20 +89,19 @@ final class TusUploads {
         OptionalLong length = done != null
                 ? OptionalLong.of(done.size())
                 : upload.orElseThrow().length();
-        HttpServletResponse response = exchange.response();
-        response.setHeader("Upload-Offset", Long.toString(offset));
-        length.ifPresent(all -> response.setHeader("Upload-Length", Long.toString(all)));
-        response.setStatus(HttpServletResponse.SC_OK);
+        exchange.setHeader("Upload-Offset", Long.toString(offset));
+        length.ifPresent(all -> exchange.setHeader("Upload-Length", Long.toString(all)));
+        exchange.setStatus(200);
     }
 
     void append(Exchange exchange) throws IOException {
         begin(exchange);
-        String id = exchange.value("id");
+        String id = exchange.pathParameter("id");
         long offset = number(exchange, "Upload-Offset");
         if (exchange.header("Content-Range").isPresent()) {
             throw Exchange.invalid("By tus Upload-Offset says where a part goes, not Content-Range");
         }
-        if (!MEDIA_TYPE.equals(exchange.request().getContentType())) {
+        if (!MEDIA_TYPE.equals(exchange.header("Content-Type").orElse(""))) {
             throw Exchange.invalid("The body is not " + MEDIA_TYPE);
         }
         CatalogItem done = ended.get(id);
@@ -121,7 +117,7 @@ final class TusUploads {
             if (e.refusal() != Refusal.CHECKSUM_MISMATCH) {
                 throw e;
             }
-            Problem.of(e).withStatus(CHECKSUM_MISMATCH).send(exchange.response());
+            exchange.respond(CHECKSUM_MISMATCH, Problem.of(e).withStatus(CHECKSUM_MISMATCH));
         }
     }
 
@@ -136,26 +132,26 @@ final class TusUploads {
         Uploads.Upload upload = find(exchange);
         uploads.cancel(upload.id());
         records.record(AuditEvent.done(exchange.actor(), "content.cancel", "", upload.name()));
-        exchange.done();
+        exchange.noContent();
     }
 
     private static void answer(Exchange exchange, long offset) {
-        exchange.response().setHeader("Upload-Offset", Long.toString(offset));
-        exchange.done();
+        exchange.setHeader("Upload-Offset", Long.toString(offset));
+        exchange.noContent();
     }
 
     private static void begin(Exchange exchange) throws IOException {
-        exchange.response().setHeader("Tus-Resumable", VERSION);
+        exchange.setHeader("Tus-Resumable", VERSION);
         String version = exchange.header("Tus-Resumable").orElse(VERSION);
         if (!version.equals(VERSION)) {
-            exchange.response().setHeader("Tus-Version", VERSION);
+            exchange.setHeader("Tus-Version", VERSION);
             throw Exchange.invalid("tus " + version + ", expected " + VERSION);
         }
     }
 
     /** By its id; what came in one request and broke off by its name, for the one who sent it. */
     private Uploads.Upload find(Exchange exchange) throws RefusedException {
-        String id = exchange.value("id");
+        String id = exchange.pathParameter("id");
         return uploads.find(id)
                 .or(() -> uploads.kept(id, exchange.actor()))
                 .orElseThrow(() -> new RefusedException(Refusal.UPLOAD_UNKNOWN, "This host has no such upload"));

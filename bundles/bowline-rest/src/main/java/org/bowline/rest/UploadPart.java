@@ -15,7 +15,7 @@ import java.util.Base64;
 import java.util.Optional;
 import org.bowline.api.Refusal;
 import org.bowline.api.RefusedException;
-import org.bowline.rest.http.Exchange;
+import org.bowline.spi.rest.Exchange;
 
 /**
  * The bytes of one part of an upload. With a checksum they wait in a file of their own until it is proven: the upload

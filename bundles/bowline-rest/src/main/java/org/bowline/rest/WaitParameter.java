@@ -10,8 +10,10 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.bowline.api.ConditionWait;
+import org.bowline.api.RefusedException;
 import org.bowline.api.Subscription;
 import org.bowline.rest.http.HttpsListener;
+import org.bowline.spi.rest.Exchange;
 
 /** How {@code ?wait=30s} waits for a module. */
 final class WaitParameter {
@@ -21,7 +23,19 @@ final class WaitParameter {
 
     private static final Semaphore FREE = new Semaphore(MOST_WAITING);
 
+    static final String DESCRIPTION =
+            "How long to wait for the end, 0s to 60s. If 8 requests already wait, it returns at once.";
+
     private WaitParameter() {}
+
+    /** How long the client asks to wait: zero to a minute. */
+    static Duration of(Exchange exchange) throws RefusedException {
+        String value = exchange.query("wait").orElse("0s");
+        if (!value.matches("([0-5]?[0-9]|60)s?")) {
+            throw Exchange.invalid("wait is " + value + ", expected 0s to 60s");
+        }
+        return Duration.ofSeconds(Integer.parseInt(value.replace("s", "")));
+    }
 
     /**
      * Waits until it has ended or the time is over; answers it as it is then. While {@link #MOST_WAITING} others wait

@@ -8,7 +8,7 @@ import java.nio.file.Path;
 import java.util.List;
 import org.bowline.api.Actor;
 import org.bowline.api.audit.AuditEvent;
-import org.bowline.rest.http.RestJson;
+import org.bowline.spi.rest.ApiJson;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -92,8 +92,10 @@ class AuditTest {
         assertThat(file.headers().firstValue("Content-Disposition").orElse("")).startsWith("attachment");
         List<String> lines = file.body().lines().toList();
         assertThat(lines).hasSize(3);
-        Contract.check("/components/schemas/AuditEnd", RestJson.mapper().readTree(lines.get(2)), "the end");
-        assertThat(RestJson.mapper().readTree(lines.get(0)).at("/event/cause").asText())
+        assertThat(ApiJson.MAPPER.readTree(lines.get(2)).fieldNames())
+                .toIterable()
+                .containsExactly("missing", "next");
+        assertThat(ApiJson.MAPPER.readTree(lines.get(0)).at("/event/cause").asText())
                 .isEqualTo("token-used");
         assertThat(api.get("operator", "/audit?format=jsonl&most=1").body().lines())
                 .hasSize(2);

@@ -11,7 +11,6 @@ import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -223,24 +222,6 @@ class AuthenticationFilterTest {
     }
 
     @Test
-    void tellsAModuleThatIsAwayFromAPathThatNeverWas() throws Exception {
-        var servlet = new UnavailableServlet();
-
-        assertThat(servlet.unknown("/hosts/x", null).refusal().code()).isEqualTo("starting");
-        assertThat(servlet.unknown("/hosts/x", () -> Map.of("updating", "true", "trouble", ""))
-                        .refusal()
-                        .code())
-                .isEqualTo("being-updated");
-        assertThat(servlet.unknown("/hosts/x", () -> Map.of("updating", "false", "trouble", "The disk is full")))
-                .hasMessageContaining("The disk is full")
-                .extracting(refused -> refused.refusal().code())
-                .isEqualTo("cannot-start");
-        for (String path : List.of("/nonsense", "/health/", "/session/x", "/group", "/hostsx")) {
-            assertThat(TestApi.problem(api.get("viewer", path))).as(path).isEqualTo("not-found");
-        }
-    }
-
-    @Test
     void tellsAServletThatWasTakenAwayAtThatMomentFromAFailure() throws Exception {
         HttpResponse<String> refused = api.get("viewer", UnregisteredServlet.PATH);
 
@@ -262,7 +243,7 @@ class AuthenticationFilterTest {
         HttpResponse<String> refused = api.send("admin", "PUT", "/leader", "");
 
         assertThat(TestApi.problem(refused)).isEqualTo("method-not-allowed");
-        assertThat(refused.headers().firstValue("Allow")).hasValue("GET, POST, DELETE");
+        assertThat(refused.headers().firstValue("Allow")).hasValue("DELETE, GET, POST");
     }
 
     @Test

@@ -18,7 +18,9 @@ import org.bowline.api.cluster.ClusterPlan;
 import org.bowline.api.cluster.ClusterView.NodeState;
 import org.bowline.api.cluster.ClusterView.State;
 import org.bowline.api.cluster.NodeRole;
-import org.bowline.rest.http.Role;
+import org.bowline.rest.WatchedSource.Topic;
+import org.bowline.spi.rest.EventTopic.Audience;
+import org.bowline.spi.rest.Role;
 import org.bowline.testkit.AwaitDefaults;
 import org.bowline.testkit.FakeClusters;
 import org.bowline.testkit.FakeClusters.Given;
@@ -242,21 +244,21 @@ class ClusterTest {
     void onlyAChangedClusterIsNews() throws Exception {
         api.clusters.change(CREATE, ANN);
         api.clusters.stands(State.FORMING, NodeState.JOINING, "");
-        EventTopic before = told();
+        Topic before = told();
 
         api.clusters.stands(State.FORMING, NodeState.JOINING, "");
-        EventTopic again = told();
+        Topic again = told();
         api.clusters.stands(State.FORMING, NodeState.FAILED, "Port 2379 is taken");
-        EventTopic failed = told();
+        Topic failed = told();
 
         assertThat(again.fingerprint()).isEqualTo(before.fingerprint());
         assertThat(failed.fingerprint()).isNotEqualTo(before.fingerprint());
-        assertThat(failed.content().apply(new EventAudience(Role.VIEWER, "", false)))
+        assertThat(failed.topic().view().apply(new Audience(Role.VIEWER, "", false)))
                 .asString()
                 .contains("Port 2379 is taken");
     }
 
-    private EventTopic told() {
-        return EventTopic.ofClusters(api.clusters).get(0);
+    private Topic told() {
+        return WatchedSource.read(api.service(ClusterRoutes.class)).get(0);
     }
 }

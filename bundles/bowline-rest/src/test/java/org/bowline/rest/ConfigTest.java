@@ -11,6 +11,7 @@ import java.util.Optional;
 import org.bowline.api.Actor;
 import org.bowline.api.Reason;
 import org.bowline.api.Refusal;
+import org.bowline.rest.WatchedSource.Topic;
 import org.bowline.testkit.MemorySettings;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -133,14 +134,14 @@ class ConfigTest {
 
     @Test
     void openPagesAreToldOfEveryChange() throws Exception {
-        EventTopic before = told();
+        Topic before = told();
 
         put(NTP, "*", "{\"servers\":\"a\"}");
 
         assertThat(told().fingerprint()).isNotEqualTo(before.fingerprint());
     }
 
-    private EventTopic told() {
-        return EventTopic.ofSettings(api.config).get(0);
+    private Topic told() {
+        return WatchedSource.read(api.service(ConfigRoutes.class)).get(0);
     }
 }

@@ -83,10 +83,10 @@ class ContentTest {
     @Test
     void whatIsRememberedOfAToldMatrixDoesNotGrowWithIt() {
         api.content.list("one", BYTES);
-        String one = EventTopic.ofContent(api.content).get(1).fingerprint();
+        String one = WatchedSource.read(api.service(ContentRoutes.class)).get(1).fingerprint();
 
         api.content.list("two", new byte[2]);
-        String two = EventTopic.ofContent(api.content).get(1).fingerprint();
+        String two = WatchedSource.read(api.service(ContentRoutes.class)).get(1).fingerprint();
 
         assertThat(two).isNotEqualTo(one).hasSameSizeAs(one);
     }

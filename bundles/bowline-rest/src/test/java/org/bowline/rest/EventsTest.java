@@ -11,11 +11,17 @@ import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Supplier;
 import org.bowline.api.Actor;
+import org.bowline.api.Subscription;
 import org.bowline.api.pairing.LeaderView;
 import org.bowline.rest.auth.TestRestSettings;
+import org.bowline.spi.rest.EventSource;
+import org.bowline.spi.rest.EventTopic;
+import org.bowline.spi.rest.Role;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -74,7 +80,8 @@ class EventsTest {
         JsonNode snapshot = page.newest("snapshot");
         assertThat(snapshot.fieldNames())
                 .toIterable()
-                .containsExactly("hosts", "leader", "link", "content", "sync", "aside", "updates", "cluster", "config");
+                .containsExactlyInAnyOrder(
+                        "hosts", "leader", "link", "content", "sync", "aside", "updates", "cluster", "config");
         assertThat(snapshot.path("hosts").path("ready").asBoolean()).isTrue();
         assertThat(snapshot.path("content").path("items")).hasSize(1);
         assertThat(page.lines.get(0)).startsWith("id: ");
@@ -181,11 +188,38 @@ class EventsTest {
         FakeContent next = new FakeContent();
         next.breaks = 2;
 
-        api.modules.catalog = next;
+        api.remove(api.service(ContentRoutes.class));
+        api.add(new ContentRoutes(next, next));
         await().until(() -> next.watchers.size() == 1);
         next.list("bundle", new byte[3]);
 
         await().until(() -> page.events("content") == 1);
+    }
+
+    @Test
+    void aTopicOfAnotherModuleReachesOnlyItsRoleAndABrokenSourceDisturbsNobody() throws Exception {
+        record Source(Supplier<Object> value) implements EventSource {
+            @Override
+            public List<EventTopic> topics() {
+                return List.of(EventTopic.of("secret", Role.ADMIN, value.get()));
+            }
+
+            @Override
+            public Subscription watch(Runnable changed) {
+                return () -> {};
+            }
+        }
+        Page viewer = new Page("viewer");
+        Page admin = new Page("admin");
+
+        api.add(new Source(() -> Optional.empty().orElseThrow()));
+        api.add(new Source(() -> "s3cret"));
+
+        assertThat(admin.newest("secret").asText()).isEqualTo("s3cret");
+        assertThat(new Page("viewer").newest("snapshot").has("secret")).isFalse();
+        api.content.list("later", new byte[3]);
+        viewer.newest("content");
+        assertThat(viewer.events("secret")).isZero();
     }
 
     @Test
@@ -244,9 +278,9 @@ class EventsTest {
         FakeContent next = new FakeContent();
         next.list("newer", new byte[5]);
 
-        api.modules.catalog = null;
+        api.remove(api.service(ContentRoutes.class));
         await().until(() -> api.content.watchers.isEmpty());
-        api.modules.catalog = next;
+        api.add(new ContentRoutes(next, next));
 
         await().until(() -> page.events("content") == 1);
         assertThat(page.newest("content").path("items").get(0).path("name").asText())
@@ -258,12 +292,12 @@ class EventsTest {
     void whoComesWhileAModuleIsUpdatedIsToldOfItWhenItIsBack() throws Exception {
         Page early = new Page("viewer");
         await().until(() -> !api.content.watchers.isEmpty());
-        api.modules.catalog = null;
+        api.remove(api.service(ContentRoutes.class));
         await().until(() -> api.content.watchers.isEmpty());
 
         Page late = new Page("viewer");
         assertThat(late.newest("snapshot").has("content")).isFalse();
-        api.modules.catalog = api.content;
+        api.add(api.service(ContentRoutes.class));
 
         await().until(() -> late.events("content") == 1);
         assertThat(early.ended).isFalse();

@@ -5,20 +5,17 @@ import java.io.InputStream;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import org.bowline.api.Actor;
 import org.bowline.api.Refusal;
 import org.bowline.api.RefusedException;
 import org.bowline.api.content.CatalogItem;
 import org.bowline.api.content.Digest;
 import org.bowline.api.content.Image;
-import org.bowline.api.content.ImageRegistry;
-import org.bowline.api.content.ImageRegistry.Mirror;
 import org.bowline.api.content.Images;
 import org.bowline.api.content.Kind;
 
-/** A host with one image, whose registry may write no file. */
-final class FakeImages implements Images, ImageRegistry {
+/** A host with one image. */
+final class FakeImages implements Images {
 
     private static final Digest DIGEST = new Digest(Digest.PREFIX + "1".repeat(64));
     private static final Image IMAGE = new Image(List.of("quay.io/app:1"), DIGEST, List.of("linux/amd64"), 9, false);
@@ -53,16 +50,5 @@ final class FakeImages implements Images, ImageRegistry {
     @Override
     public List<ImageSharing> sharing(CatalogItem archive) {
         return List.of(new ImageSharing(IMAGE, 3));
-    }
-
-    @Override
-    public View view() {
-        Mirror docker = new Mirror("docker", "/etc/docker/daemon.json", "{}", "Restart Docker.");
-        return new View("127.0.0.1:5081", Optional.empty(), false, List.of(docker));
-    }
-
-    @Override
-    public Mirror write(String engine, Actor actor) throws IOException {
-        throw new RefusedException(Refusal.MIRROR_NOT_WRITTEN, "system.apply is off");
     }
 }

@@ -8,7 +8,6 @@ import java.util.List;
 import java.util.Optional;
 import org.bowline.api.Reason;
 import org.bowline.api.Refusal;
-import org.bowline.api.monitoring.HealthChecks;
 import org.bowline.api.operation.Operation.Status;
 import org.bowline.api.pairing.LeaderView;
 import org.bowline.api.pairing.LinkPreview;
@@ -55,21 +54,6 @@ class HostsTest {
                 .isFalse();
         assertThat(api.send(api.to("/health")).body())
                 .isEqualTo("{\"ready\":false,\"reason\":\"The agent is starting\"}");
-    }
-
-    @Test
-    void healthChecksNeedAViewerAndDecideTheStatus() throws Exception {
-        assertThat(TestApi.problem(api.send(api.to("/health?tags=*")))).isEqualTo("sign-in-required");
-        assertThat(api.get("viewer", "/health?tags=*").statusCode()).isEqualTo(200);
-
-        api.modules.health =
-                tags -> List.of(new HealthChecks.CheckResult(tags, List.of(), false, "It is off", "Set it"));
-        var failed = api.get("viewer", "/health?tags=clock");
-        api.modules.health = null;
-
-        assertThat(failed.statusCode()).isEqualTo(503);
-        assertThat(failed.body()).contains("\"name\":\"clock\"", "Set it");
-        assertThat(TestApi.problem(api.get("viewer", "/health?tags=*"))).isEqualTo("starting");
     }
 
     @Test

@@ -18,7 +18,7 @@ import org.bowline.api.cluster.NodeRole;
 import org.bowline.api.identity.HostId;
 import org.bowline.api.operation.Operation;
 import org.bowline.api.operation.Operations;
-import org.bowline.rest.http.Role;
+import org.bowline.spi.rest.Role;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -98,8 +98,7 @@ class PrivilegeEscalationTest {
     /** A new route that changes something has to be checked against docs/users.md before it is added here. */
     @Test
     void theseAreAllChangesThatRolesBelowDeployerCanRequest() {
-        Stream<String> changes = api.servlets().stream()
-                .flatMap(servlet -> servlet.routes().stream())
+        Stream<String> changes = api.table.routes().stream()
                 .filter(route -> !route.method().equals("GET") && Role.OPERATOR.covers(route.role()))
                 .filter(route -> !route.path().matches("/(uploads|content|sync|session|setup)(/.*)?"))
                 .map(route -> route.method() + " " + route.path());

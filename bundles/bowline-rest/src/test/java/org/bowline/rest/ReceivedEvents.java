@@ -5,7 +5,7 @@ import static org.awaitility.Awaitility.await;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
-import org.bowline.rest.http.RestJson;
+import org.bowline.spi.rest.ApiJson;
 
 /** What a page was told so far, line by line. */
 class ReceivedEvents {
@@ -36,7 +36,7 @@ class ReceivedEvents {
         await().until(() -> events(subject) > 0);
         int at = lines.lastIndexOf("event: " + subject);
         await().until(() -> at + 1 < lines.size());
-        JsonNode value = RestJson.mapper().readTree(lines.get(at + 1).substring("data: ".length()));
+        JsonNode value = ApiJson.MAPPER.readTree(lines.get(at + 1).substring("data: ".length()));
         Contract.checkEvent(subject, value);
         return value;
     }

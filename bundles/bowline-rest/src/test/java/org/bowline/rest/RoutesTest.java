@@ -2,29 +2,21 @@ package org.bowline.rest;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.io.IOException;
-import java.io.InputStream;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
-import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.bowline.api.Actor;
-import org.bowline.api.Refusal;
 import org.bowline.api.operation.Operation;
-import org.bowline.rest.http.ApiServlet;
-import org.bowline.rest.http.RestServlet;
-import org.bowline.rest.http.Role;
-import org.bowline.rest.http.Route;
+import org.bowline.spi.rest.Role;
+import org.bowline.spi.rest.Route;
 import org.bowline.testkit.FakeClusters;
 import org.bowline.testkit.MemorySettings;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.yaml.snakeyaml.Yaml;
 
 class RoutesTest {
     private static final Actor ANN = new Actor("ann", "rest");
@@ -35,7 +27,7 @@ class RoutesTest {
     @Test
     void everyRouteKeepsOutWhoeverIsBelowItsRole() throws Exception {
         try (TestApi api = new TestApi(data)) {
-            for (Route route : routes(api)) {
+            for (Route route : api.table.routes()) {
                 for (Role role : Role.values()) {
                     int status = ask(api, route, role);
 
@@ -57,7 +49,7 @@ class RoutesTest {
                 .statusCode();
     }
 
-    /** The api holds what is sent against openapi.yaml. */
+    /** TestApi validates each response against the OpenAPI document. */
     @Test
     void everyQuestionIsAnsweredAsOpenapiTells() throws Exception {
         try (TestApi api = new TestApi(data)) {
@@ -71,8 +63,6 @@ class RoutesTest {
             Map<String, String> ids = Map.of(
                     "hosts",
                     FakePairing.SELF.value(),
-                    "logs",
-                    "self",
                     "cluster",
                     FakeClusters.ALPHA.value(),
                     "operations",
@@ -88,7 +78,7 @@ class RoutesTest {
                     "config",
                     MemorySettings.NTP);
 
-            for (Route route : routes(api)) {
+            for (Route route : api.table.routes()) {
                 if (route.method().equals("GET") && !route.path().equals("/events")) {
                     String id = ids.getOrDefault(route.path().split("/")[1], "");
                     String path = route.path().replaceAll("\\{[a-z]+}", id);
@@ -99,93 +89,21 @@ class RoutesTest {
     }
 
     @Test
-    void theseTestsKnowEveryServlet() throws Exception {
+    void theseTestsKnowEveryService() throws Exception {
         try (TestApi api = new TestApi(data);
                 Stream<Path> sources = Files.walk(Path.of("src/main/java"))) {
-            List<String> written = sources.map(
-                            path -> path.getFileName().toString().replace(".java", ""))
-                    .filter(name -> name.endsWith("Servlet")
-                            && !List.of("ApiServlet", "RestServlet").contains(name))
-                    .sorted()
-                    .toList();
-
-            assertThat(api.servlets())
-                    .extracting(servlet -> servlet.getClass().getSimpleName())
-                    .containsExactlyInAnyOrderElementsOf(written);
+            assertThat(api.services)
+                    .extracting(service -> service.getClass().getSimpleName() + ".java")
+                    .containsExactlyInAnyOrderElementsOf(
+                            sources.map(path -> path.getFileName().toString())
+                                    .filter(name -> name.endsWith("Routes.java"))
+                                    .toList());
+            assertThat(api.table.routes())
+                    .as("no route was ignored; the table adds /openapi.json")
+                    .hasSize(1
+                            + api.services.stream()
+                                    .mapToInt(service -> service.routes().size())
+                                    .sum());
         }
-    }
-
-    @Test
-    void everyServletIsFoundByThePathsOfItsRoutes() throws Exception {
-        try (TestApi api = new TestApi(data)) {
-            for (ApiServlet servlet : api.servlets()) {
-                List<String> patterns = List.of(
-                        servlet.getClass().getAnnotation(RestServlet.class).servlet_pattern());
-                for (Route route : servlet.routes()) {
-                    boolean found = patterns.stream().anyMatch(pattern -> covers(pattern, route.path()));
-                    assertThat(found).as("%s in %s", route.path(), patterns).isTrue();
-                    assertThat(new UnavailableServlet()
-                                    .unknown(route.path(), null)
-                                    .refusal())
-                            .isEqualTo(Refusal.STARTING);
-                }
-            }
-        }
-    }
-
-    private static boolean covers(String pattern, String path) {
-        return pattern.endsWith("/*")
-                ? path.startsWith(pattern.substring(0, pattern.length() - 1))
-                : path.equals(pattern);
-    }
-
-    @Test
-    void openapiTellsEveryRouteWithItsRole() throws Exception {
-        TreeSet<String> written = new TreeSet<>();
-        Map<String, Map<String, Object>> paths = document();
-        paths.forEach((path, verbs) -> verbs.forEach((verb, operation) -> {
-            if (operation instanceof Map<?, ?> told) {
-                written.add(verb.toUpperCase() + " " + path + " " + told.get("x-bowline-role"));
-            }
-        }));
-
-        try (TestApi api = new TestApi(data)) {
-            assertThat(written)
-                    .containsExactlyInAnyOrderElementsOf(routes(api).stream()
-                            .map(route -> route.method()
-                                    + " "
-                                    + route.path()
-                                    + " "
-                                    + route.role().word())
-                            .toList());
-        }
-    }
-
-    @Test
-    void exactlyTheRoutesThatHaveABodyInOpenapiReadOne() throws Exception {
-        Map<String, Map<String, Object>> paths = document();
-        try (TestApi api = new TestApi(data)) {
-            for (Route route : routes(api)) {
-                var operation =
-                        (Map<?, ?>) paths.get(route.path()).get(route.method().toLowerCase());
-                assertThat(route.readsBody())
-                        .as("%s %s", route.method(), route.path())
-                        .isEqualTo(operation.containsKey("requestBody"));
-            }
-        }
-    }
-
-    @SuppressWarnings("unchecked")
-    private static Map<String, Map<String, Object>> document() throws IOException {
-        try (InputStream in = RoutesTest.class.getResourceAsStream("/openapi.yaml")) {
-            Map<String, Object> document = new Yaml().load(in);
-            return (Map<String, Map<String, Object>>) document.get("paths");
-        }
-    }
-
-    private static List<Route> routes(TestApi api) {
-        return api.servlets().stream()
-                .flatMap(servlet -> servlet.routes().stream())
-                .toList();
     }
 }

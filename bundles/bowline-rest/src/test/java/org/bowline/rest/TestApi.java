@@ -16,31 +16,30 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Stream;
 import org.bowline.api.audit.Audit;
-import org.bowline.api.content.ContentTraffic;
 import org.bowline.api.group.Member;
 import org.bowline.api.identity.Endpoint;
 import org.bowline.api.identity.HostId;
-import org.bowline.api.monitoring.Alerts;
-import org.bowline.api.monitoring.HealthChecks;
 import org.bowline.rest.auth.AuthenticationFilter;
-import org.bowline.rest.auth.CertificateServlet;
-import org.bowline.rest.auth.SessionServlet;
-import org.bowline.rest.auth.SetupServlet;
+import org.bowline.rest.auth.CertificateRoutes;
+import org.bowline.rest.auth.SessionRoutes;
+import org.bowline.rest.auth.SetupRoutes;
 import org.bowline.rest.auth.TestAccess;
 import org.bowline.rest.auth.TestRestSettings;
-import org.bowline.rest.auth.TokensServlet;
-import org.bowline.rest.auth.UsersServlet;
+import org.bowline.rest.auth.TokensRoutes;
+import org.bowline.rest.auth.UsersRoutes;
 import org.bowline.rest.http.ApiServlet;
 import org.bowline.rest.http.HttpsListener;
 import org.bowline.rest.http.JettyTuning;
 import org.bowline.rest.http.RestContext;
-import org.bowline.rest.http.RestJson;
-import org.bowline.rest.http.RestServlet;
 import org.bowline.rest.http.RestSettings;
-import org.bowline.testkit.FakeBackups;
+import org.bowline.rest.http.RouteTable;
+import org.bowline.spi.rest.ApiJson;
+import org.bowline.spi.rest.EventSource;
+import org.bowline.spi.rest.RoutePaths;
+import org.bowline.spi.rest.Routes;
 import org.bowline.testkit.FakeClusters;
-import org.bowline.testkit.FakeDiagnostics;
 import org.bowline.testkit.FakeOperations;
 import org.bowline.testkit.FakeTransports;
 import org.bowline.testkit.MemoryAudit;
@@ -65,11 +64,11 @@ public final class TestApi implements AutoCloseable {
     final FakeUpdates updates = new FakeUpdates();
     final FakeClusters clusters = new FakeClusters();
     final FakeOperations operations = new FakeOperations();
-    final OperationsServlet work = new OperationsServlet();
+    final OperationsRoutes work = new OperationsRoutes();
     final MemorySettings config = new MemorySettings();
     final FakeTransports transports = new FakeTransports();
     final TestIdentity identity = new TestIdentity();
-    final ModuleServices modules = new ModuleServices();
+    final Readiness modules = new Readiness();
     final AtomicLong nanos = new AtomicLong(); // the hub's clock
     final EventHub hub;
     final MemoryAudit audit = new MemoryAudit(identity.id());
@@ -77,7 +76,9 @@ public final class TestApi implements AutoCloseable {
     final TestAccess access;
     final SetAsideGroup group;
     final TestHost host;
-    final HostsServlet hosts = new HostsServlet(pairing, modules);
+    final List<Routes> services;
+    final RouteTable table = new RouteTable(this::installedPaths);
+    final ApiServlet servlet = new ApiServlet(table);
 
     private final Server server = new Server(new QueuedThreadPool(HttpsListener.MAX_THREADS));
     private final ServerConnector connector = new ServerConnector(server);
@@ -92,19 +93,13 @@ public final class TestApi implements AutoCloseable {
     }
 
     TestApi(Path data, RestSettings settings, Duration pace) throws Exception {
-        hub = new EventHub(modules, nanos::get, pace);
+        hub = new EventHub(nanos::get, pace);
         host = TestHost.linkable("edge-1", data, new Endpoint("tls", "192.0.2.7", 5082));
         access = new TestAccess(host, identity, settings, audit);
         modules.pairing = pairing;
         modules.catalog = content;
-        modules.store = content;
-        modules.traffic = new FixedTraffic(700, 90);
         group = new SetAsideGroup(memory());
         modules.group = group.group;
-        modules.updates = updates;
-        modules.clusters = clusters;
-        modules.settings = config;
-        modules.health = tags -> List.of(new HealthChecks.CheckResult("clock", List.of("system"), true, "", ""));
         work.providers = List.of(new FakeOperations(), operations, new FakeOperations());
         connector.setHost("127.0.0.1");
         connector.setAcceptedSendBufferSize(64 << 10); // else it hides who is slow to read
@@ -113,60 +108,78 @@ public final class TestApi implements AutoCloseable {
         FilterHolder filter = new FilterHolder(new AuthenticationFilter(access.access, access.records));
         filter.setAsyncSupported(true);
         context.addFilter(filter, "/*", EnumSet.of(DispatcherType.REQUEST));
-        for (ApiServlet servlet : servlets()) {
-            ServletHolder holder = new ServletHolder(servlet);
-            RestServlet properties = servlet.getClass().getAnnotation(RestServlet.class);
-            holder.setAsyncSupported(properties.servlet_asyncSupported());
-            for (String pattern : properties.servlet_pattern()) {
-                context.addServlet(holder, pattern);
-            }
-        }
+        services = services();
+        services.forEach(this::add);
+        Contract.describe(table.routes());
+        ServletHolder holder = new ServletHolder(servlet);
+        holder.setAsyncSupported(true);
+        context.addServlet(holder, "/*");
         context.addServlet(new ServletHolder(new UnregisteredServlet()), UnregisteredServlet.PATH);
         server.setHandler(context);
         server.start();
         new JettyTuning().createConnector(server).start();
     }
 
-    private record FixedTraffic(long received, long sent) implements ContentTraffic {}
+    /** Registers a service with the whiteboards, as Declarative Services would. */
+    void add(Object service) {
+        if (service instanceof Routes routes) {
+            table.add(routes);
+        }
+        if (service instanceof EventSource source) {
+            hub.addSource(source);
+        }
+    }
+
+    void remove(Routes service) {
+        table.remove(service);
+        if (service instanceof EventSource source) {
+            hub.removeSource(source);
+        }
+    }
+
+    <T> T service(Class<T> type) {
+        return services.stream()
+                .filter(type::isInstance)
+                .map(type::cast)
+                .findFirst()
+                .orElseThrow();
+    }
+
+    private Stream<String> installedPaths() {
+        return services.stream()
+                .flatMap(service -> Stream.of(
+                        service.getClass().getAnnotation(RoutePaths.class).value()));
+    }
 
     private MemoryGroup memory() {
         Member member = new Member(identity.id(), "key", host.facts(), 1);
         return new MemoryGroup(new MemoryGroup.World(), member);
     }
 
-    /** Every servlet there is. */
-    List<ApiServlet> servlets() {
-        List<ApiServlet> all = new ArrayList<>();
-        all.add(new SetAsideServlet(group.group, access.records));
-        all.add(new AuditServlet(asked(), identity));
-        all.add(new AlertsServlet(actor -> List.of(new Alerts.Delivery("webhook", true, ""))));
-        all.add(new UnavailableServlet());
-        all.add(new ClusterServlet(clusters));
-        all.add(new ConfigServlet(config));
-        all.add(new ContentServlet(content, content));
-        all.add(new DiagnosticsServlet(group.group));
-        all.add(new BackupServlet(new FakeBackups()));
-        all.add(new SupportServlet(new FakeDiagnostics(), identity));
-        all.add(new EventsServlet(hub));
-        all.add(new HealthServlet(modules));
-        all.add(new MetricsServlet(modules));
-        all.add(hosts);
-        all.add(new ImagesServlet(new FakeImages()));
-        all.add(new PowerServlet(new FakePower()));
-        all.add(new RegistryServlet(new FakeImages()));
-        all.add(new JoinTokensServlet(new FakeJoinTokens()));
-        all.add(new ShellServlet((in, out, user, source) -> in.transferTo(out)));
-        all.add(new LeaderServlet(pairing));
-        all.add(new LinkServlet(pairing));
+    private List<Routes> services() {
+        List<Routes> all = new ArrayList<>();
+        all.add(new SetAsideRoutes(group.group, access.records));
+        all.add(new AuditRoutes(asked(), identity));
+        all.add(new ClusterRoutes(clusters));
+        all.add(new ConfigRoutes(config));
+        all.add(new ContentRoutes(content, content));
+        all.add(new DiagnosticsRoutes(group.group));
+        all.add(new EventsRoutes(hub));
+        all.add(new HealthRoutes(modules));
+        all.add(new HostsRoutes(pairing, modules));
+        all.add(new ImagesRoutes(new FakeImages()));
+        all.add(new ShellRoutes((in, out, user, source) -> in.transferTo(out)));
+        all.add(new LeaderRoutes(pairing));
+        all.add(new LinkRoutes(pairing));
         all.add(work);
-        all.add(new TransportServlet(transports, access.records));
-        all.add(new UpdatesServlet(updates));
-        all.add(new UploadsServlet(content, content, access.records));
-        all.add(new SessionServlet(access.access, access.records));
-        all.add(new SetupServlet(access.access, identity, access.records, access.banner));
-        all.add(new TokensServlet(access.accounts));
-        all.add(new CertificateServlet(access.certificate));
-        all.add(new UsersServlet(access.accounts));
+        all.add(new TransportRoutes(transports, access.records));
+        all.add(new UpdatesRoutes(updates));
+        all.add(new UploadsRoutes(content, content, access.records));
+        all.add(new SessionRoutes(access.access, access.records));
+        all.add(new SetupRoutes(access.access, identity, access.records, access.banner));
+        all.add(new TokensRoutes(access.accounts));
+        all.add(new CertificateRoutes(access.certificate));
+        all.add(new UsersRoutes(access.accounts));
         return all;
     }
 
@@ -194,11 +207,16 @@ public final class TestApi implements AutoCloseable {
         return to(path).header("Authorization", "Bearer " + TestRestSettings.token(role));
     }
 
-    /** Every answer is held against openapi.yaml. */
+    /** Every response is validated against the OpenAPI document. */
     HttpResponse<String> send(HttpRequest.Builder request) throws Exception {
-        var answer = client.send(request.build(), HttpResponse.BodyHandlers.ofString());
+        var answer = sendUnchecked(request);
         Contract.check(answer);
         return answer;
+    }
+
+    /** For routes that a test has added. */
+    HttpResponse<String> sendUnchecked(HttpRequest.Builder request) throws Exception {
+        return client.send(request.build(), HttpResponse.BodyHandlers.ofString());
     }
 
     HttpResponse<String> get(String role, String path) throws Exception {
@@ -212,7 +230,7 @@ public final class TestApi implements AutoCloseable {
     }
 
     static JsonNode json(HttpResponse<String> response) throws IOException {
-        return RestJson.mapper().readTree(response.body());
+        return ApiJson.MAPPER.readTree(response.body());
     }
 
     /** The named cause, such as {@code sign-in-required}. */

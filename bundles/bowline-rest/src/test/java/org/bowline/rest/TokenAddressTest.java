@@ -8,7 +8,7 @@ import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Path;
 import java.util.Iterator;
-import org.bowline.rest.http.RestJson;
+import org.bowline.spi.rest.ApiJson;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -79,7 +79,7 @@ class TokenAddressTest {
             while (!data.startsWith("data: ")) {
                 data = line.next();
             }
-            return RestJson.mapper().readTree(data.substring("data: ".length()));
+            return ApiJson.MAPPER.readTree(data.substring("data: ".length()));
         }
     }
 }

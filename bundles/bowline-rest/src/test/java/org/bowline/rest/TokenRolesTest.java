@@ -6,7 +6,7 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import org.bowline.rest.auth.ApiTokenCheck;
 import org.bowline.rest.auth.TestRestSettings;
-import org.bowline.rest.http.Role;
+import org.bowline.spi.rest.Role;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -33,15 +33,19 @@ class TokenRolesTest {
         var made = api.send("admin", "POST", "/tokens", "{\"name\":\"scraper\",\"role\":\"metrics\"}");
         String bearer = "Bearer " + TestApi.json(made).path("token").asText();
 
-        assertThat(status(bearer, "/metrics")).isEqualTo(200);
+        api.add(new ModuleRoutesTest.Notes());
+
+        assertThat(status(bearer, "/notes/metrics")).isEqualTo(204);
         assertThat(status(bearer, "/hosts")).isEqualTo(403);
-        assertThat(status(bearer, "/health?tags=clock")).isEqualTo(403);
-        assertThat(api.get("viewer", "/metrics").statusCode()).isEqualTo(200);
-        assertThat(api.get("pull", "/metrics").statusCode()).isEqualTo(403);
+        assertThat(status("Bearer " + TestRestSettings.token("viewer"), "/notes/metrics"))
+                .isEqualTo(204);
+        assertThat(status("Bearer " + TestRestSettings.token("pull"), "/notes/metrics"))
+                .isEqualTo(403);
     }
 
     private int status(String authorization, String path) throws Exception {
-        return api.send(api.to(path).header("Authorization", authorization)).statusCode();
+        return api.sendUnchecked(api.to(path).header("Authorization", authorization))
+                .statusCode();
     }
 
     @Test

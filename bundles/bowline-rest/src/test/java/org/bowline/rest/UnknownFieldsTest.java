@@ -9,7 +9,8 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
-import org.bowline.rest.http.Route;
+import org.bowline.rest.http.ApiServlet;
+import org.bowline.spi.rest.Route;
 import org.bowline.testkit.FakeClusters;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
@@ -18,8 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 class UnknownFieldsTest {
     /** Their bodies are not JSON, or they need the session of a user. */
-    private static final Set<String> OTHER_BODIES =
-            Set.of("/uploads", "/uploads/{id}", "/shell", "/host/restore", "/session/password");
+    private static final Set<String> OTHER_BODIES = Set.of("/uploads", "/uploads/{id}", "/shell", "/session/password");
 
     @AutoClose
     TestApi api;
@@ -31,9 +31,8 @@ class UnknownFieldsTest {
 
     @Test
     void everyChangeRefusesAnUnknownFieldOrParameterByName() throws Exception {
-        List<Route> changes = api.servlets().stream()
-                .flatMap(servlet -> servlet.routes().stream())
-                .filter(route -> !Route.SAFE.contains(route.method()))
+        List<Route> changes = api.table.routes().stream()
+                .filter(route -> !ApiServlet.SAFE.contains(route.method()))
                 .toList();
         for (Route route : changes) {
             String path = route.path().replaceAll("\\{[a-z]+}", FakeClusters.BETA.value());
@@ -65,6 +64,14 @@ class UnknownFieldsTest {
                 api.send("admin", "PUT", "/users/ann/role", "{\"role\":\"admin\",\"password\":\"x\"}"), "password");
         assertRefused(api.send("admin", "POST", "/cluster/nodes", "{\"nodes\":[],\"driver\":\"x\"}"), "driver");
         assertRefused(api.send("admin", "POST", "/cluster/nodes", node), "zone");
+    }
+
+    @Test
+    void aMissingOrNullFieldIsRefusedByName() throws Exception {
+        assertRefused(api.send("admin", "PUT", "/users/ann/role", "{}"), "role");
+        assertRefused(api.send("admin", "PUT", "/users/ann/role", "null"), "body");
+        assertRefused(api.send("admin", "POST", "/cluster/nodes", "{\"nodes\":[null]}"), "nodes[]");
+        assertRefused(api.send("admin", "POST", "/cluster/nodes", "{\"nodes\":[{\"role\":\"worker\"}]}"), "host");
     }
 
     @Test

@@ -10,12 +10,13 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.bowline.api.Actor;
 import org.bowline.api.update.HostRollout;
 import org.bowline.api.update.RolloutView;
-import org.bowline.rest.http.RestJson;
+import org.bowline.rest.WatchedSource.Topic;
 import org.bowline.testkit.AwaitDefaults;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -213,12 +214,12 @@ class UpdatesTest {
     @Test
     void whenALaneCameToItsStateIsNoNewsButTheStateIs() throws Exception {
         api.updates.start(FakeUpdates.RELEASE, 0, ANN);
-        EventTopic before = told();
+        Topic before = told();
 
         stands(HostRollout.State.STAGING);
-        EventTopic timedAnew = told();
+        Topic timedAnew = told();
         stands(HostRollout.State.INSTALLING);
-        EventTopic further = told();
+        Topic further = told();
 
         assertThat(timedAnew.fingerprint()).isEqualTo(before.fingerprint());
         assertThat(timedAnew.pulse()).isNotEqualTo(before.pulse());
@@ -229,8 +230,8 @@ class UpdatesTest {
         api.updates.stands(RolloutView.State.RUNNING, canary, Optional.empty(), Instant.EPOCH);
     }
 
-    private EventTopic told() {
-        return EventTopic.ofUpdates(api.updates).get(0);
+    private Topic told() {
+        return WatchedSource.read(api.service(UpdatesRoutes.class)).get(0);
     }
 
     @Test
@@ -240,12 +241,12 @@ class UpdatesTest {
         List.of("a", "b", "c").forEach(key -> forth.put(key, "0.1.1"));
         List.of("c", "b", "a").forEach(key -> back.put(key, "0.1.1"));
 
-        assertThat(RestJson.fingerprint(forth)).isEqualTo(RestJson.fingerprint(back));
+        assertThat(Fingerprints.of(forth, Set.of())).isEqualTo(Fingerprints.of(back, Set.of()));
     }
 
     @Test
     void theTableOfHostsIsThereWhileTheModuleOfUpdatesIsAway() throws Exception {
-        api.modules.updates = null;
+        api.remove(api.service(UpdatesRoutes.class));
 
         var bundles = api.get("viewer", "/hosts/" + FakePairing.SELF + "/bundles");
 

@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import org.bowline.api.audit.AuditEvent;
-import org.bowline.rest.http.RestJson;
+import org.bowline.spi.rest.ApiJson;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -68,7 +68,7 @@ class UsersTest {
     }
 
     private static HttpRequest.BodyPublisher json(Map<String, String> fields) {
-        return BodyPublishers.ofByteArray(RestJson.bytes(fields));
+        return BodyPublishers.ofByteArray(ApiJson.bytes(fields));
     }
 
     /** The refusal that an admin gets; empty if there is none. */

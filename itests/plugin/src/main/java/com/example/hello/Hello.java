@@ -2,34 +2,32 @@ package com.example.hello;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import jakarta.servlet.Servlet;
-import jakarta.servlet.http.HttpServlet;
-import jakarta.servlet.http.HttpServletRequest;
-import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
 import org.bowline.api.group.Group;
 import org.bowline.api.group.Member;
 import org.bowline.api.identity.Host;
 import org.bowline.api.peers.Peers;
 import org.bowline.api.peers.ProtocolHandler;
-import org.bowline.api.rest.RestPlugin;
 import org.bowline.api.transport.Channel;
+import org.bowline.spi.rest.Exchange;
+import org.bowline.spi.rest.ItemList;
+import org.bowline.spi.rest.Role;
+import org.bowline.spi.rest.Route;
+import org.bowline.spi.rest.RoutePaths;
+import org.bowline.spi.rest.Routes;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
-import org.osgi.service.servlet.whiteboard.propertytypes.HttpWhiteboardContextSelect;
-import org.osgi.service.servlet.whiteboard.propertytypes.HttpWhiteboardServletPattern;
-import org.osgi.service.servlet.whiteboard.propertytypes.HttpWhiteboardTarget;
 
-/** Says hello to every other host: {@code GET /api/v1/plugins/hello}. */
-@Component(service = {Servlet.class, ProtocolHandler.class})
-@HttpWhiteboardServletPattern(RestPlugin.PATH + "hello")
-@HttpWhiteboardContextSelect(RestPlugin.CONTEXT)
-@HttpWhiteboardTarget(RestPlugin.TARGET)
-public final class Hello extends HttpServlet implements ProtocolHandler {
-    private final transient Host host;
-    private final transient Group group;
-    private final transient Peers peers;
+/** Says hello to every other host: {@code GET /api/v1/hello}. */
+@Component
+@RoutePaths("/hello")
+public final class Hello implements Routes, ProtocolHandler {
+    private final Host host;
+    private final Group group;
+    private final Peers peers;
 
     @Activate
     public Hello(@Reference Host host, @Reference Group group, @Reference Peers peers) {
@@ -50,16 +48,22 @@ public final class Hello extends HttpServlet implements ProtocolHandler {
     }
 
     @Override
-    protected void doGet(HttpServletRequest request, HttpServletResponse response) throws IOException {
-        response.setContentType("text/plain;charset=UTF-8");
+    public List<Route> routes() {
+        return List.of(Route.of("GET", "/hello", Role.VIEWER, "Greets the other hosts.", this::greet)
+                .returnsList(String.class));
+    }
+
+    private void greet(Exchange exchange) throws IOException {
+        List<String> replies = new ArrayList<>();
         for (Member member : group.view().members()) {
             if (!member.id().equals(group.view().self())) {
                 try (Channel channel = peers.open(member.id(), protocol())) {
-                    response.getWriter().println(new String(channel.input().readAllBytes(), UTF_8));
+                    replies.add(new String(channel.input().readAllBytes(), UTF_8));
                 } catch (IOException e) {
-                    response.getWriter().println(member.facts().name() + ": " + e.getMessage());
+                    replies.add(member.facts().name() + ": " + e.getMessage());
                 }
             }
         }
+        exchange.respond(new ItemList<>(replies));
     }
 }

@@ -1,6 +1,6 @@
-/** Who may use the Local UI and REST, and where a plug-in puts a servlet of its own. */
+/** Who may use the Local UI and REST. */
 @NullMarked
-@Version("1.1.0")
+@Version("2.0.0")
 package org.bowline.api.rest;
 
 import org.jspecify.annotations.NullMarked;

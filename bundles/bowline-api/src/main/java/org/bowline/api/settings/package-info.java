@@ -3,7 +3,7 @@
  * host it is in effect. What Jackson makes of these records is what REST and the shell answer.
  */
 @NullMarked
-@Version("1.1.0")
+@Version("2.0.0")
 package org.bowline.api.settings;
 
 import org.jspecify.annotations.NullMarked;

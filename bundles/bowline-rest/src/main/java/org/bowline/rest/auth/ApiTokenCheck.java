@@ -3,7 +3,7 @@ package org.bowline.rest.auth;
 import org.bowline.api.Refusal;
 import org.bowline.api.RefusedException;
 import org.bowline.api.identity.TokenCheck;
-import org.bowline.rest.http.Role;
+import org.bowline.spi.rest.Role;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;

@@ -12,8 +12,8 @@ import org.bowline.api.DisplayName;
 import org.bowline.api.Refusal;
 import org.bowline.api.RefusedException;
 import org.bowline.base.file.StateFile;
-import org.bowline.rest.http.RestJson;
-import org.bowline.rest.http.Role;
+import org.bowline.spi.rest.ApiJson;
+import org.bowline.spi.rest.Role;
 
 /**
  * What scripts sign in with: those that the operator provisioned, and those that an admin made. Kept as SHA-256 with
@@ -69,7 +69,7 @@ final class ApiTokens {
         this.file = file;
         this.clock = clock;
         this.provisioned = List.copyOf(provisioned);
-        this.own = file.readOrSetAside(bytes -> List.of(RestJson.mapper().readValue(bytes, ApiToken[].class)))
+        this.own = file.readOrSetAside(bytes -> List.of(ApiJson.MAPPER.readValue(bytes, ApiToken[].class)))
                 .orElse(List.of());
     }
 
@@ -143,7 +143,7 @@ final class ApiTokens {
     }
 
     private void save(List<ApiToken> next) throws IOException {
-        file.write(RestJson.bytes(next));
+        file.write(ApiJson.bytes(next));
         own = List.copyOf(next);
     }
 }

@@ -18,7 +18,7 @@ import org.bowline.rest.http.Client;
 import org.bowline.rest.http.Problem;
 import org.bowline.rest.http.RequestBody;
 import org.bowline.rest.http.RestContext;
-import org.bowline.rest.http.Role;
+import org.bowline.spi.rest.Role;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
@@ -64,7 +64,6 @@ public final class AuthenticationFilter implements Filter {
         HttpServletRequest asked = (HttpServletRequest) request;
         HttpServletResponse answer = (HttpServletResponse) response;
         headers(answer);
-        HttpServletRequest passed;
         try {
             RequestRules.check(asked);
             access.names.check(asked);
@@ -74,7 +73,6 @@ public final class AuthenticationFilter implements Filter {
                     && asked.getAttribute(Client.CONNECTION) instanceof Client.Connection connection) {
                 connection.signedIn(client.name());
             }
-            passed = PluginRequest.of(asked, client);
         } catch (RefusedException e) {
             audit(asked, e);
             Problem.of(e).send(answer);
@@ -83,7 +81,7 @@ public final class AuthenticationFilter implements Filter {
         }
         records.catchUp();
         try {
-            chain.doFilter(passed, response);
+            chain.doFilter(request, response);
         } catch (ServletException e) {
             if (!UNREGISTERED.equals(e.getMessage())) {
                 throw e;
@@ -99,11 +97,6 @@ public final class AuthenticationFilter implements Filter {
             case SIGN_IN_REQUIRED -> {
                 if (hasCredential(request)) { // else nobody tried anything
                     records.refusedAnonymous("session.refused", "", refused, source);
-                }
-            }
-            case FORBIDDEN -> {
-                if (request.getAttribute(Client.ATTRIBUTE) instanceof Client client) {
-                    client.forbidden().accept(refused);
                 }
             }
             case CROSS_SITE, HOST_NAME_UNKNOWN ->
@@ -153,7 +146,7 @@ public final class AuthenticationFilter implements Filter {
         if (!signsIn(request)) {
             RequestRules.checkCsrf(request, found.csrf);
         }
-        request.setAttribute(SessionServlet.SESSION, found);
+        request.setAttribute(SessionRoutes.SESSION, found);
         return client(request, found.user.name(), found.user.role(), () -> access.sessions.alive(found));
     }
 

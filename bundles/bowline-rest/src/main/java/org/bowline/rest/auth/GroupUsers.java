@@ -18,7 +18,7 @@ import org.bowline.api.group.Precondition;
 import org.bowline.api.group.Slice;
 import org.bowline.api.rest.Accounts;
 import org.bowline.base.file.StateFile;
-import org.bowline.rest.http.RestJson;
+import org.bowline.spi.rest.ApiJson;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -55,7 +55,7 @@ final class GroupUsers {
 
     GroupUsers(Path directory) throws IOException {
         this.file = new StateFile(directory.resolve("group-users.json"));
-        this.copy = file.readOrDrop(bytes -> RestJson.mapper().readValue(bytes, Copy.class))
+        this.copy = file.readOrDrop(bytes -> ApiJson.MAPPER.readValue(bytes, Copy.class))
                 .orElse(new Copy("", 0, List.of()));
         this.written = copy;
     }
@@ -88,7 +88,7 @@ final class GroupUsers {
     void keep(Copy next) throws IOException {
         copy = next;
         if (!next.equals(written) && !(next.users().isEmpty() && written.users().isEmpty())) {
-            file.write(RestJson.bytes(next));
+            file.write(ApiJson.bytes(next));
             written = next;
         }
     }

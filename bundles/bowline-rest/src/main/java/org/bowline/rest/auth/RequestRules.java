@@ -6,7 +6,7 @@ import java.util.Locale;
 import java.util.Set;
 import org.bowline.api.Refusal;
 import org.bowline.api.RefusedException;
-import org.bowline.rest.http.Route;
+import org.bowline.rest.http.ApiServlet;
 
 /** What no request may look like, whoever sends it. */
 final class RequestRules {
@@ -20,7 +20,7 @@ final class RequestRules {
 
     /** Whether the method changes nothing. */
     static boolean safe(HttpServletRequest request) {
-        return Route.SAFE.contains(request.getMethod());
+        return ApiServlet.SAFE.contains(request.getMethod());
     }
 
     /**

@@ -1,7 +1,7 @@
 package org.bowline.rest.auth;
 
 import java.util.Objects;
-import org.bowline.rest.http.Role;
+import org.bowline.spi.rest.Role;
 
 /**
  * Somebody who can sign in on this host.

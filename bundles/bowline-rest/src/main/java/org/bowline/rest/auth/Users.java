@@ -15,7 +15,7 @@ import org.bowline.api.RefusedException;
 import org.bowline.api.identity.Passwords;
 import org.bowline.api.rest.Accounts.UserRow;
 import org.bowline.api.rest.Accounts.UserScope;
-import org.bowline.rest.http.Role;
+import org.bowline.spi.rest.Role;
 
 /**
  * Who can sign in on this host: its own users, and those of the group whose names it does not have itself. The setup

@@ -6,7 +6,7 @@ import java.util.List;
 import org.bowline.api.identity.BackupCheck;
 import org.bowline.api.identity.HostId;
 import org.bowline.base.file.StateFile;
-import org.bowline.rest.http.RestJson;
+import org.bowline.spi.rest.ApiJson;
 import org.osgi.service.component.annotations.Component;
 
 /** Checks the users and API tokens in a backup. A host that started with damaged ones would lock its admins out. */
@@ -16,10 +16,10 @@ public final class UsersBackupCheck implements BackupCheck {
     public void check(Path data, HostId host) throws IOException {
         Path directory = data.resolve("ui");
         new StateFile(directory.resolve("users.json"))
-                .read(bytes -> List.of(RestJson.mapper().readValue(bytes, User[].class)));
+                .read(bytes -> List.of(ApiJson.MAPPER.readValue(bytes, User[].class)));
         new StateFile(directory.resolve("tokens.json"))
-                .read(bytes -> List.of(RestJson.mapper().readValue(bytes, ApiTokens.ApiToken[].class)));
+                .read(bytes -> List.of(ApiJson.MAPPER.readValue(bytes, ApiTokens.ApiToken[].class)));
         new StateFile(directory.resolve("admin-password.json"))
-                .read(bytes -> RestJson.mapper().readValue(bytes, HostUsers.NewPassword.class));
+                .read(bytes -> ApiJson.MAPPER.readValue(bytes, HostUsers.NewPassword.class));
     }
 }

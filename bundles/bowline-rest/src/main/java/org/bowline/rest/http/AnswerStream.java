@@ -24,7 +24,7 @@ final class AnswerStream implements WriteListener {
     private int filled; // bytes in the buffer that nobody was given yet
     private long left; // bytes that were not read yet
 
-    private AnswerStream(Exchange exchange, InputStream in, long length) throws IOException {
+    private AnswerStream(ServletExchange exchange, InputStream in, long length) throws IOException {
         this.in = in;
         this.left = length;
         this.buffer = new byte[(int) Math.min(BUFFER, length)];
@@ -37,7 +37,7 @@ final class AnswerStream implements WriteListener {
      * Begins to send so many bytes and returns; they are closed when the last is sent, when the reader goes away, or
      * when this throws.
      */
-    static void send(Exchange exchange, InputStream in, long length) throws IOException {
+    static void send(ServletExchange exchange, InputStream in, long length) throws IOException {
         AnswerStream stream;
         try {
             stream = new AnswerStream(exchange, in, length);

@@ -1,41 +1,86 @@
 package org.bowline.rest.http;
 
-import jakarta.servlet.ServletException;
+import jakarta.servlet.Servlet;
 import jakarta.servlet.http.HttpServlet;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import jakarta.servlet.http.HttpServletResponseWrapper;
 import java.io.IOException;
-import java.util.LinkedHashSet;
-import java.util.List;
-import java.util.Map;
-import java.util.Optional;
+import java.util.Objects;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.bowline.api.Refusal;
 import org.bowline.api.RefusedException;
 import org.bowline.api.StartupProblem;
+import org.bowline.spi.rest.Route;
+import org.bowline.spi.rest.RoutePaths;
+import org.bowline.spi.rest.Routes;
 import org.jspecify.annotations.Nullable;
+import org.osgi.framework.BundleContext;
+import org.osgi.service.component.annotations.Activate;
+import org.osgi.service.component.annotations.Component;
+import org.osgi.service.component.annotations.Reference;
+import org.osgi.service.component.annotations.ReferenceCardinality;
+import org.osgi.service.component.annotations.ReferencePolicy;
+import org.osgi.service.servlet.whiteboard.propertytypes.HttpWhiteboardContextSelect;
+import org.osgi.service.servlet.whiteboard.propertytypes.HttpWhiteboardServletAsyncSupported;
+import org.osgi.service.servlet.whiteboard.propertytypes.HttpWhiteboardServletPattern;
+import org.osgi.service.servlet.whiteboard.propertytypes.HttpWhiteboardTarget;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A servlet that is a list of routes. It checks the client's role and answers every refusal as a problem. Without the
- * attribute that {@code AuthenticationFilter} sets, it answers nothing.
+ * Serves the routes that modules register. It checks the client's role and sends every refusal as a problem. Without
+ * the attribute that {@code AuthenticationFilter} sets, it serves only {@code /health}.
  */
-public abstract class ApiServlet extends HttpServlet {
+@Component(service = Servlet.class)
+@HttpWhiteboardServletPattern("/*")
+@HttpWhiteboardServletAsyncSupported
+@HttpWhiteboardContextSelect(RestContext.SELECT)
+@HttpWhiteboardTarget(RestContext.TARGET)
+public final class ApiServlet extends HttpServlet {
     private static final Logger LOG = LoggerFactory.getLogger(ApiServlet.class);
 
     /** The status for which Jetty drops the connection. */
     private static final int ABORT = -1;
 
-    private volatile @Nullable List<Route> known;
+    /** Methods that change nothing. */
+    public static final Set<String> SAFE = Set.of("GET", "HEAD", "OPTIONS");
 
-    /** The routes that it answers; called once. */
-    public abstract List<Route> routes();
+    private final RouteTable table;
+
+    @Reference(
+            target = StartupProblem.INSTALLER,
+            cardinality = ReferenceCardinality.OPTIONAL,
+            policy = ReferencePolicy.DYNAMIC)
+    public volatile @Nullable Supplier<?> installer;
+
+    @Activate
+    public ApiServlet(BundleContext context) {
+        this(new RouteTable(() -> Stream.of(context.getBundles())
+                .map(bundle -> bundle.getHeaders("").get(RoutePaths.HEADER))
+                .filter(Objects::nonNull)
+                .flatMap(header -> Stream.of(header.split(",")))));
+    }
+
+    public ApiServlet(RouteTable table) {
+        this.table = table;
+    }
+
+    @Reference(cardinality = ReferenceCardinality.MULTIPLE, policy = ReferencePolicy.DYNAMIC)
+    void addRoutes(Routes routes) {
+        table.add(routes);
+    }
+
+    void removeRoutes(Routes routes) {
+        table.remove(routes);
+    }
 
     @Override
-    protected final void service(HttpServletRequest request, HttpServletResponse response) throws IOException {
+    protected void service(HttpServletRequest request, HttpServletResponse response) throws IOException {
         try {
             dispatch(request, response);
         } catch (RefusedException e) {
@@ -43,10 +88,10 @@ public abstract class ApiServlet extends HttpServlet {
                 client.forbidden().accept(e);
             }
             tellIfStillThere(Problem.of(e), response);
-        } catch (IOException | ServletException | RuntimeException e) {
+        } catch (IOException | RuntimeException e) {
             fail(request, response, e);
         }
-        if (!Route.SAFE.contains(request.getMethod())) { // no body to speak of, and it may go on
+        if (!SAFE.contains(request.getMethod())) { // no body to speak of, and it may go on
             RequestBody.linger(request, response);
         }
     }
@@ -86,62 +131,49 @@ public abstract class ApiServlet extends HttpServlet {
         }
     }
 
-    private void dispatch(HttpServletRequest request, HttpServletResponse response)
-            throws IOException, ServletException {
-        Client client = request.getAttribute(Client.ATTRIBUTE) instanceof Client known ? known : withoutFilter(request);
-        String[] asked = path(request).substring(1).split("/", -1);
-        Set<String> allowed = new LinkedHashSet<>();
-        for (Route route : all()) {
-            Optional<Map<String, String>> values = route.match(asked);
-            if (values.isPresent() && route.takes(request.getMethod())) {
-                run(route, new Exchange(request, response, client, values.get()));
+    private void dispatch(HttpServletRequest request, HttpServletResponse response) throws IOException {
+        String path = path(request);
+        Client client = request.getAttribute(Client.ATTRIBUTE) instanceof Client known ? known : withoutFilter(path);
+        String method = request.getMethod().equals("HEAD") ? "GET" : request.getMethod();
+        Set<String> allowed = new TreeSet<>();
+        for (RouteTable.Match match : table.find(path)) {
+            if (match.route().method().equals(method)) {
+                run(match.route(), new ServletExchange(request, response, client, match.parameters()));
                 return;
             }
-            values.ifPresent(there -> allowed.add(route.method()));
+            allowed.add(match.route().method());
+        }
+        // During an update, a module may be uninstalled while its successor is not yet installed.
+        if (table.isUnavailable(path) || allowed.isEmpty() && StartupProblem.isUpdate(installer)) {
+            throw StartupProblem.refusal(installer, "The module that serves " + path);
         }
         if (allowed.isEmpty()) {
-            throw unknown(path(request), installer(request));
+            throw new RefusedException(Refusal.NOT_FOUND, "The API has no such path");
         }
         response.setHeader("Allow", String.join(", ", allowed));
-        throw new RefusedException(Refusal.METHOD_NOT_ALLOWED, request.getMethod() + " is not for " + path(request));
+        throw new RefusedException(Refusal.METHOD_NOT_ALLOWED, request.getMethod() + " is not for " + path);
     }
 
-    /** The client while {@code AuthenticationFilter} is not there: nobody is answered then. */
-    protected Client withoutFilter(HttpServletRequest request) throws RefusedException {
-        throw StartupProblem.refusal(installer(request), "Sign-in");
+    /** While nobody can sign in, {@code /health} is where people find the reason. */
+    private Client withoutFilter(String path) throws RefusedException {
+        if (!path.equals("/health")) {
+            throw StartupProblem.refusal(installer, "Sign-in");
+        }
+        return Client.ANONYMOUS;
     }
 
-    private static @Nullable Supplier<?> installer(HttpServletRequest request) {
-        return request.getAttribute(RestContext.INSTALLER) instanceof Supplier<?> installer ? installer : null;
-    }
-
-    /**
-     * The answer for a path that no route matches.
-     *
-     * @param installer its service, for {@link StartupProblem}; null while that is away
-     */
-    protected RefusedException unknown(String path, @Nullable Supplier<?> installer) {
-        return new RefusedException(Refusal.NOT_FOUND, "The API has no such path");
-    }
-
-    private static void run(Route route, Exchange exchange) throws IOException, ServletException {
-        exchange.client().require(route.role());
-        if (!Route.SAFE.contains(route.method())) { // a misspelt or misplaced dryRun must not cause the real change
-            exchange.refuseParametersExcept(route.parameters());
-            if (!route.readsBody()) {
+    private static void run(Route route, ServletExchange exchange) throws IOException {
+        exchange.require(route.role());
+        if (!SAFE.contains(route.method())) { // a misspelt or misplaced dryRun must not cause the real change
+            exchange.refuseParametersExcept(route.parameters().stream()
+                    .filter(parameter -> parameter.in().equals("query"))
+                    .map(Route.Parameter::name)
+                    .collect(Collectors.toSet()));
+            if (route.body().isEmpty()) {
                 exchange.refuseFields();
             }
         }
-        route.handler().on(exchange);
-    }
-
-    private List<Route> all() {
-        List<Route> now = known;
-        if (now == null) {
-            now = routes();
-            known = now;
-        }
-        return now;
+        route.handler().handle(exchange);
     }
 
     private static String path(HttpServletRequest request) {

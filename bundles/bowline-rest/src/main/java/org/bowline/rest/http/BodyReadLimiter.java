@@ -4,6 +4,7 @@ import jakarta.servlet.http.HttpServletRequest;
 import java.util.HashMap;
 import java.util.Map;
 import org.bowline.base.connection.HalfOpenConnections;
+import org.bowline.spi.rest.Role;
 
 /**
  * Limits the threads that wait for the rest of a body. Each user has a share of them. Anonymous clients have their own,

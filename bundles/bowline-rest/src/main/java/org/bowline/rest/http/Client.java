@@ -5,10 +5,9 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
-import org.bowline.api.Actor;
-import org.bowline.api.Refusal;
 import org.bowline.api.RefusedException;
 import org.bowline.api.Subscription;
+import org.bowline.spi.rest.Role;
 
 /**
  * Who sent a request, as {@code AuthenticationFilter} found out.
@@ -48,24 +47,5 @@ public record Client(String name, Role role, BooleanSupplier alive, Consumer<Ref
 
         /** Sets after how long without a byte it is closed; answers what that was before. */
         Duration idleTimeout(Duration silence);
-    }
-
-    /**
-     * Lets only those through who may do what {@code needed} may.
-     *
-     * @throws RefusedException {@code SIGN_IN_REQUIRED}, {@code FORBIDDEN}
-     */
-    public void require(Role needed) throws RefusedException {
-        if (!role.covers(needed)) {
-            throw role == Role.ANYONE
-                    ? new RefusedException(Refusal.SIGN_IN_REQUIRED, "This needs " + needed.word())
-                    : new RefusedException(
-                            Refusal.FORBIDDEN, "This needs " + needed.word() + ", you are " + role.word());
-        }
-    }
-
-    /** The client as the log of changes names it. */
-    public Actor actor() {
-        return new Actor(name, "rest");
     }
 }

@@ -3,9 +3,9 @@ package org.bowline.rest.http;
 import com.fasterxml.jackson.annotation.JsonPropertyOrder;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
-import java.time.Duration;
 import org.bowline.api.RefusalType;
 import org.bowline.api.RefusedException;
+import org.bowline.spi.rest.ApiJson;
 
 /**
  * A refusal as HTTP tells it: RFC 9457 {@code application/problem+json}, with what to do about it.
@@ -48,7 +48,7 @@ public record Problem(String type, String title, int status, String detail, Stri
         response.setStatus(status);
         response.setContentType(MEDIA_TYPE);
         headers(response);
-        byte[] body = RestJson.bytes(this);
+        byte[] body = ApiJson.bytes(this);
         response.setContentLength(body.length);
         response.getOutputStream().write(body);
     }
@@ -59,11 +59,5 @@ public record Problem(String type, String title, int status, String detail, Stri
         } else if (status == HttpServletResponse.SC_SERVICE_UNAVAILABLE) {
             response.setHeader("Retry-After", "1");
         }
-    }
-
-    /** Tells in {@code Retry-After} how long to wait, in whole seconds, at least one. */
-    public static void retryAfter(HttpServletResponse response, Duration wait) {
-        long seconds = Math.max(1, (wait.toMillis() + 999) / 1000);
-        response.setHeader("Retry-After", Long.toString(seconds));
     }
 }

@@ -2,6 +2,7 @@ package org.bowline.rest.http;
 
 import java.nio.ByteBuffer;
 import org.bowline.api.Refusal;
+import org.bowline.spi.rest.ApiJson;
 import org.eclipse.jetty.http.HttpHeader;
 import org.eclipse.jetty.server.Request;
 import org.eclipse.jetty.server.Response;
@@ -32,7 +33,7 @@ final class ProblemPages extends ErrorHandler {
         response.getHeaders().put(HttpHeader.CONTENT_TYPE, Problem.MEDIA_TYPE);
         response.getHeaders().put(HttpHeader.CACHE_CONTROL, "no-store");
         response.getHeaders().put("X-Content-Type-Options", "nosniff");
-        response.write(true, ByteBuffer.wrap(RestJson.bytes(problem)), callback);
+        response.write(true, ByteBuffer.wrap(ApiJson.bytes(problem)), callback);
         return true;
     }
 

@@ -1,15 +1,7 @@
 package org.bowline.rest.http;
 
-import jakarta.servlet.http.HttpServletRequest;
-import jakarta.servlet.http.HttpServletResponse;
-import java.util.function.Supplier;
-import org.bowline.api.StartupProblem;
-import org.bowline.api.rest.RestPlugin;
 import org.jspecify.annotations.Nullable;
 import org.osgi.service.component.annotations.Component;
-import org.osgi.service.component.annotations.Reference;
-import org.osgi.service.component.annotations.ReferenceCardinality;
-import org.osgi.service.component.annotations.ReferencePolicy;
 import org.osgi.service.component.annotations.ServiceScope;
 import org.osgi.service.servlet.context.ServletContextHelper;
 import org.osgi.service.servlet.whiteboard.propertytypes.HttpWhiteboardContext;
@@ -27,26 +19,10 @@ public final class RestContext extends ServletContextHelper {
     public static final String NAME = "org.bowline.rest";
 
     /** Selects this context. */
-    public static final String SELECT = RestPlugin.CONTEXT;
+    public static final String SELECT = "(osgi.http.whiteboard.context.name=" + NAME + ")";
 
     /** The HTTPS listener for people and scripts, never the registry's. */
-    public static final String TARGET = RestPlugin.TARGET;
-
-    /** The attribute of a request that holds the installer's service, for {@link StartupProblem}. */
-    static final String INSTALLER = "org.bowline.rest.installer";
-
-    @Reference(
-            target = StartupProblem.INSTALLER,
-            cardinality = ReferenceCardinality.OPTIONAL,
-            policy = ReferencePolicy.DYNAMIC)
-    @Nullable
-    volatile Supplier<?> installer;
-
-    @Override
-    public boolean handleSecurity(HttpServletRequest request, HttpServletResponse response) {
-        request.setAttribute(INSTALLER, installer);
-        return true; // AuthenticationFilter checks who may do what
-    }
+    public static final String TARGET = "(org.apache.felix.http.name=" + HttpsListener.SERVER + ")";
 
     @Override
     public java.net.@Nullable URL getResource(String name) {

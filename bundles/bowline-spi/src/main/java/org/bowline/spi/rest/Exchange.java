@@ -28,6 +28,9 @@ public interface Exchange {
     /** The client's role, which covers that of the route. */
     Role role();
 
+    /** The client's IP address. */
+    String remoteAddress();
+
     /** The value of a parameter in the route's path. */
     String pathParameter(String name);
 
@@ -39,7 +42,7 @@ public interface Exchange {
 
     /**
      * Reads the body as JSON, and blocks for at most 10 s. An empty body is an empty object. Unknown fields are
-     * refused, and missing ones are null.
+     * refused, and so are missing ones, unless their component is primitive or an {@link Optional}.
      *
      * @throws RefusedException also {@code REQUEST_TOO_LARGE} above {@link ApiJson#MAX_BODY}, and
      *     {@code REQUEST_TOO_SLOW}
@@ -52,10 +55,13 @@ public interface Exchange {
     /** Sets a response header; call it before responding. */
     void setHeader(String name, String value);
 
-    /** Responds with a value as JSON. */
+    /** Responds with a value as JSON; with a status of 4xx, as {@code application/problem+json}. */
     void respond(int status, Object value) throws IOException;
 
-    /** Responds with status 200 and streams the body. If the writer fails half-way, the connection is dropped. */
+    /**
+     * Responds with status 200 and streams the body. The writer is not called for {@code HEAD}. If it fails half-way,
+     * the connection is dropped.
+     */
     void stream(String mediaType, BodyWriter body) throws IOException;
 
     /** Responds with a status and no body. */
@@ -103,6 +109,16 @@ public interface Exchange {
             throw invalid(name + " is " + value + ", expected 0 to " + max);
         }
         return Integer.parseInt(value);
+    }
+
+    /** A parameter in the route's path that is a host id. */
+    default HostId host(String name) throws RefusedException {
+        return hostId(pathParameter(name));
+    }
+
+    /** Points the client to the {@link org.bowline.api.operation.Operation} that continues after the response. */
+    default void locateOperation(String id) {
+        setHeader("Location", "/api/v1/operations/" + id);
     }
 
     /** Parses a host id, and refuses a malformed one with {@link Refusal#HOST_UNKNOWN}. */

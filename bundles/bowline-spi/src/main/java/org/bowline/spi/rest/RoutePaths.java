@@ -17,6 +17,6 @@ public @interface RoutePaths {
     /** The manifest header, a comma-separated list. */
     String HEADER = "Bowline-Routes";
 
-    /** Paths below {@code /api/v1} without parameters, such as {@code /hosts}. */
+    /** Paths below {@code /api/v1}, such as {@code /hosts}. No other service may have the same one. */
     String[] value();
 }

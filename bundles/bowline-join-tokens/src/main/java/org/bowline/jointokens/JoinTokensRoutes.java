@@ -1,0 +1,63 @@
+package org.bowline.jointokens;
+
+import java.io.IOException;
+import java.util.List;
+import org.bowline.api.pairing.JoinTokens;
+import org.bowline.spi.rest.Exchange;
+import org.bowline.spi.rest.ItemList;
+import org.bowline.spi.rest.Role;
+import org.bowline.spi.rest.Route;
+import org.bowline.spi.rest.RoutePaths;
+import org.bowline.spi.rest.Routes;
+import org.osgi.service.component.annotations.Activate;
+import org.osgi.service.component.annotations.Component;
+import org.osgi.service.component.annotations.Reference;
+
+/** {@code /api/v1/join-tokens}: the tokens by which new hosts link themselves. */
+@Component
+@RoutePaths("/join-tokens")
+public final class JoinTokensRoutes implements Routes {
+    private record WantedJoinToken(String name, Integer hours, Integer uses) {}
+
+    private final JoinTokens tokens;
+
+    @Activate
+    public JoinTokensRoutes(@Reference JoinTokens tokens) {
+        this.tokens = tokens;
+    }
+
+    @Override
+    public List<Route> routes() {
+        return List.of(
+                Route.of("GET", "/join-tokens", Role.ADMIN, "Lists the join tokens, without their secrets.", this::list)
+                        .returnsList(JoinTokens.Row.class),
+                Route.of(
+                                "POST",
+                                "/join-tokens",
+                                Role.ADMIN,
+                                "Creates a join token, whose secret is shown only once. An unlinked host becomes a leader.",
+                                this::create)
+                        .withBody(WantedJoinToken.class)
+                        .returns(201, JoinTokens.Created.class),
+                Route.of(
+                        "DELETE",
+                        "/join-tokens/{name}",
+                        Role.ADMIN,
+                        "Revokes a join token. Hosts that used it stay linked.",
+                        this::revoke));
+    }
+
+    private void list(Exchange exchange) throws IOException {
+        exchange.respond(new ItemList<>(tokens.list()));
+    }
+
+    private void create(Exchange exchange) throws IOException {
+        WantedJoinToken wanted = exchange.body(WantedJoinToken.class);
+        exchange.respond(201, tokens.create(wanted.name(), wanted.hours(), wanted.uses(), exchange.actor()));
+    }
+
+    private void revoke(Exchange exchange) throws IOException {
+        tokens.revoke(exchange.pathParameter("name"), exchange.actor());
+        exchange.noContent();
+    }
+}

@@ -1,0 +1,239 @@
+package org.bowline.monitoring.metrics;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.bowline.api.cluster.ClusterView;
+import org.bowline.api.cluster.Clusters;
+import org.bowline.api.content.Catalog;
+import org.bowline.api.content.CatalogItem;
+import org.bowline.api.content.ContentStore;
+import org.bowline.api.content.ContentTraffic;
+import org.bowline.api.content.Digest;
+import org.bowline.api.group.Group;
+import org.bowline.api.group.GroupView;
+import org.bowline.api.pairing.HostRow;
+import org.bowline.api.pairing.Pairing;
+import org.bowline.api.update.HostRollout;
+import org.bowline.api.update.RolloutView;
+import org.bowline.api.update.Updates;
+import org.bowline.api.update.UpdatesView;
+import org.bowline.spi.metrics.MetricSource;
+import org.bowline.spi.metrics.Metrics;
+import org.osgi.service.component.annotations.Activate;
+import org.osgi.service.component.annotations.Component;
+import org.osgi.service.component.annotations.Reference;
+
+/** The metrics of the core modules. Dashboards rely on their names, which the documentation lists. */
+public final class CoreMetrics {
+    private CoreMetrics() {}
+
+    @Component(property = MetricSource.MODULE + "=group")
+    public static final class OfGroup implements MetricSource {
+        private final Group group;
+
+        @Activate
+        public OfGroup(@Reference Group group) {
+            this.group = group;
+        }
+
+        @Override
+        public void collect(Metrics out) {
+            GroupView view = group.view();
+            out.gauge(
+                    "bowline_info",
+                    "Which host this is.",
+                    1,
+                    "host",
+                    view.name(view.self()),
+                    "id",
+                    view.self().value(),
+                    "group_id",
+                    view.id(),
+                    "version",
+                    view.member(view.self()).map(self -> self.facts().version()).orElse(""));
+            out.gauge("bowline_group_generation", "One more with each takeover.", view.generation());
+            out.gauge(
+                    "bowline_raft_applied_revision", "The newest change that this host has applied.", view.revision());
+            flag(out, "bowline_raft_is_voter", "Whether this host takes part in Raft.", view.voter());
+            flag(out, "bowline_raft_is_leader", "Whether this host orders the changes.", view.leads());
+            out.gauge(
+                    "bowline_raft_voters",
+                    "Hosts that take part in Raft.",
+                    view.voters().size());
+            out.gauge(
+                    "bowline_raft_silent_voters",
+                    "Voters that do not answer this voter.",
+                    view.silent().size());
+            out.gauge(
+                    "bowline_raft_leader_lost_seconds",
+                    "For how long this host has had no leader, or no majority.",
+                    view.leaderLost().orElse(Duration.ZERO).toMillis() / 1e3);
+        }
+    }
+
+    @Component(property = MetricSource.MODULE + "=pairing")
+    public static final class OfHosts implements MetricSource {
+        private final Pairing pairing;
+
+        @Activate
+        public OfHosts(@Reference Pairing pairing) {
+            this.pairing = pairing;
+        }
+
+        @Override
+        public void collect(Metrics out) {
+            List<HostRow> rows = pairing.hosts();
+            states(
+                    out,
+                    "bowline_hosts",
+                    "Linked hosts by health.",
+                    List.of("healthy", "unhealthy", "unreachable"),
+                    rows.stream().map(row -> row.health().state()));
+            states(
+                    out,
+                    "bowline_content_hosts",
+                    "Linked hosts by the state of their content.",
+                    List.of("synced", "syncing", "not-synced"),
+                    rows.stream().map(row -> row.content().state()));
+            // Only leaders have it: on all hosts, the number of series would grow with the square of their number.
+            if (rows.stream().anyMatch(row -> row.self() && row.leader())) {
+                for (HostRow row : rows) {
+                    int reachable = row.health().state().equals("unreachable") ? 0 : 1;
+                    out.gauge(
+                            "bowline_host_reachable",
+                            "Whether this leader can reach that host.",
+                            reachable,
+                            "host",
+                            row.name(),
+                            "id",
+                            row.id().value());
+                }
+            }
+        }
+    }
+
+    @Component(property = MetricSource.MODULE + "=content")
+    public static final class OfContent implements MetricSource {
+        private final Catalog catalog;
+        private final ContentStore store;
+        private final ContentTraffic traffic;
+
+        @Activate
+        public OfContent(@Reference Catalog catalog, @Reference ContentStore store, @Reference ContentTraffic traffic) {
+            this.catalog = catalog;
+            this.store = store;
+            this.traffic = traffic;
+        }
+
+        @Override
+        public void collect(Metrics out) {
+            ContentStore.Space space = store.space();
+            out.gauge("bowline_store_used_bytes", "Bytes that chunks and uploads take.", space.used());
+            out.gauge("bowline_store_free_bytes", "Bytes that can still be stored.", space.free());
+            List<CatalogItem> items = catalog.items();
+            Set<Digest> held = store.held();
+            out.gauge("bowline_content_items", "Content bundles of the group.", items.size());
+            out.gauge(
+                    "bowline_content_wanted_bytes",
+                    "Size of the content of the group.",
+                    items.stream().mapToLong(CatalogItem::size).sum());
+            out.gauge(
+                    "bowline_content_held_bytes",
+                    "Size of the part of it that is whole on this host.",
+                    items.stream()
+                            .filter(item -> held.contains(item.digest()))
+                            .mapToLong(CatalogItem::size)
+                            .sum());
+            out.counter(
+                    "bowline_content_received_bytes_total", "Content that came from other hosts.", traffic.received());
+            out.counter("bowline_content_sent_bytes_total", "Content that went to other hosts.", traffic.sent());
+        }
+    }
+
+    @Component(property = MetricSource.MODULE + "=update")
+    public static final class OfUpdates implements MetricSource {
+        private final Updates updates;
+
+        @Activate
+        public OfUpdates(@Reference Updates updates) {
+            this.updates = updates;
+        }
+
+        @Override
+        public void collect(Metrics out) {
+            UpdatesView view = updates.view();
+            states(
+                    out,
+                    "bowline_rollout_state",
+                    "1 for the state of the newest rollout.",
+                    RolloutView.State.values(),
+                    view.rollout().stream().map(RolloutView::state));
+            states(
+                    out,
+                    "bowline_rollout_hosts",
+                    "Hosts by their state in the newest rollout.",
+                    HostRollout.State.values(),
+                    view.rollout().stream()
+                            .flatMap(rollout -> rollout.lanes().stream().map(HostRollout::state)));
+            out.gauge(
+                    "bowline_update_outdated_hosts",
+                    "Hosts that do not run the release that the group wants.",
+                    view.hosts().stream()
+                            .filter(host -> !host.upToDate().orElse(true))
+                            .count());
+            flag(
+                    out,
+                    "bowline_update_frozen",
+                    "Whether rollouts are forbidden.",
+                    view.frozen().isPresent());
+        }
+    }
+
+    @Component(property = MetricSource.MODULE + "=cluster")
+    public static final class OfCluster implements MetricSource {
+        private final Clusters clusters;
+
+        @Activate
+        public OfCluster(@Reference Clusters clusters) {
+            this.clusters = clusters;
+        }
+
+        @Override
+        public void collect(Metrics out) {
+            states(
+                    out,
+                    "bowline_cluster_nodes",
+                    "Nodes of the cluster by state.",
+                    ClusterView.NodeState.values(),
+                    clusters.view().cluster().stream()
+                            .flatMap(cluster -> cluster.nodes().stream().map(ClusterView.Node::state)));
+        }
+    }
+
+    private static void flag(Metrics out, String name, String help, boolean value) {
+        out.gauge(name, help, value ? 1 : 0);
+    }
+
+    /** Counts things by state. An unused state is reported as 0, so that no series appears or disappears. */
+    private static void states(Metrics out, String name, String help, List<String> possible, Stream<String> found) {
+        Map<String, Integer> counts = new TreeMap<>();
+        possible.forEach(state -> counts.put(state, 0));
+        found.forEach(state -> counts.merge(state, 1, Integer::sum));
+        counts.forEach((state, count) -> out.gauge(name, help, count, "state", state));
+    }
+
+    /** Counts things by the constants of an enum, which are written as in REST. */
+    private static <E extends Enum<E>> void states(
+            Metrics out, String name, String help, E[] possible, Stream<E> found) {
+        states(out, name, help, Stream.of(possible).map(CoreMetrics::word).toList(), found.map(CoreMetrics::word));
+    }
+
+    private static String word(Enum<?> state) {
+        return state.name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
+}

@@ -1,0 +1,91 @@
+package org.bowline.monitoring.support;
+
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+import org.bowline.api.RefusedException;
+import org.bowline.api.cluster.LogPage;
+import org.bowline.api.identity.HostId;
+import org.bowline.api.identity.Identity;
+import org.bowline.api.monitoring.Diagnostics;
+import org.bowline.api.monitoring.SupportPlan;
+import org.bowline.spi.rest.Exchange;
+import org.bowline.spi.rest.Role;
+import org.bowline.spi.rest.Route;
+import org.bowline.spi.rest.RoutePaths;
+import org.bowline.spi.rest.Routes;
+import org.osgi.service.component.annotations.Activate;
+import org.osgi.service.component.annotations.Component;
+import org.osgi.service.component.annotations.Reference;
+
+/** {@code /api/v1/logs/<id>}: the log of an agent; {@code /api/v1/support-bundle}: what to hand to those who help. */
+@Component
+@RoutePaths({"/logs", "/support-bundle"})
+public final class SupportRoutes implements Routes {
+    private final Diagnostics diagnostics;
+    private final Identity identity;
+
+    @Activate
+    public SupportRoutes(@Reference Diagnostics diagnostics, @Reference Identity identity) {
+        this.diagnostics = diagnostics;
+        this.identity = identity;
+    }
+
+    @Override
+    public List<Route> routes() {
+        return List.of(
+                Route.of(
+                                "GET",
+                                "/logs/{id}",
+                                Role.OPERATOR,
+                                "Shows the log of an agent, or of self, with secrets masked. A follower shows only its own.",
+                                this::logs)
+                        .withQuery("lines", "How many lines, at most 1000; 100 by default.")
+                        .withQuery("after", "The cursor of an earlier response, to follow the log.")
+                        .returns(LogPage.class),
+                Route.of(
+                                "GET",
+                                "/support-bundle",
+                                Role.ADMIN,
+                                "Downloads logs and state, with secrets masked.",
+                                this::bundle)
+                        .withQuery("host", "self (the default), all, or the id of a host.")
+                        .returns(200, "application/zip"),
+                Route.of(
+                                "GET",
+                                "/support-bundle/plan",
+                                Role.ADMIN,
+                                "Lists what a support bundle would contain.",
+                                this::plan)
+                        .withQuery("host", "self (the default), all, or the id of a host.")
+                        .returns(SupportPlan.class));
+    }
+
+    private void logs(Exchange exchange) throws IOException {
+        exchange.respond(diagnostics.logs(
+                host(exchange.pathParameter("id")),
+                exchange.number("lines", 100, LogPage.MAX_LINES),
+                exchange.query("after").orElse("")));
+    }
+
+    private HostId host(String id) throws RefusedException {
+        return id.equals("self") ? identity.id() : Exchange.hostId(id);
+    }
+
+    private Optional<HostId> wanted(Exchange exchange) throws RefusedException {
+        String id = exchange.query("host").orElse("self");
+        return id.equals("all") ? Optional.empty() : Optional.of(host(id));
+    }
+
+    private void plan(Exchange exchange) throws IOException {
+        exchange.respond(diagnostics.plan(wanted(exchange)));
+    }
+
+    /** It is sent while it is made, so a host whose disk is full can make one. */
+    private void bundle(Exchange exchange) throws IOException {
+        Optional<HostId> host = wanted(exchange);
+        diagnostics.plan(host); // refuses before the answer is declared a file
+        exchange.setHeader("Content-Disposition", "attachment; filename=\"bowline-support.zip\"");
+        exchange.stream("application/zip", out -> diagnostics.write(host, out, exchange.actor()));
+    }
+}

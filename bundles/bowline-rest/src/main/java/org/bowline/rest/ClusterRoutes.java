@@ -1,0 +1,240 @@
+package org.bowline.rest;
+
+import java.io.IOException;
+import java.util.Arrays;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.bowline.api.RefusedException;
+import org.bowline.api.Subscription;
+import org.bowline.api.cluster.ClusterChange;
+import org.bowline.api.cluster.ClusterPlan;
+import org.bowline.api.cluster.ClusterView;
+import org.bowline.api.cluster.Clusters;
+import org.bowline.api.cluster.LogPage;
+import org.bowline.api.cluster.NodeRole;
+import org.bowline.api.content.Digest;
+import org.bowline.api.identity.HostId;
+import org.bowline.spi.rest.EventSource;
+import org.bowline.spi.rest.EventTopic;
+import org.bowline.spi.rest.Exchange;
+import org.bowline.spi.rest.Role;
+import org.bowline.spi.rest.Route;
+import org.bowline.spi.rest.RoutePaths;
+import org.bowline.spi.rest.Routes;
+import org.osgi.service.component.annotations.Activate;
+import org.osgi.service.component.annotations.Component;
+import org.osgi.service.component.annotations.Reference;
+
+/**
+ * {@code /api/v1/cluster}: the group's cluster and its nodes. Every order can be asked for by a dry run first; a real
+ * one goes on in the background.
+ *
+ * <p>Some changes need a higher role than their route, also for a dry run: see {@link ClusterRoles}.
+ */
+@Component
+@RoutePaths("/cluster")
+public final class ClusterRoutes implements Routes, EventSource {
+    private static final String MORE =
+            " Requires deployer if the cluster runs programs, and admin if the set of leaders changes.";
+
+    private record Credentials(Map<String, String> credentials) {}
+
+    private record Wanted(String name, String driver, Optional<String> content, List<NodeRequest> nodes) {}
+
+    /**
+     * A host that is to take part in the cluster, as a request names it.
+     *
+     * @param host its id
+     * @param role {@code control-plane} or {@code worker}
+     */
+    private record NodeRequest(String host, String role) {
+        /**
+         * All of them; each host once.
+         *
+         * @throws RefusedException {@code REQUEST_INVALID}, {@code HOST_UNKNOWN}
+         */
+        static Map<HostId, NodeRole> all(List<NodeRequest> requests) throws RefusedException {
+            if (requests.isEmpty()) {
+                throw Exchange.invalid("An order names its nodes, each with host and role");
+            }
+            Map<HostId, NodeRole> nodes = new LinkedHashMap<>();
+            for (NodeRequest request : requests) {
+                if (nodes.put(Exchange.hostId(request.host()), role(request)) != null) {
+                    throw Exchange.invalid("The host " + request.host() + " is there twice");
+                }
+            }
+            return nodes;
+        }
+
+        private static NodeRole role(NodeRequest request) throws RefusedException {
+            return Arrays.stream(NodeRole.values())
+                    .filter(role -> role.word().equals(request.role()))
+                    .findFirst()
+                    .orElseThrow(() -> Exchange.invalid("The role of " + request.host() + " is " + request.role()
+                            + ", expected control-plane or worker"));
+        }
+    }
+
+    private record MoreNodes(List<NodeRequest> nodes) {}
+
+    private record Successor(String by) {}
+
+    private record Version(String content, boolean workersFirst) {}
+
+    private final Clusters clusters;
+
+    @Activate
+    public ClusterRoutes(@Reference Clusters clusters) {
+        this.clusters = clusters;
+    }
+
+    @Override
+    public List<Route> routes() {
+        return List.of(
+                Route.of(
+                                "GET",
+                                "/cluster",
+                                Role.VIEWER,
+                                "Shows the cluster, the hosts that can join it, and the providers.",
+                                this::show)
+                        .withQuery("wait", WaitParameter.DESCRIPTION)
+                        .returns(ClusterView.class),
+                change(
+                                "POST",
+                                "/cluster",
+                                Role.OPERATOR,
+                                "Creates the cluster from Ready and Synced hosts." + MORE,
+                                this::create)
+                        .withBody(Wanted.class),
+                change(
+                        "DELETE",
+                        "/cluster",
+                        Role.OPERATOR,
+                        "Deletes the cluster; only this host leads afterwards." + MORE,
+                        this::delete),
+                change("POST", "/cluster/upgrade", Role.DEPLOYER, "Upgrades one node at a time.", this::upgrade)
+                        .withBody(Version.class),
+                change("POST", "/cluster/rollback", Role.DEPLOYER, "Reverts the last upgrade.", this::rollback),
+                change("POST", "/cluster/nodes", Role.OPERATOR, "Adds nodes." + MORE, this::add)
+                        .withBody(MoreNodes.class),
+                change("DELETE", "/cluster/nodes/{id}", Role.OPERATOR, "Removes a node." + MORE, this::remove),
+                change(
+                                "POST",
+                                "/cluster/nodes/{id}/replace",
+                                Role.OPERATOR,
+                                "Gives the role of a node to another host." + MORE,
+                                this::replace)
+                        .withBody(Successor.class),
+                change("POST", "/cluster/nodes/{id}/restart", Role.OPERATOR, "Restarts a node.", this::restart),
+                Route.of(
+                                "GET",
+                                "/cluster/nodes/{id}/logs",
+                                Role.OPERATOR,
+                                "Shows the output of a node's programs.",
+                                this::logs)
+                        .withQuery("lines", "How many lines, at most 1000; 100 by default.")
+                        .withQuery("after", "The cursor of an earlier response, to follow the log.")
+                        .returns(LogPage.class),
+                Route.of(
+                                "GET",
+                                "/cluster/nodes/{id}/credentials",
+                                Role.DEPLOYER,
+                                "Shows the credentials for what a node runs, such as a kubeconfig.",
+                                this::credentials)
+                        .returns(Credentials.class));
+    }
+
+    @Override
+    public List<EventTopic> topics() {
+        return List.of(EventTopic.of("cluster", Role.VIEWER, clusters.view()));
+    }
+
+    @Override
+    public Subscription watch(Runnable changed) {
+        return clusters.watch(changed);
+    }
+
+    private static Route change(String method, String path, Role role, String summary, Route.Handler handler) {
+        return Route.of(method, path, role, summary, handler)
+                .withDryRun(ClusterPlan.class)
+                .returns(202, ClusterView.class);
+    }
+
+    private void show(Exchange exchange) throws IOException {
+        exchange.respond(WaitParameter.until(
+                ClusterView::rests,
+                clusters::watch,
+                () -> Optional.of(clusters.view()),
+                clusters.view(),
+                WaitParameter.of(exchange)));
+    }
+
+    private void create(Exchange exchange) throws IOException {
+        Wanted wanted = exchange.body(Wanted.class);
+        Map<HostId, NodeRole> nodes = NodeRequest.all(wanted.nodes());
+        Optional<Digest> content = wanted.content().isEmpty()
+                ? Optional.empty()
+                : Optional.of(ContentRoutes.digest(wanted.content().get()));
+        order(exchange, new ClusterChange.Create(wanted.name(), wanted.driver(), content, nodes));
+    }
+
+    private void delete(Exchange exchange) throws IOException {
+        order(exchange, new ClusterChange.Delete());
+    }
+
+    private void add(Exchange exchange) throws IOException {
+        List<NodeRequest> nodes = exchange.body(MoreNodes.class).nodes();
+        order(exchange, new ClusterChange.Add(NodeRequest.all(nodes)));
+    }
+
+    private void remove(Exchange exchange) throws IOException {
+        order(exchange, new ClusterChange.Remove(exchange.host("id")));
+    }
+
+    private void replace(Exchange exchange) throws IOException {
+        String by = exchange.body(Successor.class).by();
+        order(exchange, new ClusterChange.Replace(exchange.host("id"), Exchange.hostId(by)));
+    }
+
+    private void upgrade(Exchange exchange) throws IOException {
+        Version wanted = exchange.body(Version.class);
+        order(exchange, new ClusterChange.Upgrade(ContentRoutes.digest(wanted.content()), wanted.workersFirst()));
+    }
+
+    private void rollback(Exchange exchange) throws IOException {
+        order(exchange, new ClusterChange.Rollback());
+    }
+
+    private void restart(Exchange exchange) throws IOException {
+        order(exchange, new ClusterChange.Restart(exchange.host("id")));
+    }
+
+    private void logs(Exchange exchange) throws IOException {
+        int lines = exchange.number("lines", 100, LogPage.MAX_LINES);
+        exchange.respond(clusters.logs(
+                exchange.host("id"), lines, exchange.query("after").orElse("")));
+    }
+
+    private void credentials(Exchange exchange) throws IOException {
+        exchange.respond(new Credentials(clusters.credentials(exchange.host("id"), exchange.actor())));
+    }
+
+    private void order(Exchange exchange, ClusterChange order) throws IOException {
+        Clusters.Guard allowed = view -> ClusterRoles.require(exchange.role(), order, view);
+        allowed.check(clusters.view());
+        if (exchange.dryRun()) {
+            exchange.respond(clusters.plan(order));
+            return;
+        }
+        Optional<String> before = clusters.view().cluster().map(ClusterView.Running::id);
+        clusters.change(order, exchange.actor(), allowed); // the cluster may have changed since the check
+        ClusterView now = clusters.view();
+        now.cluster()
+                .map(ClusterView.Running::id)
+                .or(() -> before) // which may be gone already
+                .ifPresent(exchange::locateOperation);
+        exchange.respond(202, now);
+    }
+}

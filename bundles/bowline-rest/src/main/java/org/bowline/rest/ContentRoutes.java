@@ -1,0 +1,171 @@
+package org.bowline.rest;
+
+import java.io.IOException;
+import java.util.List;
+import org.bowline.api.Refusal;
+import org.bowline.api.RefusedException;
+import org.bowline.api.Subscription;
+import org.bowline.api.content.Catalog;
+import org.bowline.api.content.CatalogItem;
+import org.bowline.api.content.ContentItem;
+import org.bowline.api.content.ContentStore;
+import org.bowline.api.content.Digest;
+import org.bowline.rest.http.ServletExchange;
+import org.bowline.spi.rest.EventSource;
+import org.bowline.spi.rest.EventTopic;
+import org.bowline.spi.rest.Exchange;
+import org.bowline.spi.rest.ItemList;
+import org.bowline.spi.rest.Role;
+import org.bowline.spi.rest.Route;
+import org.bowline.spi.rest.RoutePaths;
+import org.bowline.spi.rest.Routes;
+import org.osgi.service.component.annotations.Activate;
+import org.osgi.service.component.annotations.Component;
+import org.osgi.service.component.annotations.Reference;
+
+/**
+ * {@code /api/v1/content}: what the group wants on every host, and the bytes that this one holds. What was set aside
+ * here is for admins, as in {@link SetAsideRoutes}. {@code /api/v1/sync}: how far each content bundle is on each host.
+ */
+@Component
+@RoutePaths({"/content", "/sync"})
+public final class ContentRoutes implements Routes, EventSource {
+    private final Catalog catalog;
+    private final ContentStore store;
+
+    @Activate
+    public ContentRoutes(@Reference Catalog catalog, @Reference ContentStore store) {
+        this.catalog = catalog;
+        this.store = store;
+    }
+
+    @Override
+    public List<Route> routes() {
+        return List.of(
+                Route.of("GET", "/content", Role.VIEWER, "Lists the group's content.", this::list)
+                        .returnsList(ContentItem.class),
+                Route.of(
+                                "DELETE",
+                                "/content",
+                                Role.OPERATOR,
+                                "Removes a whole folder, unless a part of it is in use.",
+                                this::retireFolder)
+                        .withQuery("folder", "The folder; required."),
+                Route.of(
+                                "GET",
+                                "/content/{digest}",
+                                Role.VIEWER,
+                                "Shows an item; one that was set aside requires admin.",
+                                this::show)
+                        .returns(ContentItem.class),
+                Route.of(
+                                "DELETE",
+                                "/content/{digest}",
+                                Role.OPERATOR,
+                                "Removes a name of an item, and with the last name its data.",
+                                this::retire)
+                        .withQuery("name", "Required if the item has several names."),
+                Route.of(
+                                "GET",
+                                "/content/{digest}/data",
+                                Role.OPERATOR,
+                                "Downloads an item; one that was set aside requires admin.",
+                                this::download)
+                        .withHeader("Range", "One range of bytes.")
+                        .returns(200, "application/octet-stream")
+                        .returns(206, "application/octet-stream")
+                        .returns(304)
+                        .returns(416),
+                Route.of("GET", "/sync", Role.VIEWER, "Shows the status of each item on each host.", this::matrix)
+                        .withQuery("brief", "With true, the sync status omits rows that are synced.")
+                        .returnsList(RestViews.SyncRow.class)
+                        .returns(RestViews.Unsynced.class),
+                Route.of(
+                        "POST",
+                        "/sync/retry",
+                        Role.OPERATOR,
+                        "Retries failed transfers on this host now, and releases its quarantined content.",
+                        this::retry));
+    }
+
+    @Override
+    public List<EventTopic> topics() {
+        RestViews.Unsynced unsynced = RestViews.unsynced(catalog);
+        return List.of(
+                EventTopic.of("content", Role.VIEWER, new ItemList<>(ContentItem.all(catalog))),
+                EventTopic.of("sync", Role.VIEWER, unsynced)
+                        .withView(to -> to.brief() ? unsynced : RestViews.sync(catalog)));
+    }
+
+    @Override
+    public Subscription watch(Runnable changed) {
+        return catalog.watch(changed);
+    }
+
+    private void list(Exchange exchange) throws IOException {
+        ServletExchange.of(exchange).respondLarge(() -> new ItemList<>(ContentItem.all(catalog)));
+    }
+
+    private void show(Exchange exchange) throws IOException {
+        exchange.respond(ContentItem.of(item(exchange)));
+    }
+
+    private void retire(Exchange exchange) throws IOException {
+        catalog.retire(digest(exchange.pathParameter("digest")), exchange.query("name"), exchange.actor());
+        exchange.noContent();
+    }
+
+    private void retireFolder(Exchange exchange) throws IOException {
+        String folder = exchange.query("folder").orElseThrow(() -> Exchange.invalid("folder is missing"));
+        catalog.retireFolder(folder, exchange.actor());
+        exchange.noContent();
+    }
+
+    private void download(Exchange exchange) throws IOException {
+        CatalogItem item = item(exchange);
+        long size = store.size(item.digest())
+                .orElseThrow(() ->
+                        new RefusedException(Refusal.CONTENT_NOT_HERE, item.name() + " is not whole on this host"));
+        new Download(item, size, offset -> store.open(item.digest(), offset)).respond(ServletExchange.of(exchange));
+    }
+
+    private void matrix(Exchange exchange) throws IOException {
+        boolean brief = exchange.flag("brief");
+        ServletExchange.of(exchange).respondLarge(() -> brief ? RestViews.unsynced(catalog) : RestViews.sync(catalog));
+    }
+
+    private void retry(Exchange exchange) {
+        catalog.retryNow();
+        exchange.noContent();
+    }
+
+    private CatalogItem item(Exchange exchange) throws RefusedException {
+        Digest digest = digest(exchange.pathParameter("digest"));
+        CatalogItem item = catalog.item(digest)
+                .orElseThrow(() -> new RefusedException(Refusal.CONTENT_UNKNOWN, "The group has no " + digest));
+        if (!exchange.role().covers(Role.ADMIN) && !isListed(digest)) {
+            throw new RefusedException(
+                    Refusal.FORBIDDEN,
+                    "It was set aside: this needs admin, you are "
+                            + exchange.role().word());
+        }
+        return item;
+    }
+
+    private boolean isListed(Digest digest) {
+        return catalog.items().stream().anyMatch(item -> item.digest().equals(digest));
+    }
+
+    /**
+     * The digest of that text.
+     *
+     * @throws RefusedException {@code CONTENT_DIGEST_INVALID}
+     */
+    static Digest digest(String text) throws RefusedException {
+        try {
+            return new Digest(text);
+        } catch (IllegalArgumentException e) {
+            throw new RefusedException(Refusal.CONTENT_DIGEST_INVALID, "It has " + text.length() + " characters", e);
+        }
+    }
+}

@@ -1,0 +1,98 @@
+package org.bowline.rest;
+
+import com.fasterxml.jackson.annotation.JsonCreator;
+import com.fasterxml.jackson.annotation.JsonRawValue;
+import com.fasterxml.jackson.annotation.JsonValue;
+import com.fasterxml.jackson.databind.JsonNode;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import org.bowline.api.group.Entry;
+import org.bowline.api.group.Group;
+import org.bowline.api.group.GroupView;
+import org.bowline.api.group.Member;
+import org.bowline.api.identity.HostId;
+import org.bowline.rest.http.ServletExchange;
+import org.bowline.spi.rest.Role;
+import org.bowline.spi.rest.Route;
+import org.bowline.spi.rest.RoutePaths;
+import org.bowline.spi.rest.Routes;
+import org.osgi.service.component.annotations.Activate;
+import org.osgi.service.component.annotations.Component;
+import org.osgi.service.component.annotations.Reference;
+
+/**
+ * {@code /api/v1/diagnostics/state}: what this host holds as agreed by its group, the same as long as nothing was
+ * changed; no presence, no live token.
+ */
+@Component
+@RoutePaths("/diagnostics/state")
+public final class DiagnosticsRoutes implements Routes {
+    /**
+     * Of every module that agrees on something with the group, also of those to come. Secrets and users have slices of
+     * their own, which are not among them.
+     */
+    private static final List<String> SLICES =
+            List.of("cluster", "content", "departures", "group", "pairing", "releases", "settings", "settings-journal");
+
+    private record GroupState(
+            String id,
+            long generation,
+            boolean leader,
+            Set<HostId> voters,
+            Map<HostId, String> roles,
+            List<Member> members) {}
+
+    private record State(HostId identity, GroupState group, Map<String, Map<String, Entry<JsonText>>> slices) {}
+
+    /** A value of any slice. As text it takes much less memory than a tree. */
+    public record JsonText(@JsonValue @JsonRawValue String json) {
+        @JsonCreator(mode = JsonCreator.Mode.DELEGATING)
+        public static JsonText of(JsonNode value) {
+            return new JsonText(value.toString());
+        }
+    }
+
+    private final Group group;
+
+    @Activate
+    public DiagnosticsRoutes(@Reference Group group) {
+        this.group = group;
+    }
+
+    @Override
+    public List<Route> routes() {
+        return List.of(Route.of(
+                        "GET",
+                        "/diagnostics/state",
+                        Role.ADMIN,
+                        "Dumps this host's copy of the group's state, without secrets.",
+                        exchange -> ServletExchange.of(exchange).respondLarge(this::state))
+                .returns(State.class));
+    }
+
+    private State state() {
+        GroupView view = group.view();
+        Map<String, Map<String, Entry<JsonText>>> slices = new TreeMap<>();
+        for (String name : SLICES) {
+            slices.put(name, new TreeMap<>(group.slice(name, JsonText.class).all()));
+        }
+        List<Member> members =
+                view.members().stream().sorted(Comparator.comparing(Member::id)).toList();
+        GroupState state = new GroupState(
+                view.id(), view.generation(), view.voter(), new TreeSet<>(view.voters()), roles(view), members);
+        return new State(view.self(), state, slices);
+    }
+
+    private static Map<HostId, String> roles(GroupView view) {
+        Map<HostId, String> roles = new TreeMap<>();
+        for (Member member : view.members()) {
+            boolean leads = view.voters().contains(member.id());
+            roles.put(member.id(), leads ? "leader" : "follower");
+        }
+        return roles;
+    }
+}

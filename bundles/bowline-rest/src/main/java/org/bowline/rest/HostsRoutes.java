@@ -1,0 +1,132 @@
+package org.bowline.rest;
+
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+import org.bowline.api.Refusal;
+import org.bowline.api.RefusedException;
+import org.bowline.api.Subscription;
+import org.bowline.api.identity.HostId;
+import org.bowline.api.pairing.ActionPlan;
+import org.bowline.api.pairing.HostRow;
+import org.bowline.api.pairing.Pairing;
+import org.bowline.api.pairing.ReachabilityCheck;
+import org.bowline.spi.rest.EventSource;
+import org.bowline.spi.rest.EventTopic;
+import org.bowline.spi.rest.Exchange;
+import org.bowline.spi.rest.Role;
+import org.bowline.spi.rest.Route;
+import org.bowline.spi.rest.RoutePaths;
+import org.bowline.spi.rest.Routes;
+import org.osgi.service.component.annotations.Activate;
+import org.osgi.service.component.annotations.Component;
+import org.osgi.service.component.annotations.Reference;
+
+/** {@code /api/v1/hosts}: the table of linked hosts, and actions on one of them. */
+@Component
+@RoutePaths("/hosts")
+public final class HostsRoutes implements Routes, EventSource {
+    private record Wanted(List<String> addresses) {}
+
+    private final Pairing pairing;
+    private final Readiness readiness;
+
+    @Activate
+    public HostsRoutes(@Reference Pairing pairing, @Reference Readiness readiness) {
+        this.pairing = pairing;
+        this.readiness = readiness;
+    }
+
+    @Override
+    public List<Route> routes() {
+        return List.of(
+                Route.of("GET", "/hosts", Role.VIEWER, "Lists the linked hosts.", this::list)
+                        .returns(RestViews.Hosts.class),
+                Route.of("GET", "/hosts/{id}", Role.VIEWER, "Shows a linked host.", this::show)
+                        .returns(HostRow.class),
+                Route.of(
+                                "PATCH",
+                                "/hosts/{id}",
+                                Role.OPERATOR,
+                                "Explains why a host's addresses cannot be changed.",
+                                this::change)
+                        .withBody(Wanted.class),
+                Route.of(
+                                "DELETE",
+                                "/hosts/{id}",
+                                Role.OPERATOR,
+                                "Unlinks a follower, on its leader or on itself.",
+                                this::remove)
+                        .withQuery("forget", "With true, a leader removes an unreachable follower.")
+                        .withDryRun(ActionPlan.class)
+                        .returns(204),
+                Route.of(
+                                "POST",
+                                "/hosts/{id}/check",
+                                Role.OPERATOR,
+                                "Checks each address of a host from here.",
+                                this::check)
+                        .returns(ReachabilityCheck.class));
+    }
+
+    @Override
+    public List<EventTopic> topics() {
+        return List.of(EventTopic.of("hosts", Role.VIEWER, hosts()).withVolatile("lastContact"));
+    }
+
+    @Override
+    public Subscription watch(Runnable changed) {
+        return pairing.watch(changed);
+    }
+
+    private void list(Exchange exchange) throws IOException {
+        exchange.respond(hosts());
+    }
+
+    private RestViews.Hosts hosts() {
+        return new RestViews.Hosts(pairing.hosts(), readiness.ready());
+    }
+
+    private void show(Exchange exchange) throws IOException {
+        exchange.respond(row(exchange.host("id")));
+    }
+
+    /** Addresses are the host's own: pairing refuses every change with the rule. */
+    private void change(Exchange exchange) throws IOException {
+        HostId host = exchange.host("id");
+        List<String> addresses = exchange.body(Wanted.class).addresses();
+        pairing.changeAddresses(host, addresses, exchange.actor());
+        exchange.noContent();
+    }
+
+    /** Unlinks a host, on a leader a follower, on a follower itself; or forgets it. */
+    private void remove(Exchange exchange) throws IOException {
+        boolean forget = exchange.flag("forget");
+        HostRow row = row(exchange.host("id"));
+        if (exchange.dryRun()) {
+            ActionPlan.Action action = forget ? ActionPlan.Action.FORGET : ActionPlan.Action.UNLINK;
+            boolean itself = row.self() && !forget;
+            exchange.respond(pairing.plan(action, itself ? Optional.empty() : Optional.of(row.id())));
+            return;
+        }
+        if (forget) {
+            pairing.forget(row.id(), exchange.actor());
+        } else if (row.self()) {
+            pairing.unlink(exchange.actor());
+        } else {
+            pairing.unlink(row.id(), exchange.actor());
+        }
+        exchange.noContent();
+    }
+
+    private void check(Exchange exchange) throws IOException {
+        exchange.respond(pairing.check(exchange.host("id")));
+    }
+
+    private HostRow row(HostId id) throws RefusedException {
+        return pairing.hosts().stream()
+                .filter(row -> row.id().equals(id))
+                .findFirst()
+                .orElseThrow(() -> new RefusedException(Refusal.HOST_UNKNOWN, "No linked host has the id " + id));
+    }
+}

@@ -1,0 +1,160 @@
+package org.bowline.rest;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Optional;
+import org.bowline.api.Refusal;
+import org.bowline.api.RefusedException;
+import org.bowline.api.Subscription;
+import org.bowline.api.pairing.ActionPlan;
+import org.bowline.api.pairing.LeaderView;
+import org.bowline.api.pairing.LinkView;
+import org.bowline.api.pairing.Pairing;
+import org.bowline.api.pairing.TokenView;
+import org.bowline.rest.http.ServletExchange;
+import org.bowline.spi.rest.EventSource;
+import org.bowline.spi.rest.EventTopic;
+import org.bowline.spi.rest.Exchange;
+import org.bowline.spi.rest.Role;
+import org.bowline.spi.rest.Route;
+import org.bowline.spi.rest.RoutePaths;
+import org.bowline.spi.rest.Routes;
+import org.osgi.service.component.annotations.Activate;
+import org.osgi.service.component.annotations.Component;
+import org.osgi.service.component.annotations.Reference;
+
+/**
+ * {@code /api/v1/leader}: starts and stops token generation, shows the token that is good now, and decides who leads
+ * after the leader was lost.
+ */
+@Component
+@RoutePaths("/leader")
+public final class LeaderRoutes implements Routes, EventSource {
+    private final Pairing pairing;
+
+    @Activate
+    public LeaderRoutes(@Reference Pairing pairing) {
+        this.pairing = pairing;
+    }
+
+    @Override
+    public List<Route> routes() {
+        return List.of(
+                Route.of(
+                                "GET",
+                                "/leader",
+                                Role.VIEWER,
+                                "Shows whether this host leads. Viewers do not see the token.",
+                                this::show)
+                        .returns(LeaderView.class),
+                Route.of("POST", "/leader", Role.OPERATOR, "Starts token generation.", this::start)
+                        .returns(LeaderView.class),
+                Route.of("DELETE", "/leader", Role.OPERATOR, "Stops token generation.", this::stop)
+                        .returns(LeaderView.class)
+                        .withDryRun(ActionPlan.class),
+                Route.of(
+                                "POST",
+                                "/leader/takeover",
+                                Role.ADMIN,
+                                "Makes this host the leader after the leader was lost or challenged.",
+                                this::takeOver)
+                        .returns(LeaderView.class)
+                        .withDryRun(ActionPlan.class),
+                Route.of(
+                                "POST",
+                                "/leader/yield",
+                                Role.ADMIN,
+                                "Follows the host that took over. Changes that only this host accepted are set aside.",
+                                this::yield)
+                        .returns(LinkView.class)
+                        .withDryRun(ActionPlan.class),
+                Route.of(
+                                "GET",
+                                "/leader/token",
+                                Role.OPERATOR,
+                                "Shows the pairing token; a new one if the current one is about to expire.",
+                                this::token)
+                        .returns(TokenView.class),
+                Route.of("GET", "/leader/token.txt", Role.OPERATOR, "Shows the pairing token as one line.", this::text)
+                        .returns(200, "text/plain"),
+                Route.of(
+                                "GET",
+                                "/leader/token.svg",
+                                Role.OPERATOR,
+                                "Shows the current token as a QR code.",
+                                this::picture)
+                        .returns(200, "image/svg+xml"));
+    }
+
+    @Override
+    public List<EventTopic> topics() {
+        LeaderView now = pairing.leader();
+        // Pages count down the seconds that a token has left, so only another token causes an event.
+        Object state = List.of(RestViews.leader(now, Role.VIEWER), now.token().map(TokenView::text));
+        return List.of(EventTopic.of("leader", Role.VIEWER, state)
+                .withView(to -> RestViews.leader(pairing.leader(to.reachedAt()), to.role())));
+    }
+
+    @Override
+    public Subscription watch(Runnable changed) {
+        return pairing.watch(changed);
+    }
+
+    private void show(Exchange exchange) throws IOException {
+        exchange.respond(RestViews.leader(leader(exchange), exchange.role()));
+    }
+
+    private void start(Exchange exchange) throws IOException {
+        pairing.startLeading(exchange.actor());
+        exchange.respond(leader(exchange));
+    }
+
+    private void stop(Exchange exchange) throws IOException {
+        exchange.respond(
+                exchange.dryRun() ? plan(ActionPlan.Action.STOP_LEADING) : pairing.stopLeading(exchange.actor()));
+    }
+
+    private void takeOver(Exchange exchange) throws IOException {
+        if (exchange.dryRun()) {
+            exchange.respond(plan(ActionPlan.Action.TAKE_OVER));
+            return;
+        }
+        pairing.takeOver(exchange.actor());
+        exchange.respond(leader(exchange));
+    }
+
+    private void yield(Exchange exchange) throws IOException {
+        exchange.respond(exchange.dryRun() ? plan(ActionPlan.Action.YIELD) : pairing.yield(exchange.actor()));
+    }
+
+    private ActionPlan plan(ActionPlan.Action action) throws IOException {
+        return pairing.plan(action, Optional.empty());
+    }
+
+    private void token(Exchange exchange) throws IOException {
+        exchange.respond(shown(exchange));
+    }
+
+    private void text(Exchange exchange) throws IOException {
+        byte[] line = (shown(exchange).text() + "\n").getBytes(StandardCharsets.US_ASCII);
+        exchange.stream("text/plain; charset=utf-8", out -> out.write(line));
+    }
+
+    /** The token that the page shows beside it, so this never makes a new one. */
+    private void picture(Exchange exchange) throws IOException {
+        TokenView shown = leader(exchange)
+                .token()
+                .orElseThrow(() -> new RefusedException(Refusal.NOT_LEADING, "No token is shown on this host"));
+        byte[] svg = QrPicture.svg(shown.text()).getBytes(StandardCharsets.US_ASCII);
+        exchange.stream("image/svg+xml", out -> out.write(svg));
+    }
+
+    private LeaderView leader(Exchange exchange) {
+        return pairing.leader(ServletExchange.of(exchange).reachedAt());
+    }
+
+    private TokenView shown(Exchange exchange) throws RefusedException {
+        return pairing.token(ServletExchange.of(exchange).reachedAt());
+    }
+}

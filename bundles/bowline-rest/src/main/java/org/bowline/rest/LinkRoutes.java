@@ -1,0 +1,139 @@
+package org.bowline.rest;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import org.bowline.api.Subscription;
+import org.bowline.api.pairing.ActionPlan;
+import org.bowline.api.pairing.LinkPreview;
+import org.bowline.api.pairing.LinkView;
+import org.bowline.api.pairing.Pairing;
+import org.bowline.spi.rest.EventSource;
+import org.bowline.spi.rest.EventTopic;
+import org.bowline.spi.rest.Exchange;
+import org.bowline.spi.rest.Role;
+import org.bowline.spi.rest.Route;
+import org.bowline.spi.rest.RoutePaths;
+import org.bowline.spi.rest.Routes;
+import org.osgi.service.component.annotations.Activate;
+import org.osgi.service.component.annotations.Component;
+import org.osgi.service.component.annotations.Reference;
+
+/**
+ * {@code /api/v1/link}: links this host to another and unlinks it. Linking needs an admin, because the admins of the
+ * group become admins of this host.
+ */
+@Component
+@RoutePaths("/link")
+public final class LinkRoutes implements Routes, EventSource {
+    private record Pasted(Optional<String> token) {
+        @Override
+        public String toString() {
+            return "pasted token";
+        }
+    }
+
+    private final Pairing pairing;
+
+    @Activate
+    public LinkRoutes(@Reference Pairing pairing) {
+        this.pairing = pairing;
+    }
+
+    @Override
+    public List<Route> routes() {
+        return List.of(
+                Route.of("GET", "/link", Role.VIEWER, "Shows this host's leader and its recent links.", this::show)
+                        .returns(LinkView.class),
+                Route.of(
+                                "POST",
+                                "/link",
+                                Role.ADMIN,
+                                "Links this host to a token's leader. On a follower, finds its own leader at a new address.",
+                                this::link)
+                        .withBody(Pasted.class)
+                        .withQuery("wait", WaitParameter.DESCRIPTION)
+                        .withDryRun(LinkPreview.class)
+                        .returns(LinkView.Operation.class)
+                        .returns(202, LinkView.Operation.class),
+                Route.of(
+                                "POST",
+                                "/link/preview",
+                                Role.ADMIN,
+                                "Shows what linking would do, and changes nothing.",
+                                this::preview)
+                        .withBody(Pasted.class)
+                        .withDryRun(LinkPreview.class),
+                Route.of("DELETE", "/link", Role.OPERATOR, "Unlinks this host from its leader.", this::unlink)
+                        .withDryRun(ActionPlan.class)
+                        .returns(204),
+                Route.of(
+                                "POST",
+                                "/link/identity",
+                                Role.ADMIN,
+                                "Gives a copied host a new key. It keeps its content, settings and users.",
+                                this::newIdentity)
+                        .withDryRun(ActionPlan.class)
+                        .returns(204));
+    }
+
+    @Override
+    public List<EventTopic> topics() {
+        return List.of(EventTopic.of("link", Role.VIEWER, pairing.link()).withVolatile("leaderLostSeconds"));
+    }
+
+    @Override
+    public Subscription watch(Runnable changed) {
+        return pairing.watch(changed);
+    }
+
+    private void show(Exchange exchange) throws IOException {
+        exchange.respond(pairing.link());
+    }
+
+    private void preview(Exchange exchange) throws IOException {
+        exchange.respond(pairing.preview(token(exchange)));
+    }
+
+    private void link(Exchange exchange) throws IOException {
+        if (exchange.dryRun()) {
+            preview(exchange);
+            return;
+        }
+        Duration wait = WaitParameter.of(exchange);
+        LinkView.Operation begun = pairing.link(token(exchange), exchange.actor());
+        LinkView.Operation now =
+                WaitParameter.until(link -> link.status().over(), pairing::watch, () -> known(begun.id()), begun, wait);
+        exchange.locateOperation(begun.id());
+        exchange.respond(now.status().over() ? 200 : 202, now);
+    }
+
+    private static String token(Exchange exchange) throws IOException {
+        return exchange.body(Pasted.class).token().orElse("");
+    }
+
+    private void unlink(Exchange exchange) throws IOException {
+        if (exchange.dryRun()) {
+            exchange.respond(pairing.plan(ActionPlan.Action.UNLINK, Optional.empty()));
+            return;
+        }
+        pairing.unlink(exchange.actor());
+        exchange.noContent();
+    }
+
+    private void newIdentity(Exchange exchange) throws IOException {
+        if (exchange.dryRun()) {
+            exchange.respond(pairing.plan(ActionPlan.Action.NEW_IDENTITY, Optional.empty()));
+            return;
+        }
+        pairing.newIdentity(exchange.actor());
+        exchange.noContent();
+    }
+
+    private Optional<LinkView.Operation> known(String id) {
+        return pairing.link().operations().stream()
+                .filter(operation -> operation.id().equals(id))
+                .findFirst();
+    }
+}

@@ -1,0 +1,162 @@
+package org.bowline.rest;
+
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.TextNode;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.bowline.api.Actor;
+import org.bowline.api.Reason;
+import org.bowline.api.Refusal;
+import org.bowline.api.RefusedException;
+import org.bowline.api.Subscription;
+import org.bowline.api.audit.AuditEvent;
+import org.bowline.api.group.Group;
+import org.bowline.api.group.GroupView;
+import org.bowline.api.group.SetAsideChanges;
+import org.bowline.api.identity.HostId;
+import org.bowline.api.rest.Accounts;
+import org.bowline.api.settings.Settings;
+import org.bowline.rest.auth.SignInAudit;
+import org.bowline.spi.rest.ApiJson;
+import org.bowline.spi.rest.EventSource;
+import org.bowline.spi.rest.EventTopic;
+import org.bowline.spi.rest.Exchange;
+import org.bowline.spi.rest.ItemList;
+import org.bowline.spi.rest.Role;
+import org.bowline.spi.rest.Route;
+import org.bowline.spi.rest.RoutePaths;
+import org.bowline.spi.rest.Routes;
+import org.osgi.service.component.annotations.Activate;
+import org.osgi.service.component.annotations.Component;
+import org.osgi.service.component.annotations.Reference;
+
+/**
+ * {@code /api/v1/group/aside}: what this host alone held of a group when it followed the takeover of it. Deleting it is
+ * recorded here, because the group is not told who asks.
+ */
+@Component
+@RoutePaths("/group/aside")
+public final class SetAsideRoutes implements Routes, EventSource {
+    /** An item whose value is JSON again, as its module wrote it. */
+    private record SetAsideItem(
+            SetAsideChanges.What what,
+            String slice,
+            String key,
+            Optional<JsonNode> value,
+            long revision,
+            Optional<Actor> actor,
+            Optional<HostId> host,
+            Optional<Instant> time) {
+        static SetAsideItem of(SetAsideChanges.Item item) {
+            byte[] value = Set.of(Settings.SECRETS, Accounts.SLICE).contains(item.slice()) ? null : item.value();
+            return new SetAsideItem(
+                    item.what(),
+                    item.slice(),
+                    item.key(),
+                    Optional.ofNullable(value).map(SetAsideRoutes::json),
+                    item.revision(),
+                    Optional.ofNullable(item.actor()),
+                    Optional.ofNullable(item.host()),
+                    Optional.ofNullable(item.time()));
+        }
+    }
+
+    private record AsideView(@JsonUnwrapped RestViews.SetAsideRow row, List<SetAsideItem> items) {
+        static AsideView of(SetAsideChanges aside) {
+            return new AsideView(
+                    RestViews.SetAsideRow.of(aside),
+                    aside.items().stream().map(SetAsideItem::of).toList());
+        }
+    }
+
+    /** The same fields as an {@code ActionPlan}. */
+    private record Drop(String action, List<Change> changes, List<String> stays, Optional<Reason> refused) {
+        private record Change(String host, String what) {}
+    }
+
+    private final Group group;
+    private final SignInAudit records;
+
+    @Activate
+    public SetAsideRoutes(@Reference Group group, @Reference SignInAudit records) {
+        this.group = group;
+        this.records = records;
+    }
+
+    @Override
+    public List<Route> routes() {
+        return List.of(
+                Route.of(
+                                "GET",
+                                "/group/aside",
+                                Role.ADMIN,
+                                "Lists the changes that were set aside in takeovers.",
+                                this::list)
+                        .returnsList(AsideView.class),
+                Route.of(
+                                "DELETE",
+                                "/group/aside/{id}",
+                                Role.ADMIN,
+                                "Permanently deletes changes that were set aside.",
+                                this::drop)
+                        .withDryRun(Drop.class)
+                        .returns(204));
+    }
+
+    @Override
+    public List<EventTopic> topics() {
+        return List.of(EventTopic.of("aside", Role.VIEWER, RestViews.aside(group)));
+    }
+
+    @Override
+    public Subscription watch(Runnable changed) {
+        return group.watch(changed);
+    }
+
+    private void list(Exchange exchange) throws IOException {
+        exchange.respond(
+                new ItemList<>(group.aside().stream().map(AsideView::of).toList()));
+    }
+
+    private void drop(Exchange exchange) throws IOException {
+        SetAsideChanges aside = find(exchange.pathParameter("id"));
+        String what = aside.items().size() + " changes of group " + aside.group();
+        if (exchange.dryRun()) {
+            exchange.respond(plan(what));
+            return;
+        }
+        group.dropAside(aside.id());
+        records.record(AuditEvent.done(exchange.actor(), "group.drop-aside", aside.id(), what));
+        exchange.noContent();
+    }
+
+    private Drop plan(String what) {
+        GroupView view = group.view();
+        return new Drop(
+                "drop-aside",
+                List.of(new Drop.Change(view.name(view.self()), what + " are deleted here, for good")),
+                List.of("What the group holds stays as it is on every host"),
+                Optional.empty());
+    }
+
+    private SetAsideChanges find(String id) throws RefusedException {
+        return group.aside().stream()
+                .filter(aside -> aside.id().equals(id))
+                .findFirst()
+                .orElseThrow(() -> new RefusedException(Refusal.NOT_FOUND, "Nothing set aside has that id"));
+    }
+
+    /** What is not JSON, or deeper than this API reads, is told as text. */
+    private static JsonNode json(byte[] value) {
+        try {
+            return ApiJson.MAPPER.readTree(value);
+        } catch (IOException e) {
+            return new TextNode(new String(value, StandardCharsets.UTF_8));
+        }
+    }
+}

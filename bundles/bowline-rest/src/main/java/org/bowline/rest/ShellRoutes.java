@@ -1,0 +1,64 @@
+package org.bowline.rest;
+
+import jakarta.servlet.http.HttpServletResponse;
+import java.io.FilterInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.util.List;
+import org.bowline.api.rest.RemoteShell;
+import org.bowline.rest.http.ServletExchange;
+import org.bowline.spi.rest.Role;
+import org.bowline.spi.rest.Route;
+import org.bowline.spi.rest.RoutePaths;
+import org.bowline.spi.rest.Routes;
+import org.osgi.service.component.annotations.Activate;
+import org.osgi.service.component.annotations.Component;
+import org.osgi.service.component.annotations.Reference;
+
+/**
+ * {@code /api/v1/shell}: carries one command of {@code bin/bowline --host}. Request and response flow at the same time.
+ */
+@Component
+@RoutePaths("/shell")
+public final class ShellRoutes implements Routes {
+    private final RemoteShell shell;
+
+    @Activate
+    public ShellRoutes(@Reference RemoteShell shell) {
+        this.shell = shell;
+    }
+
+    @Override
+    public List<Route> routes() {
+        return List.of(Route.of(
+                        "POST",
+                        "/shell",
+                        Role.ADMIN,
+                        "Runs one command for bin/bowline --host. Request and response are concurrent streams of frames.",
+                        exchange -> run(ServletExchange.of(exchange)))
+                .withBody("application/octet-stream")
+                .returns(200, "application/octet-stream"));
+    }
+
+    private void run(ServletExchange exchange) throws IOException {
+        HttpServletResponse response = exchange.response();
+        response.setContentType("application/octet-stream");
+        response.setHeader("Connection", "close");
+        response.flushBuffer();
+        shell.serve(
+                whileSignedIn(exchange),
+                response.getOutputStream(),
+                exchange.actor().name(),
+                exchange.remoteAddress());
+    }
+
+    /** A client sends something every few seconds, so a revoked token soon ends a command that follows a log. */
+    private static InputStream whileSignedIn(ServletExchange exchange) throws IOException {
+        return new FilterInputStream(exchange.input()) {
+            @Override
+            public int read(byte[] bytes, int offset, int length) throws IOException {
+                return exchange.client().alive().getAsBoolean() ? super.read(bytes, offset, length) : -1;
+            }
+        };
+    }
+}

@@ -1,0 +1,219 @@
+package org.bowline.rest.auth;
+
+import jakarta.servlet.http.Cookie;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import org.bowline.api.Actor;
+import org.bowline.api.Refusal;
+import org.bowline.api.RefusedException;
+import org.bowline.api.Subscription;
+import org.bowline.api.audit.AuditEvent;
+import org.bowline.rest.http.Client;
+import org.bowline.rest.http.ServletExchange;
+import org.bowline.spi.rest.Exchange;
+import org.bowline.spi.rest.Role;
+import org.bowline.spi.rest.Route;
+import org.bowline.spi.rest.RoutePaths;
+import org.bowline.spi.rest.Routes;
+import org.osgi.service.component.annotations.Activate;
+import org.osgi.service.component.annotations.Component;
+import org.osgi.service.component.annotations.Reference;
+
+/** {@code /api/v1/session}: signs in, tells who is signed in, changes their password, signs out. */
+@Component
+@RoutePaths("/session")
+public final class SessionRoutes implements Routes {
+    /** The attribute of a request that holds the session of a browser. */
+    static final String SESSION = "org.bowline.rest.session";
+
+    private static final String PASSWORD = "user.password";
+
+    private record SignIn(String name, String password) {
+        @Override
+        public String toString() {
+            return "sign-in of " + name;
+        }
+    }
+
+    private record PasswordChange(String oldPassword, String password) {
+        @Override
+        public String toString() {
+            return "change of a password";
+        }
+    }
+
+    /** An API token has neither id nor csrf. */
+    private record SessionView(String id, String user, String role, String csrf) {
+        static SessionView of(Sessions.Session session) {
+            return new SessionView(
+                    session.id(), session.user.name(), session.user.role().word(), session.csrf);
+        }
+    }
+
+    private final AccessControl access;
+    private final SignInAudit records;
+
+    @Activate
+    public SessionRoutes(@Reference AccessControl access, @Reference SignInAudit records) {
+        this.access = access;
+        this.records = records;
+    }
+
+    @Override
+    public List<Route> routes() {
+        return List.of(
+                Route.of("GET", "/session", Role.VIEWER, "Shows who is signed in.", this::show)
+                        .returns(SessionView.class),
+                Route.of(
+                                "POST",
+                                "/session",
+                                Role.ANYONE,
+                                "Signs in and sets the session cookie.",
+                                limited(access, this::begin))
+                        .withBody(SignIn.class)
+                        .returns(SessionView.class),
+                Route.of("DELETE", "/session", Role.ANYONE, "Signs out.", this::end),
+                Route.of(
+                                "PUT",
+                                "/session/password",
+                                Role.VIEWER,
+                                "Changes your password, ends all your sessions, and starts a new one.",
+                                limited(access, this::changePassword))
+                        .withBody(PasswordChange.class)
+                        .returns(SessionView.class));
+    }
+
+    private void show(Exchange exchange) throws IOException {
+        Object session = ServletExchange.of(exchange).request().getAttribute(SESSION);
+        exchange.respond(
+                session instanceof Sessions.Session own
+                        ? SessionView.of(own)
+                        : new SessionView(
+                                "", exchange.actor().name(), exchange.role().word(), ""));
+    }
+
+    private void begin(Exchange exchange) throws IOException {
+        SignIn signIn = exchange.body(SignIn.class);
+        String source = exchange.remoteAddress();
+        String user = signIn.name().length() > User.MAX_NAME ? "" : signIn.name();
+        User found = authenticate(exchange, user, signIn.password());
+        Sessions.Session session = open(exchange, found);
+        records.record(AuditEvent.done(new Actor(user, "rest"), "session.open", user, "From " + source));
+        exchange.respond(SessionView.of(session));
+    }
+
+    /** All sessions of the user end with the old password, so this browser gets a new one. */
+    private void changePassword(Exchange exchange) throws IOException {
+        if (!(ServletExchange.of(exchange).request().getAttribute(SESSION) instanceof Sessions.Session session)) {
+            throw Exchange.invalid("An API token has no password");
+        }
+        PasswordChange change = exchange.body(PasswordChange.class);
+        User user = authenticate(exchange, session.user.name(), change.oldPassword());
+        Actor actor = exchange.actor();
+        try {
+            user = access.users.changePassword(user, change.password().toCharArray(), actor);
+        } catch (IOException e) {
+            records.record(AuditEvent.failed(actor, PASSWORD, user.name(), e));
+            throw e;
+        }
+        records.record(AuditEvent.done(actor, PASSWORD, user.name(), "From " + exchange.remoteAddress()));
+        exchange.respond(SessionView.of(open(exchange, user)));
+    }
+
+    private User authenticate(Exchange exchange, String user, String password) throws RefusedException {
+        String source = exchange.remoteAddress();
+        throttle(exchange, source, user);
+        Optional<User> found = access.users.check(user, password.toCharArray());
+        if (found.isEmpty()) {
+            access.bySource.failed(source);
+            access.byUser.failed(user);
+            RefusedException refused =
+                    new RefusedException(Refusal.SIGN_IN_FAILED, "No user of this host has that name and password");
+            records.refusedAnonymous("session.refused", access.users.told(user), refused, source);
+            throw refused;
+        }
+        // The failures of the address stay: a viewer could else clear them between guesses at the admin's password.
+        access.byUser.succeeded(user);
+        access.addresses.add(user, source);
+        return found.get();
+    }
+
+    private Sessions.Session open(Exchange exchange, User user) {
+        String secret = RandomSecrets.random();
+        ServletExchange.of(exchange).response().addCookie(cookie(secret, -1));
+        return access.sessions.begin(secret, user, exchange.remoteAddress());
+    }
+
+    private void throttle(Exchange exchange, String source, String user) throws RefusedException {
+        Duration bySource = access.bySource.wait(source);
+        boolean known = access.addresses.has(user, source);
+        Duration byUser = known ? Duration.ZERO : access.byUser.wait(user);
+        Duration wait = bySource.compareTo(byUser) > 0 ? bySource : byUser;
+        if (wait.compareTo(Duration.ZERO) > 0) {
+            RefusedException refused = throttled(exchange, wait);
+            records.refusedAnonymous("session.refused", access.users.told(user), refused, source);
+            throw refused;
+        }
+    }
+
+    /** For routes that check a secret: answers only so many requests at once, each when its whole body is there. */
+    static Route.Handler limited(AccessControl access, Route.Handler handler) {
+        return exchange -> {
+            String source = exchange.remoteAddress();
+            ServletExchange.of(exchange).receive();
+            boolean known = access.addresses.has(source);
+            if (!access.unauthenticated.enter(source, known)) {
+                throw throttled(exchange, Duration.ofSeconds(1));
+            }
+            try {
+                answerOnOpenConnection(exchange, handler);
+            } finally {
+                access.unauthenticated.leave(source, known);
+            }
+        };
+    }
+
+    /** A password takes long to check. In a crowd its connection would be the oldest by then, and be closed. */
+    private static void answerOnOpenConnection(Exchange exchange, Route.Handler handler) throws IOException {
+        Subscription kept = ServletExchange.of(exchange).request().getAttribute(Client.CONNECTION)
+                        instanceof Client.Connection connection
+                ? connection.keepOpen().orElseThrow(() -> throttled(exchange, Duration.ofSeconds(1)))
+                : () -> {};
+        try (kept) {
+            handler.handle(exchange);
+        }
+    }
+
+    /** A refusal that tells how long to wait. */
+    static RefusedException throttled(Exchange exchange, Duration wait) {
+        long seconds = Math.max(1, (wait.toMillis() + 999) / 1000);
+        exchange.setHeader("Retry-After", Long.toString(seconds));
+        return new RefusedException(Refusal.SIGN_IN_THROTTLED, "Try again in " + seconds + " s");
+    }
+
+    private void end(Exchange exchange) {
+        access.cookie(ServletExchange.of(exchange).request())
+                .flatMap(access.sessions::end)
+                .ifPresent(user -> ended(exchange, user));
+        ServletExchange.of(exchange).response().addCookie(cookie("", 0));
+        exchange.noContent();
+    }
+
+    private void ended(Exchange exchange, String user) {
+        String source = exchange.remoteAddress();
+        Actor actor = new Actor(user, "rest");
+        records.record(AuditEvent.done(actor, "session.close", user, "From " + source));
+    }
+
+    private Cookie cookie(String secret, int maxAge) {
+        Cookie cookie = new Cookie(access.cookie, secret);
+        cookie.setSecure(true);
+        cookie.setHttpOnly(true);
+        cookie.setPath("/");
+        cookie.setMaxAge(maxAge);
+        cookie.setAttribute("SameSite", "Strict");
+        return cookie;
+    }
+}

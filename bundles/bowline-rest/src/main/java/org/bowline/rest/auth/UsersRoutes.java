@@ -1,0 +1,116 @@
+package org.bowline.rest.auth;
+
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+import org.bowline.api.rest.Accounts;
+import org.bowline.spi.rest.Exchange;
+import org.bowline.spi.rest.ItemList;
+import org.bowline.spi.rest.Role;
+import org.bowline.spi.rest.Route;
+import org.bowline.spi.rest.RoutePaths;
+import org.bowline.spi.rest.Routes;
+import org.osgi.service.component.annotations.Activate;
+import org.osgi.service.component.annotations.Component;
+import org.osgi.service.component.annotations.Reference;
+
+/** {@code /api/v1/users} and {@code /api/v1/sessions}: who can sign in on this host, and who is signed in. */
+@Component
+@RoutePaths({"/users", "/sessions"})
+public final class UsersRoutes implements Routes {
+    private record NewUser(String name, String role, Optional<String> scope, String password) {
+        @Override
+        public String toString() {
+            return "user " + name;
+        }
+    }
+
+    private record NewRole(String role) {}
+
+    private record NewPassword(String password) {
+        @Override
+        public String toString() {
+            return "new password";
+        }
+    }
+
+    private final Accounts accounts;
+
+    @Activate
+    public UsersRoutes(@Reference Accounts accounts) {
+        this.accounts = accounts;
+    }
+
+    @Override
+    public List<Route> routes() {
+        return List.of(
+                Route.of("GET", "/users", Role.ADMIN, "Lists the users who can sign in on this host.", this::list)
+                        .returnsList(Accounts.UserRow.class),
+                Route.of("POST", "/users", Role.ADMIN, "Adds a user, with the scope host or group.", this::add)
+                        .withBody(NewUser.class),
+                Route.of(
+                                "PUT",
+                                "/users/{name}/role",
+                                Role.ADMIN,
+                                "Changes a user's role and ends their sessions.",
+                                this::changeRole)
+                        .withBody(NewRole.class),
+                Route.of(
+                                "PUT",
+                                "/users/{name}/password",
+                                Role.ADMIN,
+                                "Resets a user's password and ends their sessions.",
+                                this::resetPassword)
+                        .withBody(NewPassword.class),
+                Route.of(
+                        "DELETE",
+                        "/users/{name}",
+                        Role.ADMIN,
+                        "Removes a user, but never the last admin.",
+                        this::remove),
+                Route.of("GET", "/sessions", Role.ADMIN, "Lists the sessions on this host.", this::listSessions)
+                        .returnsList(Accounts.SessionRow.class),
+                Route.of("DELETE", "/sessions/{id}", Role.ADMIN, "Ends a session.", this::endSession));
+    }
+
+    private void list(Exchange exchange) throws IOException {
+        exchange.respond(new ItemList<>(accounts.users()));
+    }
+
+    private void add(Exchange exchange) throws IOException {
+        NewUser user = exchange.body(NewUser.class);
+        String scope = user.scope().orElse("host");
+        if (!scope.equals("host") && !scope.equals("group")) {
+            throw Exchange.invalid("scope is host or group");
+        }
+        accounts.addUser(
+                user.name(), user.role(), scope.equals("group"), user.password().toCharArray(), exchange.actor());
+        exchange.noContent();
+    }
+
+    private void changeRole(Exchange exchange) throws IOException {
+        String role = exchange.body(NewRole.class).role();
+        accounts.changeRole(exchange.pathParameter("name"), role, exchange.actor());
+        exchange.noContent();
+    }
+
+    private void resetPassword(Exchange exchange) throws IOException {
+        String password = exchange.body(NewPassword.class).password();
+        accounts.resetPassword(exchange.pathParameter("name"), password.toCharArray(), exchange.actor());
+        exchange.noContent();
+    }
+
+    private void remove(Exchange exchange) throws IOException {
+        accounts.removeUser(exchange.pathParameter("name"), exchange.actor());
+        exchange.noContent();
+    }
+
+    private void listSessions(Exchange exchange) throws IOException {
+        exchange.respond(new ItemList<>(accounts.sessions()));
+    }
+
+    private void endSession(Exchange exchange) throws IOException {
+        accounts.endSession(exchange.pathParameter("id"), exchange.actor());
+        exchange.noContent();
+    }
+}

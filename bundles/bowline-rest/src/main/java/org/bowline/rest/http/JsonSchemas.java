@@ -1,0 +1,110 @@
+package org.bowline.rest.http;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonRawValue;
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import com.fasterxml.jackson.databind.JavaType;
+import com.fasterxml.jackson.databind.SerializationConfig;
+import com.fasterxml.jackson.databind.introspect.AnnotatedMember;
+import com.fasterxml.jackson.databind.introspect.BeanPropertyDefinition;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.databind.util.ClassUtil;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.bowline.spi.rest.ApiJson;
+
+/** Derives JSON Schemas (2020-12) from Jackson's view of records. Not thread-safe. */
+final class JsonSchemas {
+    private static final SerializationConfig JACKSON = ApiJson.MAPPER.getSerializationConfig();
+
+    private final Map<JavaType, String> names = new HashMap<>();
+    private final ObjectNode named = JsonNodeFactory.instance.objectNode();
+
+    /** The schemas to which those of {@link #of} refer, by name. */
+    ObjectNode named() {
+        return named;
+    }
+
+    /** The properties that Jackson writes for a type. */
+    static List<BeanPropertyDefinition> fields(JavaType type) {
+        return JACKSON.introspect(type).findProperties().stream()
+                .filter(BeanPropertyDefinition::couldSerialize)
+                .toList();
+    }
+
+    /** @param request whether clients send it; they may omit primitive and optional fields */
+    ObjectNode of(JavaType type, boolean request) {
+        ObjectNode schema = JsonNodeFactory.instance.objectNode();
+        Class<?> raw = type.isPrimitive() ? ClassUtil.wrapperType(type.getRawClass()) : type.getRawClass();
+        if (type.isReferenceType()) { // Optional, OptionalInt and OptionalLong
+            schema.putArray("anyOf")
+                    .add(of(type.getReferencedType(), request))
+                    .addObject()
+                    .put("type", "null");
+        } else if (raw == String.class || raw == Duration.class || raw == byte[].class) {
+            schema.put("type", "string");
+        } else if (raw == Instant.class) {
+            schema.put("type", "string").put("format", "date-time");
+        } else if (raw == Boolean.class) {
+            schema.put("type", "boolean");
+        } else if (Number.class.isAssignableFrom(raw)) {
+            schema.put("type", raw == Integer.class || raw == Long.class ? "integer" : "number");
+        } else if (type.isEnumType()) {
+            schema.put("type", "string").set("enum", ApiJson.MAPPER.valueToTree(raw.getEnumConstants()));
+        } else if (type.isMapLikeType()) {
+            schema.put("type", "object").set("additionalProperties", of(type.getContentType(), request));
+        } else if (type.isContainerType()) {
+            schema.put("type", "array").set("items", of(type.getContentType(), request));
+        } else if (raw.isRecord()) {
+            return ofRecord(type, request);
+        }
+        return schema; // still empty for other types, which allows any value
+    }
+
+    private ObjectNode ofRecord(JavaType type, boolean request) {
+        ObjectNode schema = JsonNodeFactory.instance.objectNode();
+        AnnotatedMember value = JACKSON.introspect(type).findJsonValueAccessor();
+        if (value != null) {
+            return value.hasAnnotation(JsonRawValue.class) ? schema : of(value.getType(), request);
+        }
+        if (!names.containsKey(type)) {
+            String name = name(type);
+            while (named.has(name)) {
+                name += "_";
+            }
+            names.put(type, name); // first, because a record may contain itself
+            addFields(type, request, named.putObject(name).put("type", "object"));
+        }
+        return schema.put("$ref", "#/components/schemas/" + names.get(type));
+    }
+
+    /** {@code LinkView.Step} is {@code LinkStep}, and {@code ItemList<Setting>} is {@code SettingItemList}. */
+    private static String name(JavaType type) {
+        Class<?> outer = type.getRawClass().getEnclosingClass();
+        return (type.containedTypeCount() > 0 ? name(type.containedType(0)) : "")
+                + (outer == null ? "" : outer.getSimpleName().replaceFirst("(View|Routes|RestViews)$", ""))
+                + type.getRawClass().getSimpleName();
+    }
+
+    private void addFields(JavaType type, boolean request, ObjectNode schema) {
+        for (BeanPropertyDefinition field : fields(type)) {
+            JavaType fieldType = field.getPrimaryType();
+            if (field.getPrimaryMember().hasAnnotation(JsonUnwrapped.class)) {
+                addFields(fieldType, request, schema);
+                continue;
+            }
+            schema.withObjectProperty("properties").set(field.getName(), of(fieldType, request));
+            boolean omissible = request
+                    ? fieldType.isPrimitive() || fieldType.isReferenceType()
+                    : field.getPrimaryMember().hasAnnotation(JsonInclude.class)
+                            || type.getRawClass().isAnnotationPresent(JsonInclude.class);
+            if (!omissible) {
+                schema.withArrayProperty("required").add(field.getName());
+            }
+        }
+    }
+}

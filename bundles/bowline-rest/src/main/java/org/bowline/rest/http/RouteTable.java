@@ -1,0 +1,132 @@
+package org.bowline.rest.http;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.bowline.spi.rest.ApiJson;
+import org.bowline.spi.rest.Exchange;
+import org.bowline.spi.rest.Role;
+import org.bowline.spi.rest.Route;
+import org.bowline.spi.rest.RoutePaths;
+import org.bowline.spi.rest.Routes;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The routes of all {@link Routes} services, and the one that describes them. Thread-safe. */
+public final class RouteTable {
+    private static final Logger LOG = LoggerFactory.getLogger(RouteTable.class);
+
+    private final Supplier<Stream<String>> installedPaths;
+    private final Map<Routes, List<Route>> services = new LinkedHashMap<>(); // guarded by this
+    private final Route openApi = Route.of("GET", "/openapi.json", Role.ANYONE, "Describes this API.", this::describe)
+            .returns(JsonNode.class);
+    private volatile List<Route> routes = List.of(openApi);
+
+    record Match(Route route, Map<String, String> parameters) {}
+
+    /** @param installedPaths the {@link RoutePaths} of all installed bundles, whether or not they run */
+    public RouteTable(Supplier<Stream<String>> installedPaths) {
+        this.installedPaths = installedPaths;
+    }
+
+    /** Adds the routes of a service. One that is outside its paths, or that exists already, is logged and ignored. */
+    public void add(Routes service) {
+        List<Route> accepted = new ArrayList<>();
+        for (Route route : service.routes()) {
+            if (paths(service).noneMatch(prefix -> covers(prefix, route.path()))) {
+                LOG.error("{} is ignored: it is outside the @RoutePaths of {}", key(route), service.getClass());
+            } else {
+                accepted.add(route);
+                if (routes.stream().anyMatch(other -> key(other).equals(key(route)))) {
+                    LOG.error("{} of {} is ignored while another module has it", key(route), service.getClass());
+                }
+            }
+        }
+        synchronized (this) {
+            services.put(service, accepted);
+            update();
+        }
+    }
+
+    /** Removes the routes of a service. Requests that are running continue. */
+    public synchronized void remove(Routes service) {
+        services.remove(service);
+        update();
+        ApiJson.MAPPER.clearCaches(); // they would keep the class loader of the service's bundle alive
+    }
+
+    /** Sorted by path, which puts literal segments before parameters: a brace sorts after letters and digits. */
+    private void update() {
+        Map<String, Route> sorted = new TreeMap<>(Map.of(key(openApi), openApi));
+        services.values().stream().flatMap(List::stream).forEach(route -> sorted.putIfAbsent(key(route), route));
+        routes = List.copyOf(sorted.values());
+    }
+
+    private static String key(Route route) {
+        return route.path().replaceAll("\\{\\w+}", "{}") + " " + route.method();
+    }
+
+    /** All routes, sorted by path. */
+    public List<Route> routes() {
+        return routes;
+    }
+
+    /** The routes of all methods for a path, the most specific first. */
+    List<Match> find(String path) {
+        String[] segments = path.split("/", -1);
+        List<Match> found = new ArrayList<>();
+        for (Route route : routes) {
+            match(route.path().split("/"), segments).ifPresent(values -> found.add(new Match(route, values)));
+        }
+        return found;
+    }
+
+    /** Whether the path belongs to an installed module whose service is not registered now. */
+    boolean isUnavailable(String path) {
+        List<String> available;
+        synchronized (this) {
+            available = services.keySet().stream().flatMap(RouteTable::paths).toList();
+        }
+        return installedPaths.get().anyMatch(prefix -> covers(prefix, path) && !available.contains(prefix));
+    }
+
+    private static Stream<String> paths(Routes service) {
+        return Stream.ofNullable(service.getClass().getAnnotation(RoutePaths.class))
+                .flatMap(paths -> Stream.of(paths.value()));
+    }
+
+    private static boolean covers(String prefix, String path) {
+        String[] pattern = prefix.split("/");
+        String[] segments = path.split("/");
+        return segments.length >= pattern.length
+                && match(pattern, Arrays.copyOf(segments, pattern.length)).isPresent();
+    }
+
+    private static Optional<Map<String, String>> match(String[] pattern, String[] segments) {
+        if (pattern.length != segments.length) {
+            return Optional.empty();
+        }
+        Map<String, String> values = new HashMap<>();
+        for (int i = 0; i < pattern.length; i++) {
+            if (pattern[i].startsWith("{")) {
+                values.put(pattern[i].substring(1, pattern[i].length() - 1), segments[i]);
+            } else if (!pattern[i].equals(segments[i])) {
+                return Optional.empty();
+            }
+        }
+        return Optional.of(values);
+    }
+
+    private void describe(Exchange exchange) throws IOException {
+        ServletExchange.of(exchange).respondLarge(() -> OpenApi.describe(routes));
+    }
+}

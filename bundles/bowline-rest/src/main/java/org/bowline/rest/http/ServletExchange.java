@@ -1,0 +1,248 @@
+package org.bowline.rest.http;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.exc.UnrecognizedPropertyException;
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.servlet.http.HttpServletResponse;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.URLDecoder;
+import java.nio.charset.StandardCharsets;
+import java.util.Collection;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import org.bowline.api.Actor;
+import org.bowline.api.RefusedException;
+import org.bowline.api.identity.IpLiteral;
+import org.bowline.spi.rest.ApiJson;
+import org.bowline.spi.rest.Exchange;
+import org.bowline.spi.rest.Role;
+import org.jspecify.annotations.Nullable;
+
+/** An exchange on the servlet API, with the extra methods that this module's own routes need. */
+public record ServletExchange(
+        HttpServletRequest request, HttpServletResponse response, Client client, Map<String, String> pathParameters)
+        implements Exchange {
+    private static final String RECEIVED = "org.bowline.rest.received";
+
+    /** Bytes of an answer that the connection takes whole, however slow its reader is. */
+    private static final int AT_ONCE = 16 << 10;
+
+    private static final Object LARGE = new Object(); // one for the JVM, like the heap
+
+    /** Characters of an unknown name that a refusal repeats. */
+    private static final int MAX_NAME = 64;
+
+    private record NoFields() {}
+
+    /** The implementation of an exchange that a handler of this module received. */
+    public static ServletExchange of(Exchange exchange) {
+        return (ServletExchange) exchange;
+    }
+
+    @Override
+    public Actor actor() {
+        return new Actor(client.name(), "rest");
+    }
+
+    @Override
+    public Role role() {
+        return client.role();
+    }
+
+    @Override
+    public String remoteAddress() {
+        return request.getRemoteAddr();
+    }
+
+    @Override
+    public String pathParameter(String name) {
+        return Objects.requireNonNull(pathParameters.get(name), () -> "The route has no {" + name + "}");
+    }
+
+    /** Not {@code getParameter}, which would read a form from the body. */
+    @Override
+    public Optional<String> query(String name) throws RefusedException {
+        String query = request.getQueryString();
+        for (String pair : query == null ? new String[0] : query.split("&")) {
+            int equals = pair.indexOf('=');
+            if (name.equals(equals < 0 ? pair : pair.substring(0, equals))) {
+                return Optional.of(equals < 0 ? "" : decoded(pair.substring(equals + 1)));
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** @throws RefusedException {@code REQUEST_INVALID} if the query has a parameter that is not one of these */
+    void refuseParametersExcept(Set<String> known) throws RefusedException {
+        for (String pair :
+                Objects.requireNonNullElse(request.getQueryString(), "").split("&")) {
+            String name = pair.split("=", 2)[0];
+            if (!pair.isEmpty() && !known.contains(name)) {
+                throw unknown("query parameter", name, known);
+            }
+        }
+    }
+
+    /** @throws RefusedException {@code REQUEST_INVALID} if there is a body other than an empty JSON object */
+    void refuseFields() throws IOException {
+        if (request.getContentLengthLong() > 0 || header("Transfer-Encoding").isPresent()) {
+            body(NoFields.class);
+        }
+    }
+
+    private static RefusedException unknown(String kind, String name, Collection<?> known) {
+        String shown = name.substring(0, Math.min(name.length(), MAX_NAME)).replaceAll("[^\\x20-\\x7e]", "?");
+        String expected = known.isEmpty()
+                ? "this request takes none"
+                : known.stream().map(String::valueOf).sorted().collect(Collectors.joining(", ", "expected ", ""));
+        return Exchange.invalid("Unknown %s \"%s\"; %s".formatted(kind, shown, expected));
+    }
+
+    private static String decoded(String text) throws RefusedException {
+        try {
+            return URLDecoder.decode(text, StandardCharsets.UTF_8);
+        } catch (IllegalArgumentException e) {
+            throw Exchange.invalid("The query is not percent-encoded");
+        }
+    }
+
+    @Override
+    public Optional<String> header(String name) {
+        return Optional.ofNullable(request.getHeader(name));
+    }
+
+    /**
+     * At which address the client reached this host: the one that they typed, or if they typed a name the one that it
+     * led to.
+     */
+    public String reachedAt() {
+        String typed = request.getServerName();
+        String bare = typed.startsWith("[") ? typed.substring(1, typed.length() - 1) : typed;
+        return IpLiteral.parse(bare).isPresent() ? bare : request.getLocalAddr();
+    }
+
+    @Override
+    public <T> T body(Class<T> type) throws IOException {
+        byte[] body = request.getAttribute(RECEIVED) instanceof byte[] received
+                ? received
+                : RequestBody.read(request, ApiJson.MAX_BODY);
+        try {
+            byte[] json = body.length == 0 ? "{}".getBytes(StandardCharsets.US_ASCII) : body;
+            T value = ApiJson.MAPPER
+                    .readerFor(type)
+                    .with(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
+                    .readValue(json);
+            requireFields(value, "body");
+            return value;
+        } catch (UnrecognizedPropertyException e) {
+            throw unknown("field", e.getPropertyName(), Objects.requireNonNullElse(e.getKnownPropertyIds(), Set.of()));
+        } catch (JsonProcessingException e) {
+            // Its message would quote the body, which may hold a secret.
+            var at = e.getLocation();
+            String where = at == null ? "" : " (byte " + at.getByteOffset() + ")";
+            throw Exchange.invalid("The body is not the JSON that is expected" + where);
+        }
+    }
+
+    private static void requireFields(@Nullable Object value, String name) throws RefusedException {
+        if (value == null) {
+            throw Exchange.invalid("\"" + name + "\" is missing or null");
+        }
+        if (value instanceof Optional<?> optional && optional.isPresent()) {
+            requireFields(optional.get(), name);
+        } else if (value instanceof Collection<?> elements) {
+            for (Object element : elements) {
+                requireFields(element, name + "[]");
+            }
+        } else if (value instanceof Record) {
+            for (var field : JsonSchemas.fields(ApiJson.MAPPER.constructType(value.getClass()))) {
+                field.getAccessor().fixAccess(true);
+                requireFields(field.getAccessor().getValue(value), field.getName());
+            }
+        }
+    }
+
+    /**
+     * Waits for the body, which {@link #body} then has at once. For what only so many may do at a time: none of them
+     * waits for the network.
+     */
+    public void receive() throws IOException {
+        request.setAttribute(RECEIVED, RequestBody.read(request, ApiJson.MAX_BODY));
+    }
+
+    @Override
+    public InputStream input() throws IOException {
+        return new RequestBody(request);
+    }
+
+    @Override
+    public void setHeader(String name, String value) {
+        response.setHeader(name, value);
+    }
+
+    @Override
+    public void setStatus(int status) {
+        response.setStatus(status);
+    }
+
+    @Override
+    public void stream(String mediaType, BodyWriter body) throws IOException {
+        response.setContentType(mediaType);
+        if (!request.getMethod().equals("HEAD")) {
+            body.writeTo(response.getOutputStream());
+        }
+    }
+
+    /**
+     * A slow reader of a large value holds no thread.
+     *
+     * @throws RefusedException {@code BEING_UPDATED} if slow readers already hold too much memory
+     */
+    @Override
+    public void respond(int status, Object value) throws IOException {
+        send(status, status / 100 == 4 ? Problem.MEDIA_TYPE : "application/json", ApiJson.bytes(value));
+    }
+
+    /**
+     * Like {@link #respond(Object)}, for a value that grows with the catalog. Only one such value is built at a time,
+     * and other callers block.
+     */
+    public void respondLarge(Supplier<Object> value) throws IOException {
+        byte[] body;
+        synchronized (LARGE) {
+            body = ApiJson.bytes(value.get());
+        }
+        send(HttpServletResponse.SC_OK, "application/json", body);
+    }
+
+    private void send(int status, String mediaType, byte[] body) throws IOException {
+        response.setStatus(status);
+        response.setContentType(mediaType);
+        boolean slow = body.length > AT_ONCE && request.getMethod().equals("GET");
+        if (slow && request.isAsyncSupported()) {
+            respond(BufferedResponse.of(body), body.length);
+            return;
+        }
+        response.setContentLength(body.length);
+        response.getOutputStream().write(body);
+    }
+
+    /**
+     * Answers so many bytes, and closes them in the end. It returns at once and holds no thread while the reader is
+     * slow; the servlet has to support asynchronous requests.
+     */
+    public void respond(InputStream bytes, long length) throws IOException {
+        response.setContentLengthLong(length);
+        if (request.getMethod().equals("HEAD")) {
+            bytes.close();
+        } else {
+            AnswerStream.send(this, bytes, length);
+        }
+    }
+}

@@ -1,0 +1,150 @@
+package org.bowline.rest;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.bowline.api.RefusalType;
+import org.bowline.api.RefusedException;
+import org.bowline.rest.http.OpenApi;
+import org.bowline.spi.rest.ApiJson;
+import org.bowline.spi.rest.Exchange;
+import org.bowline.spi.rest.Role;
+import org.bowline.spi.rest.Route;
+import org.bowline.spi.rest.RoutePaths;
+import org.bowline.spi.rest.Routes;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Routes that another module registers. */
+class ModuleRoutesTest {
+    @AutoClose
+    private TestApi api;
+
+    private final Notes notes = new Notes();
+
+    @RoutePaths({"/notes", "/hosts"})
+    static final class Notes implements Routes {
+        private static final RefusalType LOCKED =
+                RefusalType.of("note-locked", 409, "The note is locked", "Unlock it.");
+
+        record Note(String text, Optional<Instant> due, Role reader, Map<String, List<Note>> replies) {}
+
+        record Draft(String text, int priority, Optional<String> due) {}
+
+        @Override
+        public List<Route> routes() {
+            return List.of(
+                    Route.of(
+                                    "GET",
+                                    "/notes/{id}",
+                                    Role.VIEWER,
+                                    "Shows a note.",
+                                    exchange -> exchange.respond(exchange.pathParameter("id")))
+                            .returns(Note.class),
+                    Route.of("PUT", "/notes/{id}", Role.OPERATOR, "Changes a note.", exchange -> {
+                                throw new RefusedException(
+                                        LOCKED, exchange.actor().name());
+                            })
+                            .withBody(Draft.class),
+                    Route.of("GET", "/notes/metrics", Role.METRICS, "Does nothing.", Exchange::noContent),
+                    Route.of("GET", "/hosts/{name}", Role.ANYONE, "Exists already.", Exchange::noContent),
+                    Route.of("GET", "/elsewhere", Role.ANYONE, "Is outside the paths.", Exchange::noContent));
+        }
+    }
+
+    @BeforeEach
+    void start(@TempDir Path data) throws Exception {
+        api = new TestApi(data);
+        api.add(notes);
+    }
+
+    private HttpResponse<String> send(String role, String method, String path) throws Exception {
+        return api.sendUnchecked(api.as(role, path).method(method, HttpRequest.BodyPublishers.noBody()));
+    }
+
+    @Test
+    void itsRolesAreEnforcedInEverySpellingOfThePath() throws Exception {
+        assertThat(api.sendUnchecked(api.to("/notes/1")).statusCode()).isEqualTo(401);
+        assertThat(api.sendUnchecked(api.to("/%6eotes/1")).statusCode()).isEqualTo(401);
+        assertThat(send("viewer", "PUT", "/notes/1").statusCode()).isEqualTo(403);
+        assertThat(send("viewer", "GET", "/%6eotes/1").body()).isEqualTo("\"1\"");
+    }
+
+    @Test
+    void itsRefusalIsAProblemWithAFix() throws Exception {
+        HttpResponse<String> refused = send("operator", "PUT", "/notes/1");
+
+        assertThat(TestApi.problem(refused)).isEqualTo("note-locked");
+        assertThat(TestApi.json(refused).path("fix").asText()).isEqualTo("Unlock it.");
+        assertThat(TestApi.json(refused).path("detail").asText()).isEqualTo("operator-token");
+    }
+
+    @Test
+    void itCannotTakeOverARouteOrLeaveItsPaths() throws Exception {
+        assertThat(api.send(api.to("/hosts/x")).statusCode()).isEqualTo(401);
+        assertThat(api.send(api.to("/elsewhere")).statusCode()).isEqualTo(404);
+    }
+
+    @Test
+    void openApiDescribesItUntilItIsRemoved() throws Exception {
+        JsonNode document = TestApi.json(api.send(api.to("/openapi.json")));
+        api.remove(notes);
+
+        assertThat(document.at("/paths/~1notes~1{id}/put/x-bowline-role").asText())
+                .isEqualTo("operator");
+        assertThat(document.at("/components/schemas/NotesDraft/required")).hasToString("[\"text\"]");
+        assertThat(api.send(api.to("/openapi.json")).body()).doesNotContain("notes", "Notes");
+        assertThat(TestApi.problem(api.get("viewer", "/notes/1"))).isEqualTo("not-found");
+    }
+
+    @Test
+    void aSchemaAcceptsItsRecordAndNothingElse() {
+        OpenApiSchemas schemas = new OpenApiSchemas(OpenApi.describe(notes.routes()));
+        String at = "/components/schemas/NotesNote";
+        Notes.Note reply = new Notes.Note("b", Optional.empty(), Role.ADMIN, Map.of());
+        ObjectNode note = ApiJson.MAPPER.valueToTree(
+                new Notes.Note("a", Optional.of(Instant.EPOCH), Role.VIEWER, Map.of("ann", List.of(reply))));
+
+        schemas.check(at, note, "the note");
+        for (ObjectNode wrong : List.<ObjectNode>of(
+                note.deepCopy().without("text"),
+                note.deepCopy().put("text", 1),
+                note.deepCopy().put("due", "yesterday"),
+                note.deepCopy().put("reader", "VIEWER"),
+                note.deepCopy().put("more", 1))) {
+            assertThatThrownBy(() -> schemas.check(at, wrong, "the note"), "%s", wrong)
+                    .isInstanceOf(AssertionError.class);
+        }
+    }
+
+    @Test
+    void anInstalledModuleThatIsNotRunningIsUnavailableRatherThanUnknown() throws Exception {
+        api.remove(api.service(ClusterRoutes.class));
+
+        assertThat(TestApi.problem(api.get("viewer", "/cluster/nodes/x/logs"))).isEqualTo("starting");
+        for (String path : List.of("/nonsense", "/health/", "/session/x", "/group", "/clusters")) {
+            assertThat(TestApi.problem(api.get("viewer", path))).as(path).isEqualTo("not-found");
+        }
+        api.servlet.installer = () -> Map.of("updating", "false", "trouble", "The disk is full");
+        assertThat(api.get("viewer", "/cluster").body()).contains("cannot-start", "The disk is full");
+    }
+
+    @Test
+    void aModuleThatIsUninstalledDuringAnUpdateIsUnavailable() throws Exception {
+        api.servlet.installer = () -> Map.of("updating", "true", "trouble", "");
+        api.remove(notes);
+
+        assertThat(TestApi.problem(api.get("viewer", "/notes/1"))).isEqualTo("being-updated");
+    }
+}
