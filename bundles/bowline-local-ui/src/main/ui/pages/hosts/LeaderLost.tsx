@@ -51,8 +51,8 @@ function Lost({ seconds: lost, closed, onFind }: LostProps) {
         </strong>
         {restored ? (
           <p>
-            This host was restored from a backup, and leads again only after a takeover. If other
-            hosts have kept running, take over on one of them: they may know more than the backup.
+            This host was restored, and leads again only after a takeover. If other hosts have kept
+            running, take over on one of them: they may have a newer state.
           </p>
         ) : (
           <p>

@@ -85,7 +85,7 @@ public enum Refusal implements RefusalType {
     LEADER_RESTORED(
             409,
             5,
-            "This host was restored from a backup, and does not lead yet",
+            "This host was restored, and does not lead yet",
             "Take over, on a host that has kept running if there is one."),
     BACKUP_INVALID(400, 2, "This is not a whole backup of a host", "Use the file as host:backup has written it."),
     ORIGINAL_RUNS(

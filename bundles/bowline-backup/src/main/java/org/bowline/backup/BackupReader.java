@@ -12,17 +12,22 @@ import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.List;
 import java.util.zip.GZIPInputStream;
 import java.util.zip.ZipException;
 import org.bowline.api.Refusal;
 import org.bowline.api.RefusedException;
+import org.bowline.api.identity.BackupPart;
 import org.bowline.base.archive.BoundedGzipInputStream;
 import org.bowline.base.archive.TarReader;
 import org.bowline.base.hash.Sha256;
 import org.bowline.base.json.Json;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** One backup while it is read. Whatever is wrong with it is refused as {@code BACKUP_INVALID}. One thread. */
 final class BackupReader implements Closeable {
+    private static final Logger LOG = LoggerFactory.getLogger(BackupReader.class);
     private static final int MAX_STATE_FILES = 10_000; // outside the store; a host has a few dozen
     private static final long RESERVE = 64 << 20; // bytes that stay free for the running agent
     private static final int LONGEST_MANIFEST = 64 << 10; // bytes
@@ -37,7 +42,7 @@ final class BackupReader implements Closeable {
     /** @param in stays open */
     BackupReader(InputStream in) throws IOException {
         gzip = reading(() -> new BoundedGzipInputStream(in));
-        tar = new TarReader(gzip, wrong -> invalid("It " + wrong), BackupPaths::isAllowed).ofAnyLength();
+        tar = new TarReader(gzip, wrong -> invalid("It " + wrong), BackupManifest::isAllowed).ofAnyLength();
     }
 
     private static RefusedException invalid(String detail) {
@@ -76,36 +81,44 @@ final class BackupReader implements Closeable {
      * @return how many chunks and chunk lists were left out because they are damaged. The store fetches what it lacks,
      *     so a bit that flipped on the old disk need not make the whole backup useless.
      */
-    int unpack(Path folder) throws IOException {
+    int unpack(Path folder, List<BackupPart> parts) throws IOException {
         FileStore disk = Files.getFileStore(Files.createDirectories(folder));
         int stateFiles = 0;
         int damaged = 0;
         for (var next = reading(tar::next); next.isPresent(); next = reading(tar::next)) {
             String path = next.get().path();
             long size = next.get().size();
-            if (!path.startsWith("data/store/") && ++stateFiles > MAX_STATE_FILES) {
+            boolean etc = path.startsWith("etc/");
+            BackupPart part = etc ? BackupParts.ETC : partOf(path, parts);
+            String name = etc ? path : path.split("/", 3)[2];
+            boolean included = !next.get().folder() && BackupParts.includes(part, name);
+            if (!(included && part.kind() == BackupPart.Kind.CONTENT) && ++stateFiles > MAX_STATE_FILES) {
                 throw invalid("The backup has more than " + MAX_STATE_FILES + " files besides its content");
             }
-            if (size > BackupPaths.maxSize(path)) {
-                throw invalid("%s has %d bytes; the limit is %d".formatted(path, size, BackupPaths.maxSize(path)));
+            if (size > part.maxSize(name)) {
+                throw invalid("%s has %d bytes; the limit is %d".formatted(path, size, part.maxSize(name)));
             }
-            if (next.get().folder() || !isRestored(path)) {
+            if (!included) {
+                LOG.info("{} is not restored, because its module excludes it", path);
                 reading(() -> tar.content().transferTo(OutputStream.nullOutputStream()));
             } else if (disk.getUsableSpace() - RESERVE < size) {
                 throw new IOException("less than " + (RESERVE >> 20) + " MiB would stay free");
-            } else if (!unpack(path, size, folder)) {
+            } else if (!unpack(path, size, folder, part.isNamedByDigest(name))) {
                 damaged++;
             }
         }
         return damaged;
     }
 
-    private static boolean isRestored(String path) {
-        return path.startsWith("etc/") || path.equals(BackupPaths.ROLE_RESTORED) || BackupPaths.isState(path);
+    private static BackupPart partOf(String path, List<BackupPart> parts) throws RefusedException {
+        return parts.stream()
+                .filter(part -> path.startsWith("data/" + part.directory() + "/"))
+                .findFirst()
+                .orElseThrow(() -> invalid(path + " belongs to no part of the backup"));
     }
 
     /** Returns false, and keeps nothing, if the file does not have the digest that it is named after. */
-    private boolean unpack(String path, long size, Path folder) throws IOException {
+    private boolean unpack(String path, long size, Path folder, boolean hashed) throws IOException {
         try {
             Path file = folder.resolve(path);
             Files.createDirectories(file.getParent());
@@ -113,7 +126,7 @@ final class BackupReader implements Closeable {
             try (OutputStream out = Files.newOutputStream(file, StandardOpenOption.CREATE_NEW)) {
                 hash = reading(() -> Sha256.copy(tar.content(), size, out));
             }
-            boolean intact = !BackupPaths.isHashed(path) || path.endsWith("/" + hash);
+            boolean intact = !hashed || path.endsWith("/" + hash);
             if (!intact) {
                 Files.delete(file);
             }

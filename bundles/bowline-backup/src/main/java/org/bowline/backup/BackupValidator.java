@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.bowline.api.Refusal;
 import org.bowline.api.RefusedException;
-import org.bowline.api.identity.BackupCheck;
+import org.bowline.api.identity.BackupPart;
 import org.bowline.api.identity.HostId;
 
 /** Decides whether an agent can start from an unpacked backup. */
@@ -36,14 +36,9 @@ final class BackupValidator {
      * @param folder contains {@code data} and {@code etc}
      * @throws RefusedException {@code BACKUP_INVALID}, naming the file
      */
-    static void validate(Path folder, HostId host, List<BackupCheck> checks) throws RefusedException {
+    static void validate(Path folder, HostId host, List<BackupPart> parts) throws RefusedException {
         try {
-            for (String path : BackupPaths.REQUIRED) {
-                if (!Files.isRegularFile(folder.resolve(path))) {
-                    throw new IOException(path + " is missing");
-                }
-            }
-            Path data = folder.resolve("data");
+            Path data = Files.createDirectories(folder.resolve("data"));
             try (Stream<Path> files = Files.find(
                     data,
                     3,
@@ -52,8 +47,8 @@ final class BackupValidator {
                     requireJson(file);
                 }
             }
-            for (BackupCheck check : checks) {
-                check.check(data, host);
+            for (BackupPart part : parts) {
+                part.prepareRestore(data.resolve(part.directory()), host);
             }
         } catch (IOException e) {
             String problem = String.valueOf(e.getMessage()).replace(folder + "/", "");

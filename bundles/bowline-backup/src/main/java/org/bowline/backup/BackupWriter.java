@@ -11,10 +11,10 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.util.List;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
 import java.util.zip.Deflater;
 import java.util.zip.GZIPOutputStream;
+import org.bowline.api.identity.BackupPart;
 import org.bowline.base.archive.TarHeader;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -59,19 +59,44 @@ final class BackupWriter implements Closeable {
                 : TarHeader.ofAnyPath(path, size);
     }
 
-    /** Adds a file, or the chosen files below a folder. What is deleted meanwhile is left out. */
-    void addAll(String path, Path source, Predicate<String> chosen) throws IOException {
-        try {
-            if (!Files.readAttributes(source, BasicFileAttributes.class).isDirectory()) {
-                if (!BackupPaths.isAllowed(path)) {
-                    LOG.warn("{} is left out of the backup, because a restore would refuse that path", source);
-                } else if (chosen.test(path)) {
-                    addFile(path, source);
-                }
-                return;
+    /** Adds a part from its directory. Most content is compressed already, so it is not compressed again. */
+    void add(BackupPart part, Path directory) throws IOException {
+        if (part.kind() == BackupPart.Kind.CONTENT) {
+            out.stopCompressing();
+        }
+        String root = "data/" + part.directory() + "/";
+        part.write(directory, new BackupPart.Archive() {
+            @Override
+            public void copy(String path) throws IOException {
+                addAll(root, directory, path, part);
             }
-            for (String name : names(source)) {
-                addAll(path + "/" + name, source.resolve(name), chosen);
+
+            @Override
+            public void add(String path, byte[] bytes) throws IOException {
+                BackupWriter.this.add(root + path, bytes);
+            }
+        });
+    }
+
+    /** Adds the operator's files. */
+    void addEtc(Path etc) throws IOException {
+        for (String name : BackupManifest.ETC) {
+            addAll("etc/", etc, name, BackupParts.ETC);
+        }
+    }
+
+    /** Adds a file, or the included files below a folder. What is deleted in the meantime is left out. */
+    private void addAll(String root, Path directory, String path, BackupPart part) throws IOException {
+        Path source = directory.resolve(path);
+        try {
+            if (Files.readAttributes(source, BasicFileAttributes.class).isDirectory()) {
+                for (String name : names(source)) {
+                    addAll(root, directory, path.isEmpty() ? name : path + "/" + name, part);
+                }
+            } else if (!BackupManifest.isAllowed(root + path)) {
+                LOG.warn("{} is left out of the backup, because a restore would refuse that path", source);
+            } else if (BackupParts.includes(part, path)) {
+                addFile(root + path, source, part.maxSize(path));
             }
         } catch (NoSuchFileException e) {
             LOG.debug("{} is not there, and so not in the backup", source);
@@ -87,9 +112,12 @@ final class BackupWriter implements Closeable {
     }
 
     /** Modules replace their files whole or append to them, so what is open stays right up to its size. */
-    private void addFile(String path, Path file) throws IOException {
+    private void addFile(String path, Path file, long limit) throws IOException {
         try (FileChannel in = FileChannel.open(file)) {
             long size = in.size();
+            if (size > limit) {
+                throw new IOException("%s has %d bytes; a restore accepts at most %d".formatted(file, size, limit));
+            }
             out.write(header(path, size));
             for (long left = size; left > 0; left -= buffer.position()) {
                 if (in.read(buffer.clear().limit((int) Math.min(left, BUFFER))) < 0) {
@@ -98,21 +126,6 @@ final class BackupWriter implements Closeable {
                 out.write(buffer.array(), 0, buffer.position());
             }
             out.write(new byte[TarHeader.padding(size)]);
-        }
-    }
-
-    /**
-     * Adds the content that is whole in a store from now until its chunks are copied. Most content is compressed
-     * already, so it is not compressed again.
-     */
-    void addStore(Path store) throws IOException {
-        out.stopCompressing();
-        Path refs = store.resolve("refs");
-        List<String> before = Files.isDirectory(refs) ? names(refs) : List.of();
-        addAll("data/store/objects", store.resolve("objects"), any -> true);
-        addAll("data/store/chunks", store.resolve("chunks"), any -> true);
-        for (String name : before) {
-            addAll("data/store/refs/" + name, refs.resolve(name), any -> true);
         }
     }
 

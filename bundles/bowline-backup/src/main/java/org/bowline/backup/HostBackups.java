@@ -8,7 +8,6 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.locks.ReentrantLock;
@@ -23,7 +22,7 @@ import org.bowline.api.backup.RestorePlan;
 import org.bowline.api.cluster.Cluster;
 import org.bowline.api.group.Group;
 import org.bowline.api.group.GroupView;
-import org.bowline.api.identity.BackupCheck;
+import org.bowline.api.identity.BackupPart;
 import org.bowline.api.identity.Host;
 import org.bowline.api.identity.HostFacts;
 import org.bowline.api.peers.Peers;
@@ -40,13 +39,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Makes and restores backups. A restore only unpacks, into {@code data/restore}, and restarts the agent. The launcher
+ * Makes and restores backups. A restore only unpacks, into {@code data/staged}, and restarts the agent. The launcher
  * puts the files in their places while no module runs.
  *
  * <pre>
- * restore/files/   the unpacked backup
- * restore/ready    is written last: the line for the audit log. The launcher renames it to
- * restore/done     once it has put all files in their places
+ * staged/files/   the unpacked backup
+ * staged/clear    the directories to empty first, one on each line
+ * staged/ready    is written last: the line for the audit log. The launcher renames it to
+ * staged/done     once it has put all files in their places
  * </pre>
  */
 @Component(immediate = true) // it writes the line of a restore into the restored audit log
@@ -54,13 +54,11 @@ public final class HostBackups implements Backups {
     private static final Logger LOG = LoggerFactory.getLogger(HostBackups.class);
     private static final String RESTORE = "host.restore";
 
-    @Reference(cardinality = ReferenceCardinality.MULTIPLE, policy = ReferencePolicy.DYNAMIC)
-    volatile List<BackupCheck> checks = List.of();
-
     private final Host host;
     private final Group group;
     private final Audit audit;
     private final Optional<Runnable> restart;
+    private final BackupParts parts;
     private final RestorePlanner planner;
     private final Path folder;
     private final ReentrantLock restoring = new ReentrantLock();
@@ -71,7 +69,8 @@ public final class HostBackups implements Backups {
             @Reference Host host,
             @Reference Group group,
             @Reference Peers peers,
-            @Reference Audit audit) {
+            @Reference Audit audit)
+            throws IOException {
         this(
                 host,
                 group,
@@ -81,13 +80,23 @@ public final class HostBackups implements Backups {
     }
 
     /** @param restart has the agent restarted soon; empty if nobody would start it again */
-    HostBackups(Host host, Group group, Peers peers, Audit audit, Optional<Runnable> restart) {
+    HostBackups(Host host, Group group, Peers peers, Audit audit, Optional<Runnable> restart) throws IOException {
         this.host = host;
         this.group = group;
         this.audit = audit;
         this.restart = restart;
         this.planner = new RestorePlanner(host, group, peers, restart.isPresent());
-        this.folder = host.data().resolve("restore");
+        this.folder = host.data().resolve("staged");
+        this.parts = new BackupParts(host.data());
+    }
+
+    @Reference(cardinality = ReferenceCardinality.MULTIPLE, policy = ReferencePolicy.DYNAMIC)
+    void addPart(BackupPart part) {
+        parts.add(part);
+    }
+
+    void removePart(BackupPart part) {
+        parts.remove(part);
     }
 
     /** The second is for the answer to whoever asked. */
@@ -130,29 +139,20 @@ public final class HostBackups implements Backups {
 
     private BackupManifest write(boolean content, OutputStream backup) throws IOException {
         group.backup(); // refuses before anything is written
-        BackupManifest manifest = manifest(content);
+        List<BackupPart> included = parts.toWrite(content);
+        BackupManifest manifest = manifest(content, included);
         try (BackupWriter writer = new BackupWriter(backup)) {
             writer.add(BackupManifest.FILE, Json.bytes(manifest));
-            for (String name : BackupPaths.OPERATOR) {
-                writer.addAll("etc/" + name, host.etc().resolve(name), any -> true);
-            }
-            for (String name : BackupPaths.STATE) {
-                writer.addAll("data/" + name, host.data().resolve(name), BackupPaths::isState);
-            }
-            writer.add(BackupPaths.ROLE_RESTORED, new byte[0]);
-            for (Map.Entry<String, byte[]> file : group.backup().entrySet()) { // no file before it is newer
-                writer.add("data/group/" + file.getKey(), file.getValue());
-            }
-            writer.addAll("data/group/aside", host.data().resolve("group/aside"), BackupPaths::isState);
-            if (content) {
-                writer.addStore(host.data().resolve("store"));
+            writer.addEtc(host.etc());
+            for (BackupPart part : included) {
+                writer.add(part, host.data().resolve(part.directory()));
             }
             writer.finish();
         }
         return manifest;
     }
 
-    private BackupManifest manifest(boolean content) {
+    private BackupManifest manifest(boolean content, List<BackupPart> included) {
         GroupView view = group.view();
         HostFacts facts = host.facts();
         return new BackupManifest(
@@ -168,13 +168,15 @@ public final class HostBackups implements Backups {
                         .get(Cluster.KEY)
                         .flatMap(cluster -> cluster.value().node(view.self()))
                         .isPresent(),
-                content);
+                content,
+                included.stream().map(BackupPart::directory).toList());
     }
 
     @Override
     public RestorePlan plan(InputStream backup) throws IOException {
         try (BackupReader reader = new BackupReader(backup)) {
-            return planner.plan(reader.manifest());
+            BackupManifest manifest = reader.manifest();
+            return planner.plan(manifest, parts.toRestore(manifest));
         }
     }
 
@@ -223,27 +225,40 @@ public final class HostBackups implements Backups {
     private RestorePlan unpack(InputStream backup, Actor actor) throws IOException {
         try (BackupReader reader = new BackupReader(backup)) {
             BackupManifest manifest = reader.manifest();
-            RestorePlan plan = planner.plan(manifest);
+            List<BackupPart> included = parts.toRestore(manifest);
+            RestorePlan plan = planner.plan(manifest, included);
             RefusedException.throwIf(plan.refused());
             AtomicFiles.deleteTree(folder);
             Path files = folder.resolve("files");
-            int damaged = reader.unpack(files);
-            BackupValidator.validate(files, manifest.host(), checks);
-            // The key is never written again, so nothing else would make its copy.
-            Files.copy(files.resolve(BackupPaths.KEY), files.resolve(BackupPaths.KEY + ".copy"));
-            if (Files.isDirectory(files.resolve("data/store"))) {
-                Files.createFile(files.resolve(BackupPaths.STORE_RESTORED));
-            }
-            forceAll(files);
-            RefusedException.throwIf(planner.refusal(manifest)); // that may have taken an hour
+            int damaged = reader.unpack(files, included);
+            // Also the parts that the backup does not list: a backup without a key must not pass.
+            BackupValidator.validate(
+                    files,
+                    manifest.host(),
+                    Stream.concat(included.stream(), parts.registered().stream())
+                            .distinct()
+                            .toList());
+            stage(files, included);
+            RefusedException.throwIf(planner.refusal(manifest, included)); // that may have taken an hour
+            included.forEach(parts::remember);
             AtomicFiles.force(host.data());
             AtomicFiles.replace(folder.resolve("ready"), Json.bytes(AuditEvent.done(actor, RESTORE, "", detail(plan))));
             return damaged == 0 ? plan : withDamage(plan, damaged);
         }
     }
 
-    private static void forceAll(Path files) throws IOException {
-        try (Stream<Path> all = Files.walk(files)) {
+    private void stage(Path files, List<BackupPart> included) throws IOException {
+        Path configuration = files.resolve("etc/bowline.yaml"); // this machine keeps its own, which has its addresses
+        if (Files.exists(configuration)) {
+            Files.move(configuration, files.resolve("etc/bowline.yaml.restored"));
+        }
+        Files.write(
+                folder.resolve("clear"),
+                included.stream()
+                        .filter(part -> part.kind() != BackupPart.Kind.CONTENT)
+                        .map(part -> "data/" + part.directory())
+                        .toList());
+        try (Stream<Path> all = Files.walk(folder)) {
             for (Path path : (Iterable<Path>) all::iterator) {
                 AtomicFiles.force(path);
             }

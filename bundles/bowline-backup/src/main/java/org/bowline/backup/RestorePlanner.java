@@ -2,18 +2,19 @@ package org.bowline.backup;
 
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.bowline.api.Reason;
 import org.bowline.api.Refusal;
 import org.bowline.api.backup.RestorePlan;
 import org.bowline.api.cluster.Cluster;
 import org.bowline.api.group.Group;
 import org.bowline.api.group.GroupView;
+import org.bowline.api.identity.BackupPart;
 import org.bowline.api.identity.Endpoint;
 import org.bowline.api.identity.Host;
 import org.bowline.api.peers.Peers;
@@ -43,12 +44,13 @@ final class RestorePlanner {
     }
 
     /** Waits for the host of the backup, if it may be restored otherwise. */
-    RestorePlan plan(BackupManifest backup) throws IOException {
-        return new RestorePlan(backup.host(), backup.name(), backup.time(), effects(backup), refusal(backup));
+    RestorePlan plan(BackupManifest backup, List<BackupPart> parts) throws IOException {
+        return new RestorePlan(
+                backup.host(), backup.name(), backup.time(), effects(backup, parts), refusal(backup, parts));
     }
 
     /** Why it may not be restored; waits for the host of the backup. */
-    Optional<Reason> refusal(BackupManifest backup) throws IOException {
+    Optional<Reason> refusal(BackupManifest backup, List<BackupPart> parts) throws IOException {
         GroupView view = group.view();
         if (!canRestart) {
             return reason(
@@ -56,15 +58,21 @@ final class RestorePlanner {
         }
         if (!view.alone()) {
             Refusal linked = view.voter() ? Refusal.HAS_FOLLOWERS : Refusal.ALREADY_FOLLOWER;
-            return reason(linked, "Only a host that is on its own can take a backup");
+            return reason(linked, "A backup can be restored only on an unlinked host");
         }
         if (group.slice(Cluster.SLICE, Cluster.class).get(Cluster.KEY).isPresent()) {
-            return reason(Refusal.HAS_WORKLOAD, "Only a host without a cluster can take a backup");
+            return reason(Refusal.HAS_WORKLOAD, "A backup can be restored only on a host without a cluster");
         }
-        for (String name :
-                Stream.concat(BackupPaths.STATE.stream(), Stream.of("group")).toList()) {
-            Path emptied = host.data().resolve(name); // by the launcher
-            Optional<String> mount = Files.isDirectory(emptied) ? MountPoints.below(emptied) : Optional.empty();
+        for (BackupPart part : parts) {
+            Path directory = host.data().resolve(part.directory());
+            if (part instanceof BackupParts.Absent && Files.exists(directory, LinkOption.NOFOLLOW_LINKS)) {
+                return reason(
+                        Refusal.RESTORE_FAILED,
+                        "The backup would replace %s, but its module is not running here. Wait for the module, or install it"
+                                .formatted(directory));
+            }
+            boolean emptied = part.kind() != BackupPart.Kind.CONTENT && Files.isDirectory(directory);
+            Optional<String> mount = emptied ? MountPoints.below(directory) : Optional.empty();
             if (mount.isPresent()) {
                 return reason(Refusal.RESTORE_FAILED, "A restore would empty " + mount.get() + ". Unmount it first");
             }
@@ -91,7 +99,7 @@ final class RestorePlanner {
         return Optional.of(new Reason(refusal, detail));
     }
 
-    private List<String> effects(BackupManifest backup) {
+    private List<String> effects(BackupManifest backup, List<BackupPart> parts) {
         List<String> effects = new ArrayList<>();
         effects.add("The agent restarts with the key, the users, the settings and the audit log of " + backup.name()
                 + ". Those of this machine are deleted.");
@@ -100,6 +108,11 @@ final class RestorePlanner {
         effects.add("This machine keeps its content, and shares it once it leads. It also keeps its bowline.yaml;"
                 + " the backup's is saved as bowline.yaml.restored.");
         effects.add(inGroup(backup));
+        parts.stream()
+                .filter(BackupParts.Absent.class::isInstance)
+                .forEach(part ->
+                        effects.add("The module of data/%s is not running here. Its files are restored unchecked."
+                                .formatted(part.directory())));
         if (!backup.content()) {
             effects.add("The backup has no content. The host fetches it from other hosts, if one has it.");
         }

@@ -14,6 +14,7 @@ import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import java.util.zip.GZIPOutputStream;
@@ -23,9 +24,13 @@ import org.bowline.api.Refusal;
 import org.bowline.api.RefusedException;
 import org.bowline.api.backup.RestorePlan;
 import org.bowline.api.group.Member;
+import org.bowline.api.identity.BackupPart;
+import org.bowline.api.identity.BackupPart.Kind;
 import org.bowline.api.identity.Endpoint;
+import org.bowline.api.identity.HostId;
 import org.bowline.api.peers.ProtocolHandler;
 import org.bowline.api.transport.Channel;
+import org.bowline.base.file.AtomicFiles;
 import org.bowline.base.hash.Sha256;
 import org.bowline.base.json.Json;
 import org.bowline.testkit.Fuzz;
@@ -43,6 +48,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 class HostBackupsTest {
     private static final Actor ADMIN = new Actor("admin", "rest");
+    private static final String KEY = "data/identity/host.key";
     private static final String CHUNK = "data/store/chunks/e3/" + Sha256.hex(new byte[0]);
 
     private final LoopbackNetwork network = new LoopbackNetwork();
@@ -57,15 +63,40 @@ class HostBackupsTest {
     @AutoClose
     private Machine fresh;
 
+    /** A part without subfolders, unless it is content. */
+    private record Part(String directory, Kind kind) implements BackupPart {
+        @Override
+        public boolean includes(String path) {
+            return kind == Kind.CONTENT ? !path.startsWith("tmp/") : !path.contains("/") && !path.equals("renew");
+        }
+
+        @Override
+        public boolean isNamedByDigest(String path) {
+            return path.startsWith("chunks/");
+        }
+
+        @Override
+        public void prepareRestore(Path files, HostId host) throws IOException {
+            if (directory.equals("identity") && !Files.exists(files.resolve("host.key"))) {
+                throw new IOException("host.key is missing");
+            }
+        }
+    }
+
+    private static final Part IDENTITY = new Part("identity", Kind.HOST);
+    private static final Part STORE = new Part("store", Kind.CONTENT);
+    private static final Part PLUGIN = new Part("hello", Kind.HOST);
+
     private final class Machine implements Closeable {
         final Path base;
         final TestIdentity identity = new TestIdentity();
         final MemoryAudit audit = new MemoryAudit(identity.id());
         final AtomicInteger restarts = new AtomicInteger();
         final LoopbackPeers peers;
-        final HostBackups backups;
+        final Callable<HostBackups> module;
+        HostBackups backups;
 
-        Machine(String name) throws IOException {
+        Machine(String name) throws Exception {
             base = folder.resolve(name);
             Endpoint at = network.reserve();
             TestHost host = TestHost.linkable(name, Files.createDirectories(base.resolve("data")), at);
@@ -83,7 +114,13 @@ class HostBackupsTest {
                 }
             });
             MemoryGroup group = new MemoryGroup(world, new Member(identity.id(), identity.key(), host.facts(), 0));
-            backups = new HostBackups(host, group, peers, audit, Optional.of(restarts::incrementAndGet));
+            module = () -> new HostBackups(host, group, peers, audit, Optional.of(restarts::incrementAndGet));
+            start(IDENTITY, new Part("ui", Kind.HOST), STORE);
+        }
+
+        void start(BackupPart... parts) throws Exception {
+            backups = module.call();
+            Stream.of(parts).forEach(backups::addPart);
         }
 
         void write(String path, String text) throws IOException {
@@ -104,19 +141,17 @@ class HostBackupsTest {
         for (String path : List.of(
                 "data/identity/host.key.copy",
                 "data/identity/members.json.copy",
-                "data/group/abc/raft/log",
-                "data/cluster/role",
                 "data/process/data/db",
                 "data/identity/renew",
                 "data/store/refs/abcd",
                 "data/store/tmp/x",
                 "etc/publishers/my key.pem",
+                "etc/bowline.yaml",
                 "etc/config.properties")) {
             old.write(path, path);
         }
         old.write(CHUNK, "");
-        Files.write(
-                old.base.resolve(BackupPaths.KEY), old.identity.certificate().getEncoded());
+        Files.write(old.base.resolve(KEY), old.identity.certificate().getEncoded());
     }
 
     private byte[] backup(boolean content) throws IOException {
@@ -126,7 +161,7 @@ class HostBackupsTest {
     }
 
     private List<String> unpacked() throws IOException {
-        Path files = fresh.base.resolve("data/restore/files");
+        Path files = fresh.base.resolve("data/staged/files");
         try (Stream<Path> all = Files.walk(files)) {
             return all.filter(Files::isRegularFile)
                     .map(file -> files.relativize(file).toString())
@@ -138,12 +173,12 @@ class HostBackupsTest {
         assertThatThrownBy(() -> fresh.backups.restore(new ByteArrayInputStream(backup), ADMIN))
                 .isInstanceOfSatisfying(
                         RefusedException.class, e -> assertThat(e.refusal()).isEqualTo(why));
-        assertThat(fresh.base.resolve("data")).isEmptyDirectory();
+        assertThat(fresh.base.resolve("data/staged")).doesNotExist();
         assertThat(fresh.restarts).hasValue(0);
     }
 
     @Test
-    void aRestoreUnpacksTheStateWithoutVotesAndRestarts() throws IOException {
+    void aRestoreStagesWhatThePartsIncludeAndRestarts() throws IOException {
         byte[] backup = backup(true);
         old.close();
 
@@ -153,16 +188,13 @@ class HostBackupsTest {
         assertThat(unpacked())
                 .containsExactlyInAnyOrder(
                         "data/identity/host.key",
-                        "data/identity/host.key.copy",
-                        "data/group/current",
-                        "data/cluster/restored",
-                        "data/store/restored",
+                        "etc/bowline.yaml.restored",
                         CHUNK,
                         "data/store/refs/abcd",
                         "etc/publishers/my key.pem");
-        assertThat(fresh.base.resolve("data/restore/files/data/store/refs/abcd"))
-                .hasContent("data/store/refs/abcd");
-        assertThat(fresh.base.resolve("data/restore/ready")).exists();
+        assertThat(fresh.base.resolve("data/staged/files/data/store/refs/abcd")).hasContent("data/store/refs/abcd");
+        assertThat(fresh.base.resolve("data/staged/clear")).hasContent("data/identity\ndata/ui");
+        assertThat(fresh.base.resolve("data/staged/ready")).exists();
         assertThat(fresh.restarts).hasValue(1);
     }
 
@@ -197,15 +229,54 @@ class HostBackupsTest {
 
     @Test
     void aBackupThatAModuleCannotStartFromIsRefused() throws IOException {
+        old.backups.removePart(IDENTITY);
+        AtomicFiles.deleteTree(old.base.resolve("data/identity"));
         byte[] backup = backup(false);
         old.close();
-        fresh.backups.checks = List.of((data, host) -> {
-            assertThat(data.resolve("identity/host.key")).exists();
-            assertThat(host).isEqualTo(old.identity.id());
-            throw new IOException("junk");
-        });
 
         assertRefused(backup, Refusal.BACKUP_INVALID);
+    }
+
+    @Test
+    void aPartIsBackedUpAndRestoredWithoutItsModule() throws Exception {
+        old.backups.addPart(PLUGIN);
+        old.write("data/hello/greetings", "moin");
+        old.start(IDENTITY, STORE); // the backup module is replaced too
+        byte[] backup = backup(false);
+        old.close();
+
+        RestorePlan plan = fresh.backups.restore(new ByteArrayInputStream(backup), ADMIN);
+
+        assertThat(plan.effects()).anyMatch(effect -> effect.contains("data/hello"));
+        assertThat(unpacked()).contains("data/hello/greetings");
+        assertThat(fresh.base.resolve("data/backup/parts.json")).content().contains("hello");
+    }
+
+    @Test
+    void aPartWithoutItsModuleNeverReplacesADirectory() throws Exception {
+        old.backups.addPart(PLUGIN);
+        fresh.write("data/hello/greetings", "own");
+        byte[] backup = backup(false);
+        old.close();
+
+        assertRefused(backup, Refusal.RESTORE_FAILED);
+    }
+
+    @Test
+    void aBackupWithContentIsRefusedWhileTheContentModuleIsReplaced() throws IOException {
+        old.backups.removePart(STORE);
+
+        assertThatThrownBy(() -> backup(true))
+                .isInstanceOfSatisfying(
+                        RefusedException.class, e -> assertThat(e.refusal()).isEqualTo(Refusal.BEING_UPDATED));
+        assertThat(backup(false)).isNotEmpty();
+    }
+
+    @Test
+    void aBackupFailsIfARestoreWouldRefuseAFileForItsSize() throws IOException {
+        old.write("data/ui/large", "x".repeat(5 << 20));
+
+        assertThatThrownBy(() -> backup(false)).isInstanceOf(IOException.class).hasMessageContaining("data/ui/large");
     }
 
     @Test
@@ -288,17 +359,28 @@ class HostBackupsTest {
                 "/tmp/x",
                 "data/ui/../../x",
                 "data/ui/..",
-                "data/identity/members.json/x",
                 "data/releases/next",
                 "etc/x.cfg",
                 "etc/bowline.yaml/x")) {
             assertRefused(with(path), Refusal.BACKUP_INVALID);
         }
-        fresh.backups.restore(new ByteArrayInputStream(with("data/ui/x")), ADMIN);
+        fresh.backups.restore(new ByteArrayInputStream(with("data/identity/members.json/x")), ADMIN);
+        assertThat(unpacked()).containsExactly(KEY);
     }
 
     private BackupManifest manifest(List<Endpoint> endpoints) {
-        return new BackupManifest(1, old.identity.id(), "x", Instant.EPOCH, "0.1.0", endpoints, 0, true, false, false);
+        return new BackupManifest(
+                1,
+                old.identity.id(),
+                "x",
+                Instant.EPOCH,
+                "0.1.0",
+                endpoints,
+                0,
+                true,
+                false,
+                false,
+                List.of("identity", "ui"));
     }
 
     private byte[] with(String path) throws Exception {
@@ -310,8 +392,7 @@ class HostBackupsTest {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         try (BackupWriter writer = new BackupWriter(out)) {
             writer.add(BackupManifest.FILE, Json.bytes(manifest(List.of())));
-            writer.add(BackupPaths.KEY, old.identity.certificate().getEncoded());
-            writer.add("data/group/current", new byte[1]);
+            writer.add(KEY, old.identity.certificate().getEncoded());
             more.accept(writer);
             writer.finish();
         }

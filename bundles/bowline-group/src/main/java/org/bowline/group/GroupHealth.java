@@ -48,8 +48,7 @@ final class GroupHealth implements HealthCheck {
                 : "Wait a moment. Check that most control-plane nodes are running.";
         if (restoring) {
             return Optional.of(new Complaint(
-                    "The group state of this host was damaged or restored from a backup, and the host has not rejoined yet",
-                    fix));
+                    "The group state of this host was damaged or restored, and the host has not rejoined yet", fix));
         }
         if (view.revision() == 0
                 && view.leaderLost()
@@ -71,7 +70,7 @@ final class GroupHealth implements HealthCheck {
             return new Complaint(
                     reason,
                     "Stop the agent and move " + folder + " elsewhere. The host then starts unlinked, and you can"
-                            + " link it again or restore a backup with host:restore.");
+                            + " link it again.");
         }
         if (isDenied(thrown) && !reason.contains("chown")) {
             return new Complaint(reason, "The agent's user may not use that file; " + StateFile.ownerFix(folder));

@@ -126,7 +126,7 @@ class DamagedStateTest {
                     .isInstanceOfSatisfying(
                             RaftStorageCheck.DataLossException.class,
                             e -> assertThat(GroupHealth.cannotOpen(e, data).fix())
-                                    .contains("host:restore"));
+                                    .contains("link it again"));
 
             assertThat(snapshot).exists();
             assertThat(files(a, SEGMENT)).isNotEmpty().noneMatch(DamagedStateTest::isAside);

@@ -175,7 +175,7 @@ final class GroupHost implements Closeable {
             Files.createDirectories(path.getParent());
             Files.write(path, file.getValue());
         }
-        new GroupBackupCheck().check(host.data(), id());
+        GroupBackupPart.check(host.data().resolve("group"), id());
         start();
     }
 

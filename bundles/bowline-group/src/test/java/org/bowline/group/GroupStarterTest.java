@@ -95,13 +95,13 @@ class GroupStarterTest {
         assertThat(complaint.reason()).contains(meta.toString());
         assertThat(complaint.fix())
                 .contains("chown -R", data.resolve("group").toString())
-                .doesNotContain("host:restore");
+                .doesNotContain("link it again");
     }
 
     @Test
     void aTimeoutDoesNotAdviseGivingUpTheState() {
         Exception timeout = new IOException("no answer in 30000 ms", new TimeoutException());
 
-        assertThat(GroupHealth.cannotOpen(timeout, data).fix()).doesNotContain(data.toString(), "host:restore");
+        assertThat(GroupHealth.cannotOpen(timeout, data).fix()).doesNotContain(data.toString(), "link it again");
     }
 }

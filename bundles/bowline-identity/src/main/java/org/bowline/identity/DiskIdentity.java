@@ -183,8 +183,6 @@ public final class DiskIdentity implements Identity {
     }
 
     private static String damaged(Path file) {
-        return file
-                + " is missing or damaged: remove its directory to start as a new host, which can then be"
-                + " restored from a backup with host:restore";
+        return file + " is missing or damaged: remove its directory to start as a new host";
     }
 }

@@ -122,7 +122,7 @@ class DiskIdentityTest {
 
         assertThatThrownBy(() -> new DiskIdentity(data))
                 .hasMessageContaining(key.toString())
-                .hasMessageContaining("backup");
+                .hasMessageContaining("new host");
     }
 
     @Test
@@ -131,7 +131,7 @@ class DiskIdentityTest {
         new DiskTrust(data, identity).replace(java.util.List.of(), 1);
         Files.delete(data.resolve("identity/host.key"));
 
-        assertThatThrownBy(() -> new DiskIdentity(data)).hasMessageContaining("backup");
+        assertThatThrownBy(() -> new DiskIdentity(data)).hasMessageContaining("new host");
     }
 
     @Test

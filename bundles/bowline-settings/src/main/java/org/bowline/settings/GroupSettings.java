@@ -300,7 +300,7 @@ public final class GroupSettings implements Settings, HealthCheck {
                     String name = forms.find(fault.getKey()).map(Form::name).orElse(fault.getKey());
                     return new Complaint(
                             "A setting is not applied here. " + name + ": " + fault.getValue(),
-                            "Mend the cause, or change the setting on the Configuration page.");
+                            "Fix the cause, or change the setting on the Configuration page.");
                 })
                 .or(() -> forms.problems().stream()
                         .findFirst()

@@ -62,16 +62,17 @@ class LauncherTest extends LauncherFixture {
     }
 
     @Test
-    void aBackupReplacesTheStateOnceAndKeepsContentAndConfiguration() throws Exception {
+    void stagedFilesReplaceTheListedFoldersOnceAndAreAddedToTheOthers() throws Exception {
         Path base = folder.resolve("base");
         runOnce();
         for (String file :
-                List.of("data/ui/users.json", "data/group/current", "data/store/refs/own", "data/restore/ready")) {
+                List.of("data/ui/users.json", "data/group/current", "data/store/refs/own", "data/staged/ready")) {
             write(base.resolve(file), "machine");
         }
-        for (String file : List.of("data/group/current", "data/store/refs/other", "etc/bowline.yaml")) {
-            write(base.resolve("data/restore/files").resolve(file), "backup");
+        for (String file : List.of("data/group/current", "data/store/refs/other", "etc/bowline.yaml.restored")) {
+            write(base.resolve("data/staged/files").resolve(file), "backup");
         }
+        write(base.resolve("data/staged/clear"), "data/ui\ndata/group\ndata/missing\n");
 
         runOnce();
 
@@ -80,8 +81,8 @@ class LauncherTest extends LauncherFixture {
         assertThat(base.resolve("data/store/refs").toFile().list()).containsExactlyInAnyOrder("own", "other");
         assertThat(base.resolve("etc/bowline.yaml")).hasContent("name: test");
         assertThat(base.resolve("etc/bowline.yaml.restored")).hasContent("backup");
-        assertThat(base.resolve("data/restore/ready")).doesNotExist();
-        assertThat(base.resolve("data/restore/done")).exists();
+        assertThat(base.resolve("data/staged/ready")).doesNotExist();
+        assertThat(base.resolve("data/staged/done")).exists();
     }
 
     private static void write(Path file, String text) throws IOException {

@@ -117,7 +117,8 @@ public record GroupView(
      */
     public Optional<Reason> cannotChange(Instant now) {
         if (!voter && voters.equals(Set.of(self))) {
-            return Optional.of(new Reason(Refusal.LEADER_RESTORED, "It was the only leader when its backup was made"));
+            return Optional.of(
+                    new Reason(Refusal.LEADER_RESTORED, "This host was the only leader before it was restored"));
         }
         if (!voter) {
             return Optional.of(new Reason(

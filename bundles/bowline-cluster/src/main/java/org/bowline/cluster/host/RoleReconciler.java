@@ -78,7 +78,7 @@ public final class RoleReconciler {
         this.drivers = drivers;
         this.secrets = secrets;
         this.roleFile = new StateFile(folder.resolve("role"));
-        this.restored = new StateFile(folder.resolve("restored"));
+        this.restored = new StateFile(folder.resolve(ClusterBackupPart.RESTORED));
     }
 
     /** What this host is to run; empty if that is nothing, or was not looked at yet. */
@@ -181,7 +181,7 @@ public final class RoleReconciler {
             return;
         }
         if (driver.joinsInOrder() && !(driver instanceof RolesOnlyDriver) && hasLostData(snapshot, cluster)) {
-            String why = "This host was restored from a backup, which has no data of its role";
+            String why = "This host was restored without the data of its role";
             report(now, RoleState.failed(why, "Remove it from the cluster, and add it again."));
             return;
         }

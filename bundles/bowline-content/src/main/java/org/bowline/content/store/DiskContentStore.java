@@ -111,6 +111,7 @@ public final class DiskContentStore implements ContentStore {
         checks = new ChunkVerifier(layout, capacity, gate, unforced);
         if (Files.deleteIfExists(layout.restored())) {
             checks.alarm(); // a restore leaves out damaged chunks
+            noted = Optional.empty(); // and adds others
         }
         refs = new ContentReferences<>(layout, layout.refs(), ContentReference.class, new ParallelForce(forcing)::all);
         fetches = new ContentReferences<>(layout, layout.fetches(), CatalogItem.class, paths -> {});

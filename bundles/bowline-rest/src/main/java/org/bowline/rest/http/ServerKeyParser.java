@@ -24,7 +24,7 @@ import org.bowline.api.RefusedException;
 import org.bowline.api.rest.SiteCertificate;
 
 /** Reads certificates and their key from PEM, and refuses what browsers would not accept. */
-final class ServerKeyParser {
+public final class ServerKeyParser {
     private static final Pattern BLOCK = Pattern.compile("-----BEGIN ([A-Z ]+)-----([^-]*)-----END \\1-----");
     private static final Map<String, String> SIGNATURES = Map.of("RSA", "SHA256withRSA", "EC", "SHA256withECDSA");
     private static final String SERVER_AUTH = "1.3.6.1.5.5.7.3.1";
@@ -38,7 +38,7 @@ final class ServerKeyParser {
     private ServerKeyParser() {}
 
     /** @throws RefusedException {@code CERTIFICATE_INVALID}, {@code CERTIFICATE_KEY_INVALID}; it quotes no key */
-    static ServerKey parse(String pem) throws RefusedException {
+    public static ServerKey parse(String pem) throws RefusedException {
         if (pem.length() > SiteCertificate.MOST_PEM) {
             throw badCertificate("The text has more than " + SiteCertificate.MOST_PEM + " characters");
         }

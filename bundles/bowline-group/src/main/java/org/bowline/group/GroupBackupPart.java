@@ -5,20 +5,63 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
-import org.bowline.api.identity.BackupCheck;
+import org.bowline.api.group.Group;
+import org.bowline.api.identity.BackupPart;
 import org.bowline.api.identity.HostId;
 import org.bowline.group.state.SnapshotCodec;
+import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
+import org.osgi.service.component.annotations.Reference;
 
-/** Checks that a backup has exactly the files that {@link GroupStorage#backup} writes, and that they are intact. */
+/** The state of the group in a backup, without any vote. */
 @Component
-public final class GroupBackupCheck implements BackupCheck {
+public final class GroupBackupPart implements BackupPart {
+    private final Group group;
+
+    @Activate
+    public GroupBackupPart(@Reference Group group) {
+        this.group = group;
+    }
+
     @Override
-    public void check(Path data, HostId host) throws IOException {
-        Path directory = data.resolve("group");
+    public String directory() {
+        return "group";
+    }
+
+    @Override
+    public boolean includes(String path) {
+        return path.matches("[^/]+(/[^/]+){0,2}");
+    }
+
+    @Override
+    public Kind kind() {
+        return Kind.GROUP;
+    }
+
+    @Override
+    public long maxSize(String path) {
+        return path.startsWith("aside/") || path.endsWith("/snapshot") ? LARGE_FILE : SMALL_FILE;
+    }
+
+    @Override
+    public void write(Path directory, Archive archive) throws IOException {
+        for (Map.Entry<String, byte[]> file : group.backup().entrySet()) {
+            archive.add(file.getKey(), file.getValue());
+        }
+        archive.copy("aside");
+    }
+
+    @Override
+    public void prepareRestore(Path directory, HostId host) throws IOException {
+        check(directory, host);
+    }
+
+    /** Requires exactly the files that {@link GroupStorage#backup} writes, and that they are intact. */
+    static void check(Path directory, HostId host) throws IOException {
         Path file = directory.resolve("current");
         GroupStorage storage = new GroupStorage(directory);
         CurrentGroup current = storage.read().orElseThrow(() -> new IOException(file + " is missing"));

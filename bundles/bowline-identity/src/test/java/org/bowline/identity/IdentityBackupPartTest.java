@@ -1,5 +1,6 @@
 package org.bowline.identity;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 
 import java.io.ByteArrayOutputStream;
@@ -10,22 +11,26 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-class IdentityBackupCheckTest {
+class IdentityBackupPartTest {
     @Test
     void acceptsOnlyTheCertificateOfTheHostWithItsOwnPrivateKey(@TempDir Path data, @TempDir Path elsewhere)
             throws Exception {
         DiskIdentity own = new DiskIdentity(data);
         DiskIdentity other = new DiskIdentity(elsewhere);
         Files.delete(data.resolve("identity/host.key.copy")); // an unpacked backup has none
-        IdentityBackupCheck check = new IdentityBackupCheck();
-        check.check(data, own.id());
-        assertThatIOException().isThrownBy(() -> check.check(data, other.id()));
+        IdentityBackupPart check = new IdentityBackupPart();
+        check.prepareRestore(data.resolve("identity"), own.id());
+        assertThat(Files.deleteIfExists(data.resolve("identity/host.key.copy")))
+                .as("the copy is made")
+                .isTrue();
+        assertThat(check.includes("renew")).isFalse();
+        assertThatIOException().isThrownBy(() -> check.prepareRestore(data.resolve("identity"), other.id()));
 
         for (byte[] key : List.of(new byte[0], new byte[67], other.privateKey().getEncoded())) {
             Files.write(
                     data.resolve("identity/host.key"), joined(own.certificate().getEncoded(), key));
             assertThatIOException()
-                    .isThrownBy(() -> check.check(data, own.id()))
+                    .isThrownBy(() -> check.prepareRestore(data.resolve("identity"), own.id()))
                     .withMessageContaining("host.key");
         }
     }

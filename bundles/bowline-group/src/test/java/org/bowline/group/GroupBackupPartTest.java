@@ -18,7 +18,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-class GroupBackupCheckTest {
+class GroupBackupPartTest {
     private final TestIdentity identity = new TestIdentity();
     private final Member self = new Member(identity.id(), identity.key(), TestHost.linkableFacts("a"), 1);
     private final CurrentGroup current = CurrentGroup.founded(self).as(false, Set.of(self.id()));
@@ -46,7 +46,7 @@ class GroupBackupCheckTest {
     }
 
     private void check() throws IOException {
-        new GroupBackupCheck().check(data, self.id());
+        GroupBackupPart.check(data.resolve("group"), self.id());
     }
 
     @Test

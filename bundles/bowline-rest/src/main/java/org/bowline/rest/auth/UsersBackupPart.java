@@ -1,20 +1,33 @@
 package org.bowline.rest.auth;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
-import org.bowline.api.identity.BackupCheck;
+import org.bowline.api.identity.BackupPart;
 import org.bowline.api.identity.HostId;
 import org.bowline.base.file.StateFile;
+import org.bowline.rest.http.ServerKeyParser;
 import org.bowline.spi.rest.ApiJson;
 import org.osgi.service.component.annotations.Component;
 
-/** Checks the users and API tokens in a backup. A host that started with damaged ones would lock its admins out. */
+/** Users, API tokens and the site's certificate in a backup. Damaged ones would lock the admins out. */
 @Component
-public final class UsersBackupCheck implements BackupCheck {
+public final class UsersBackupPart implements BackupPart {
     @Override
-    public void check(Path data, HostId host) throws IOException {
-        Path directory = data.resolve("ui");
+    public String directory() {
+        return "ui";
+    }
+
+    @Override
+    public boolean includes(String path) {
+        return !path.contains("/") && !path.equals("setup-code");
+    }
+
+    @Override
+    public void prepareRestore(Path directory, HostId host) throws IOException {
+        new StateFile(directory.resolve("certificate.pem"))
+                .read(bytes -> ServerKeyParser.parse(new String(bytes, StandardCharsets.UTF_8)));
         new StateFile(directory.resolve("users.json"))
                 .read(bytes -> List.of(ApiJson.MAPPER.readValue(bytes, User[].class)));
         new StateFile(directory.resolve("tokens.json"))

@@ -1,0 +1,23 @@
+package org.bowline.audit;
+
+import org.bowline.api.identity.BackupPart;
+import org.osgi.service.component.annotations.Component;
+
+/** The audit log in a backup. */
+@Component
+public final class AuditBackupPart implements BackupPart {
+    @Override
+    public String directory() {
+        return "audit";
+    }
+
+    @Override
+    public boolean includes(String path) {
+        return !path.contains("/");
+    }
+
+    @Override
+    public long maxSize(String path) {
+        return path.endsWith(".jsonl") ? LARGE_FILE : SMALL_FILE;
+    }
+}

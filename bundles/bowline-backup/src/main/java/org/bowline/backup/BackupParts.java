@@ -1,0 +1,133 @@
+package org.bowline.backup;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.bowline.api.Refusal;
+import org.bowline.api.RefusedException;
+import org.bowline.api.identity.BackupPart;
+import org.bowline.api.identity.BackupPart.Kind;
+import org.bowline.base.file.StateFile;
+import org.bowline.base.json.Json;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The registered {@link BackupPart}s, and in {@code data/backup/parts.json} all that this host has ever had, so that a
+ * backup lacks none while its module is being replaced. Thread-safe.
+ */
+final class BackupParts {
+    /** The rules for the operator's files. */
+    static final BackupPart ETC = new Absent("etc", BackupPart.SMALL_FILE);
+
+    private static final Logger LOG = LoggerFactory.getLogger(BackupParts.class);
+
+    private final Path data;
+    private final StateFile file;
+    private final List<BackupPart> registered = new ArrayList<>();
+    private final Map<String, Kind> known = new TreeMap<>(); // by directory
+
+    /** A directory without a running module: all its files, up to a limit in bytes for each. */
+    record Absent(String directory, long limit) implements BackupPart {
+        @Override
+        public boolean includes(String path) {
+            return true;
+        }
+
+        @Override
+        public long maxSize(String path) {
+            return limit;
+        }
+    }
+
+    private record Stored(Map<String, Kind> parts) {}
+
+    BackupParts(Path data) throws IOException {
+        this.data = data;
+        this.file = new StateFile(data.resolve("backup/parts.json"));
+        file.readOrDrop(bytes ->
+                        Map.copyOf(Json.MAPPER.readValue(bytes, Stored.class).parts()))
+                .ifPresent(known::putAll);
+    }
+
+    /** Whether a file of a part belongs in a backup. */
+    static boolean includes(BackupPart part, String path) {
+        return Stream.of(".copy", ".tmp", StateFile.DAMAGED).noneMatch(path::endsWith) && part.includes(path);
+    }
+
+    synchronized void add(BackupPart part) {
+        registered.add(part);
+        remember(part);
+    }
+
+    synchronized void remove(BackupPart part) {
+        registered.remove(part);
+    }
+
+    /** Includes that directory in all later backups. */
+    synchronized void remember(BackupPart part) {
+        if (BackupManifest.isDirectory(part.directory()) && known.put(part.directory(), part.kind()) != part.kind()) {
+            try {
+                file.write(Json.bytes(new Stored(known)));
+            } catch (IOException e) {
+                LOG.warn("{} cannot be written; it is written again at the next start", file.path(), e);
+            }
+        }
+    }
+
+    synchronized List<BackupPart> registered() {
+        return List.copyOf(registered);
+    }
+
+    private Optional<BackupPart> find(String directory) {
+        return registered.stream()
+                .filter(part -> part.directory().equals(directory))
+                .findFirst();
+    }
+
+    private boolean exists(String directory) {
+        return Files.exists(data.resolve(directory), LinkOption.NOFOLLOW_LINKS);
+    }
+
+    /**
+     * The parts of a new backup, in the order in which they are written.
+     *
+     * @throws RefusedException {@code BEING_UPDATED} if one cannot be copied without its module
+     */
+    synchronized List<BackupPart> toWrite(boolean content) throws RefusedException {
+        Map<String, BackupPart> parts = new TreeMap<>();
+        registered.forEach(part -> parts.putIfAbsent(part.directory(), part));
+        for (Map.Entry<String, Kind> part : known.entrySet()) {
+            String directory = part.getKey();
+            if (parts.containsKey(directory) || !exists(directory) || part.getValue() == Kind.CONTENT && !content) {
+                continue;
+            }
+            if (part.getValue() != Kind.HOST) {
+                throw new RefusedException(
+                        Refusal.BEING_UPDATED,
+                        "The module that backs up data/%s is not running. If it was removed, move that directory elsewhere"
+                                .formatted(directory));
+            }
+            parts.put(directory, new Absent(directory, BackupPart.LARGE_FILE));
+        }
+        return parts.values().stream()
+                .filter(part -> content || part.kind() != Kind.CONTENT)
+                .sorted(Comparator.comparing(BackupPart::kind))
+                .toList();
+    }
+
+    /** The parts of a backup, as this machine knows them. */
+    synchronized List<BackupPart> toRestore(BackupManifest manifest) {
+        return manifest.parts().stream()
+                .map(directory -> find(directory).orElse(new Absent(directory, BackupPart.LARGE_FILE)))
+                .toList();
+    }
+}

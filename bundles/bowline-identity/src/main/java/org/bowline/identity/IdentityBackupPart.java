@@ -1,0 +1,37 @@
+package org.bowline.identity;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.bowline.api.identity.BackupPart;
+import org.bowline.api.identity.HostId;
+import org.bowline.base.file.StateFile;
+import org.bowline.identity.host.ChoiceFiles;
+import org.osgi.service.component.annotations.Component;
+
+/** The host's key and its stored choices in a backup. */
+@Component
+public final class IdentityBackupPart implements BackupPart {
+    @Override
+    public String directory() {
+        return "identity";
+    }
+
+    @Override
+    public boolean includes(String path) {
+        return !path.contains("/") && !path.equals("renew"); // that file would delete the restored key
+    }
+
+    @Override
+    public void prepareRestore(Path directory, HostId host) throws IOException {
+        Path file = directory.resolve(DiskIdentity.KEY);
+        HostId found =
+                new StateFile(file).read(DiskIdentity::idOf).orElseThrow(() -> new IOException(file + " is missing"));
+        if (!found.equals(host)) {
+            throw new IOException(file + " is the key of host " + found + ", not of " + host);
+        }
+        ChoiceFiles.check(directory);
+        // The key is never written again, so nothing else would make its copy.
+        Files.copy(file, directory.resolve(DiskIdentity.KEY + ".copy"));
+    }
+}
