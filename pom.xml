@@ -418,7 +418,7 @@
 Bundle-SymbolicName: org.${replace;${project.artifactId};-;.}
 Bundle-Version: ${module.version}
 Bundle-License: Apache-2.0
--exportcontents: org.bowline.api.*,org.bowline.spi.*
+-exportcontents: org.bowline.api.*,org.bowline.spi.*,org.bowline.*.api
 -conditionalpackage: org.bowline.base.*
 Import-Package: org.jspecify.annotations;resolution:=optional,*
 # Declarative Services decide which components can work, not the resolver.

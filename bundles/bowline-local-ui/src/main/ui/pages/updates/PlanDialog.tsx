@@ -93,6 +93,9 @@ function Rows({ plan, asked }: { plan: UpdatePlan; asked: Asked }) {
           </ul>
         </>
       )}
+      {plan.restarts.length > 0 && (
+        <p>Also restarts: {plan.restarts.map(shortFeature).join(', ')}.</p>
+      )}
       {plan.steps.length > 0 && (
         <>
           <h3>In this order</h3>

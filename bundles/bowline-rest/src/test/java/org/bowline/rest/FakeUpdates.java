@@ -107,6 +107,7 @@ final class FakeUpdates implements Updates {
                 "bowline 0.1.1",
                 List.of(part("0.1.1")),
                 UpdateImpact.HOT,
+                List.of(),
                 List.of(
                         new UpdatePlan.Step(FakePairing.OTHER, "edge-2", 0, Optional.empty()),
                         new UpdatePlan.Step(FakePairing.SELF, "edge-1", 1, Optional.of("It leads: last"))),
@@ -131,6 +132,7 @@ final class FakeUpdates implements Updates {
                 "back from bowline 0.1.1",
                 List.of(part("0.1.0")),
                 forth.grade(),
+                forth.restarts(),
                 forth.steps(),
                 forth.stays(),
                 Optional.of(new Reason(Refusal.NO_WAY_BACK, "It says so")));

@@ -132,6 +132,7 @@ public final class FakeUpdates implements Updates {
                 title,
                 parts,
                 UpdateImpact.WARM,
+                List.of(),
                 List.of(
                         new UpdatePlan.Step(FakePairing.OTHER, "beta", 0, Optional.of("It is away")),
                         new UpdatePlan.Step(FakePairing.SELF, "alpha", 1, Optional.empty())),

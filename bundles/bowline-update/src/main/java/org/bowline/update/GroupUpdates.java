@@ -154,7 +154,8 @@ public final class GroupUpdates implements Updates, HealthCheck {
         verifier = new ReleaseVerifier(services.content(), self.publishers(), staging, self.allowed());
         ReleaseSlice slice = new ReleaseSlice(group);
         HostStatuses hosts = new HostStatuses(presence, group.view().self());
-        RolloutChecks checks = new RolloutChecks(slice, self.product(), catalog, hosts, verifier::known, millis);
+        RolloutChecks checks =
+                new RolloutChecks(slice, self.product(), catalog, hosts, verifier::known, self.running(), millis);
         commands = new RolloutControl(group, slice, checks, hosts, millis);
         views = new UpdateViews(slice, hosts, checks, self.product());
         host = new ReleaseReconciler(

@@ -5,10 +5,12 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.bowline.api.identity.Host;
 import org.bowline.update.host.ActiveHome;
 import org.bowline.update.host.HttpsProbe;
 import org.bowline.update.plan.InstalledProduct;
+import org.bowline.update.release.BundleIdentity;
 import org.bowline.update.release.ReleaseHomes;
 import org.osgi.framework.BundleContext;
 
@@ -23,6 +25,7 @@ import org.osgi.framework.BundleContext;
  * @param folder of this module, {@code data/update}
  * @param publishers folder of the publishers' keys
  * @param allowed those of them whom the group's settings name now; none: all
+ * @param running the OSGi bundles of this agent
  */
 record ThisHost(
         InstalledProduct product,
@@ -32,7 +35,8 @@ record ThisHost(
         BooleanSupplier ui,
         Path folder,
         Path publishers,
-        Supplier<List<String>> allowed) {
+        Supplier<List<String>> allowed,
+        Supplier<List<BundleIdentity>> running) {
     static ThisHost of(BundleContext context, Host host, Supplier<List<String>> allowed) throws IOException {
         Path home = folder(context, "karaf.home");
         InstalledProduct product = InstalledProduct.read(home, folder(context, "karaf.etc"));
@@ -50,7 +54,10 @@ record ThisHost(
                 probe::servesUi,
                 host.data().resolve("update"),
                 folder(context, "bowline.etc").resolve("publishers"),
-                allowed);
+                allowed,
+                () -> Stream.of(context.getBundles())
+                        .map(bundle -> BundleIdentity.of(bundle.getHeaders("")::get))
+                        .toList());
     }
 
     private static Path folder(BundleContext context, String property) {

@@ -20,6 +20,7 @@ import org.bowline.api.identity.HostId;
 import org.bowline.api.update.HostRollout;
 import org.bowline.api.update.ReleaseView;
 import org.bowline.api.update.RolloutView;
+import org.bowline.api.update.UpdateImpact;
 import org.bowline.api.update.UpdatePlan;
 import org.bowline.api.update.UpdatesView;
 import org.bowline.base.release.ReleaseManifest;
@@ -222,10 +223,13 @@ final class UpdateViews {
         ReleaseManifest manifest = release.manifest().orElseThrow();
         List<ReleaseView.Part> parts = FeatureSets.parts(
                 manifest, product, FeatureSets.full(product, now.want().parts()));
+        List<ExtraFeature> before = now.want().parts();
+        List<String> restarts = restarts(parts, before, FeatureSets.with(before, manifest, release.digest()));
         return new UpdatePlan(
                 manifest.title(),
                 parts,
-                FeatureSets.greatest(parts),
+                restarts.isEmpty() ? FeatureSets.greatest(parts) : UpdateImpact.WARM,
+                restarts,
                 steps(now, Optional.of(release), first),
                 stays(manifest.wayBack()),
                 RolloutChecks.reason(() -> checks.requireOrder(now, release))
@@ -238,10 +242,12 @@ final class UpdateViews {
         WantedReleases rest = checks.without(now, name);
         List<ReleaseView.Part> parts = FeatureSets.between(
                 FeatureSets.full(product, now.want().parts()), FeatureSets.full(product, rest.parts()));
+        List<String> restarts = restarts(parts, now.want().parts(), rest.parts());
         return new UpdatePlan(
                 Rollout.removalOf(name),
                 parts,
-                FeatureSets.greatest(parts),
+                restarts.isEmpty() ? FeatureSets.greatest(parts) : UpdateImpact.WARM,
+                restarts,
                 steps(now, Optional.empty(), Set.of()),
                 stays(true),
                 RolloutChecks.reason(() -> checks.requireRemoval(now, rest)));
@@ -260,14 +266,24 @@ final class UpdateViews {
         parts.addAll(FeatureSets.between(
                 FeatureSets.full(product, from.set().parts()),
                 FeatureSets.full(product, from.before().parts())));
+        List<String> restarts =
+                restarts(parts, from.set().parts(), from.before().parts());
         return new UpdatePlan(
                 "back from " + from.title(),
                 parts,
-                FeatureSets.greatest(parts),
+                restarts.isEmpty() ? FeatureSets.greatest(parts) : UpdateImpact.WARM,
+                restarts,
                 steps(now, Optional.empty(), Set.of()),
                 stays(true),
                 RolloutChecks.reason(() -> checks.wayBack(now))
                         .or(() -> RolloutChecks.reason(() -> checks.requireWayBack(now))));
+    }
+
+    /** None are listed if the whole agent restarts. */
+    private List<String> restarts(List<ReleaseView.Part> parts, List<ExtraFeature> before, List<ExtraFeature> after) {
+        return FeatureSets.greatest(parts) == UpdateImpact.COLD
+                ? List.of()
+                : checks.wiring(before, after).restarts();
     }
 
     private static List<String> stays(boolean wayBack) {
@@ -314,7 +330,6 @@ final class UpdateViews {
                 digest,
                 Optional.empty(),
                 List.of(),
-                List.of(),
-                Optional.of(new Reason(Refusal.CONTENT_NOT_HERE, item.name() + " is not all on this host yet")));
+                new Reason(Refusal.CONTENT_NOT_HERE, item.name() + " is not all on this host yet"));
     }
 }

@@ -35,6 +35,7 @@ import org.bowline.update.host.ActiveHome;
 import org.bowline.update.inventory.Inventories;
 import org.bowline.update.plan.InstalledProduct;
 import org.bowline.update.plan.RolloutTiming;
+import org.bowline.update.release.BundleIdentity;
 import org.bowline.update.release.ReleaseBuilder;
 import org.bowline.update.release.ReleaseBuilder.Publisher;
 import org.bowline.update.release.ReleaseHomes;
@@ -84,7 +85,11 @@ final class Fleet implements AutoCloseable {
                 "bowline-group", "0.1.0",
                 "bowline-local-ui", "0.1.0");
         return new InstalledProduct(
-                "0.1.0", features, Map.of("bowline-content", Map.of("org.bowline.content", "0.1.0")));
+                "0.1.0",
+                features,
+                Map.of(
+                        "bowline-content",
+                        List.of(new BundleIdentity("org.bowline.content", "0.1.0", false, List.of(), List.of()))));
     }
 
     /** A host in a group of one, with the publisher's key. */
@@ -213,7 +218,8 @@ final class Fleet implements AutoCloseable {
                             () -> uiAnswers.getAsBoolean(),
                             folder,
                             publishers,
-                            List::of),
+                            List::of,
+                            () -> List.of(BundleIdentity.of(Map.of("Export-Package", "org.slf4j")::get))),
                     timing,
                     () -> System.nanoTime() + skipped.get(),
                     System::currentTimeMillis);

@@ -10,6 +10,7 @@ import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.UnaryOperator;
@@ -184,7 +185,13 @@ class OvertakenOrdersTest {
         ReleaseSlice slice = new ReleaseSlice(leader.group);
         HostStatuses hosts = new HostStatuses(leader.presence, leader.identity.id());
         RolloutChecks checks = new RolloutChecks(
-                slice, Fleet.product(), leader.content, hosts, digest -> Optional.empty(), System::currentTimeMillis);
+                slice,
+                Fleet.product(),
+                leader.content,
+                hosts,
+                digest -> Optional.empty(),
+                List::of,
+                System::currentTimeMillis);
         return new RolloutControl(groupOvertakenBy(event), slice, checks, hosts, System::currentTimeMillis);
     }
 

@@ -2,6 +2,7 @@ package org.bowline.cli.release;
 
 import java.util.ArrayList;
 import java.util.List;
+import org.bowline.base.release.PackageClause;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -14,7 +15,10 @@ final class Imports {
     /** The features, the lowest first. */
     static List<String> needs(@Nullable String header) {
         List<String> needs = new ArrayList<>();
-        List<String> packages = header == null ? List.of() : packages(header);
+        List<String> packages = PackageClause.parse(header).stream()
+                .filter(clause -> !clause.optional())
+                .map(PackageClause::name)
+                .toList();
         if (packages.stream().anyMatch(name -> within(name, "com.fasterxml.jackson"))) {
             needs.add("bowline-json");
         }
@@ -29,24 +33,5 @@ final class Imports {
 
     private static boolean within(String name, String root) {
         return name.equals(root) || name.startsWith(root + ".");
-    }
-
-    /** The names in the header that are not optional; commas between quotes do not part them. */
-    private static List<String> packages(String header) {
-        List<String> packages = new ArrayList<>();
-        boolean quoted = false;
-        int start = 0;
-        for (int at = 0; at <= header.length(); at++) {
-            if (at == header.length() || header.charAt(at) == ',' && !quoted) {
-                String clause = header.substring(start, at);
-                if (!clause.contains("resolution:=optional") && !clause.contains("resolution:=\"optional\"")) {
-                    packages.add(clause.split(";", 2)[0].strip());
-                }
-                start = at + 1;
-            } else if (header.charAt(at) == '"') {
-                quoted = !quoted;
-            }
-        }
-        return packages;
     }
 }

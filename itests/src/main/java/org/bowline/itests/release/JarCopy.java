@@ -51,7 +51,7 @@ public final class JarCopy {
      */
     public JarCopy fault(Fault fault, long afterMillis) throws IOException {
         switch (fault) {
-            case DOES_NOT_RESOLVE -> headers.put("+Import-Package", "org.bowline.nowhere");
+            case DOES_NOT_RESOLVE -> headers.put("Require-Bundle", "org.bowline.nowhere"); // a plan checks only imports
             case BREAKS_TRANSPORT -> unreachable();
             case THROWS, HANGS, DIES -> faulty(fault, afterMillis);
         }

@@ -10,7 +10,8 @@ import org.bowline.api.identity.HostId;
  *
  * @param title what would be rolled out
  * @param parts the features it changes, as this host has them now
- * @param grade the greatest of them: how much stops on each host
+ * @param grade the greatest of them, and at least warm if other features restart: how much stops on each host
+ * @param restarts the unchanged features that restart because they import a package from a changed one
  * @param steps the hosts in the order in which they would go
  * @param stays what stays as it is, a line each
  * @param refused why it cannot be ordered now; empty if it can
@@ -19,11 +20,13 @@ public record UpdatePlan(
         String title,
         List<ReleaseView.Part> parts,
         UpdateImpact grade,
+        List<String> restarts,
         List<Step> steps,
         List<String> stays,
         Optional<Reason> refused) {
     public UpdatePlan {
         parts = List.copyOf(parts);
+        restarts = List.copyOf(restarts);
         steps = List.copyOf(steps);
         stays = List.copyOf(stays);
     }

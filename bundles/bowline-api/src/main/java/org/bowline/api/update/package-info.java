@@ -3,7 +3,7 @@
  * how far each host is. What Jackson makes of these records is what REST and the shell answer.
  */
 @NullMarked
-@Version("1.1.0")
+@Version("2.0.0")
 package org.bowline.api.update;
 
 import org.jspecify.annotations.NullMarked;

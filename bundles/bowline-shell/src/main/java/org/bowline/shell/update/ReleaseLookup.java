@@ -95,6 +95,9 @@ final class ReleaseLookup {
         List<String> lines = new ArrayList<>();
         lines.add(plan.title() + ", " + CommandOutput.text(plan.grade()) + ":");
         plan.parts().forEach(part -> lines.add("  " + change(part) + ", " + CommandOutput.text(part.grade())));
+        if (!plan.restarts().isEmpty()) {
+            lines.add("Also restarts: " + String.join(", ", plan.restarts()));
+        }
         for (UpdatePlan.Step step : plan.steps()) {
             String wave = step.wave() == 0 ? "Canary" : "Wave " + step.wave();
             lines.add(wave + ": " + step.name()

@@ -3,6 +3,7 @@ package org.bowline.update.host;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -49,7 +50,9 @@ final class InstallRequestBuilder {
         }
         prepared.parts().forEach(part -> changed.remove(part.feature()));
         Map<String, String> bundles = bundlesOfParts(prepared);
-        changed.forEach(feature -> bundles.putAll(product.bundles().getOrDefault(feature, Map.of())));
+        changed.stream()
+                .flatMap(feature -> product.bundles().getOrDefault(feature, List.of()).stream())
+                .forEach(bundle -> bundles.put(bundle.symbolicName(), bundle.version()));
         return new InstallRequest(
                 id,
                 new FeatureVersions(wanted),

@@ -8,6 +8,7 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.bowline.api.Reason;
 import org.bowline.api.Refusal;
@@ -21,6 +22,8 @@ import org.bowline.base.release.ReleaseManifest;
 import org.bowline.update.plan.ExtraFeature;
 import org.bowline.update.plan.FeatureSets;
 import org.bowline.update.plan.InstalledProduct;
+import org.bowline.update.plan.PackageWiring;
+import org.bowline.update.release.BundleIdentity;
 import org.bowline.update.release.ReleaseContentsCheck;
 import org.bowline.update.release.VerifiedRelease;
 import org.bowline.update.state.LastOrderedRelease;
@@ -35,10 +38,12 @@ public final class RolloutChecks {
     private final Catalog catalog;
     private final HostStatuses hosts;
     private final Function<Digest, Optional<VerifiedRelease>> known;
+    private final Supplier<List<BundleIdentity>> running;
     private final LongSupplier millis;
 
     /**
      * @param known what this host found out about a release; empty if it has not verified it yet
+     * @param running the OSGi bundles of this agent
      * @param millis the time, since 1970
      */
     public RolloutChecks(
@@ -47,12 +52,14 @@ public final class RolloutChecks {
             Catalog catalog,
             HostStatuses hosts,
             Function<Digest, Optional<VerifiedRelease>> known,
+            Supplier<List<BundleIdentity>> running,
             LongSupplier millis) {
         this.slice = slice;
         this.product = product;
         this.catalog = catalog;
         this.hosts = hosts;
         this.known = known;
+        this.running = running;
         this.millis = millis;
     }
 
@@ -111,6 +118,11 @@ public final class RolloutChecks {
         requireFree(now);
         requireFit(now, manifest);
         requireTrusted(now, release);
+        if (!manifest.bringsAgent()) { // another agent has other packages, and its trial decides
+            List<ExtraFeature> parts = now.want().parts();
+            wiring(parts, FeatureSets.with(parts, manifest, release.digest()))
+                    .requireResolvable(release.bundles().values(), running.get());
+        }
         RefusedException.throwIf(hosts.report(now.view().self())
                 .flatMap(report -> report.lacks(ReleaseContentsCheck.unpacked(manifest)))
                 .map(lacking -> new Reason(Refusal.STORE_FULL, lacking)));
@@ -157,6 +169,12 @@ public final class RolloutChecks {
                 .findFirst()
                 .map(release ->
                         new Reason(Refusal.NO_WAY_BACK, release.title() + " says that it cannot be taken back")));
+        wiring(now.want().parts(), rest.parts()).requireResolvable(List.of(), running.get());
+    }
+
+    /** What a change from one set to another means for the packages that bundles import from each other. */
+    public PackageWiring wiring(List<ExtraFeature> before, List<ExtraFeature> after) {
+        return PackageWiring.of(product, before, after, known);
     }
 
     private Optional<ReleaseManifest> manifest(ExtraFeature part) {

@@ -2,9 +2,10 @@ package org.bowline.update.plan;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.bowline.base.release.ProductDescriptor;
@@ -18,9 +19,10 @@ import org.osgi.framework.Version;
  *
  * @param version of the product
  * @param features version by name, those of Bowline alone
- * @param bundles by feature: versions by symbolic name, Bowline's own bundles alone
+ * @param bundles by feature; only Bowline's own bundles
  */
-public record InstalledProduct(String version, Map<String, String> features, Map<String, Map<String, String>> bundles) {
+public record InstalledProduct(
+        String version, Map<String, String> features, Map<String, List<BundleIdentity>> bundles) {
     private static final Pattern JAR = Pattern.compile("mvn:org\\.bowline/([^/]+)/([^/]+)");
 
     public InstalledProduct {
@@ -60,13 +62,13 @@ public record InstalledProduct(String version, Map<String, String> features, Map
         return Version.parseVersion(version.replaceFirst("^(\\d+\\.\\d+\\.\\d+)-", "$1."));
     }
 
-    private static Map<String, Map<String, String>> bundles(Path system, String version) throws IOException {
+    private static Map<String, List<BundleIdentity>> bundles(Path system, String version) throws IOException {
         Path xml = system.resolve("bowline-features")
                 .resolve(version)
                 .resolve("bowline-features-" + version + "-features.xml");
-        Map<String, Map<String, String>> bundles = new HashMap<>();
+        Map<String, List<BundleIdentity>> bundles = new HashMap<>();
         for (var feature : FeatureXml.read(xml).features().entrySet()) {
-            Map<String, String> own = new TreeMap<>();
+            List<BundleIdentity> own = new ArrayList<>();
             for (String url : feature.getValue()) {
                 Matcher jar = JAR.matcher(url);
                 if (jar.matches()) {
@@ -75,7 +77,7 @@ public record InstalledProduct(String version, Map<String, String> features, Map
                             .resolve(jar.group(2))
                             .resolve(artifact + "-" + jar.group(2) + ".jar"));
                     if (!name.fragment()) {
-                        own.put(name.symbolicName(), name.version());
+                        own.add(name);
                     }
                 }
             }

@@ -5,8 +5,8 @@ import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.util.HashSet;
-import java.util.Set;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.function.Predicate;
 import org.bowline.api.Refusal;
 import org.bowline.api.RefusedException;
@@ -42,9 +42,10 @@ public final class ReleaseContentsCheck {
      * Unpacks a release, and verifies that all of it is as its manifest says.
      *
      * @param kept which files are written; those that are {@link #isLookedInto} must be
+     * @return its OSGi bundles, by path
      * @throws RefusedException {@code RELEASE_TAMPERED}, {@code RELEASE_MISMATCH}
      */
-    static void unpack(
+    static Map<String, BundleIdentity> unpack(
             ReleaseReader reader, ReleaseManifest manifest, Path folder, Predicate<ReleaseManifest.Entry> kept)
             throws IOException {
         try {
@@ -59,7 +60,7 @@ public final class ReleaseContentsCheck {
         } catch (ReleaseFormatException e) {
             throw new RefusedException(Refusal.RELEASE_TAMPERED, "It " + e.getMessage(), e);
         }
-        check(manifest, folder);
+        return check(manifest, folder);
     }
 
     /**
@@ -68,14 +69,15 @@ public final class ReleaseContentsCheck {
      *
      * @throws RefusedException {@code RELEASE_MISMATCH}
      */
-    private static void check(ReleaseManifest manifest, Path folder) throws IOException {
-        Set<ReleaseManifest.BundleFile> checked = new HashSet<>(); // thousands of features may name one jar
+    private static Map<String, BundleIdentity> check(ReleaseManifest manifest, Path folder) throws IOException {
+        Map<String, BundleIdentity> bundles = new HashMap<>(); // thousands of features may name one jar
         for (ReleaseManifest.Feature feature : manifest.features()) {
             for (ReleaseManifest.BundleFile bundle : feature.bundles()) {
-                if (!checked.add(bundle)) {
-                    continue;
+                BundleIdentity found = bundles.get(bundle.path());
+                if (found == null) {
+                    found = jar(bundle, folder);
+                    bundles.put(bundle.path(), found);
                 }
-                BundleIdentity found = jar(bundle, folder);
                 if (!found.is(bundle)) {
                     String is = found.symbolicName().isEmpty()
                             ? "no OSGi bundle"
@@ -98,6 +100,7 @@ public final class ReleaseContentsCheck {
                 throw mismatch("The feature repository: " + e.getMessage(), e);
             }
         }
+        return bundles;
     }
 
     private static void requireProduct(String version, Path home) throws RefusedException {

@@ -138,7 +138,7 @@ public final class ReleaseVerifier {
         }
         Reason why = new Reason(
                 made.refused().get().refusal(), "Details are kept for only " + MAX_DETAILED + " refused releases");
-        return new VerifiedRelease(made.digest(), Optional.empty(), List.of(), List.of(), Optional.of(why));
+        return new VerifiedRelease(made.digest(), Optional.empty(), List.of(), why);
     }
 
     private VerifiedRelease verify(Digest digest, InputStream in, Publishers publishers, Path folder)
@@ -163,13 +163,14 @@ public final class ReleaseVerifier {
             return refused(digest, Optional.empty(), envelope.keys(), ReleaseContentsCheck.notARelease(e));
         }
         Optional<Reason> refused = Optional.empty();
+        Map<String, BundleIdentity> bundles = Map.of();
         try {
             staging.requireSpace(manifest.size(ReleaseContentsCheck::isLookedInto));
-            ReleaseContentsCheck.unpack(reader, manifest, folder, ReleaseContentsCheck::isLookedInto);
+            bundles = ReleaseContentsCheck.unpack(reader, manifest, folder, ReleaseContentsCheck::isLookedInto);
         } catch (RefusedException e) {
             refused = Optional.of(e.reason());
         }
-        return new VerifiedRelease(digest, Optional.of(manifest), envelope.keys(), signers, refused);
+        return new VerifiedRelease(digest, Optional.of(manifest), envelope.keys(), signers, refused, bundles);
     }
 
     /**
@@ -190,6 +191,6 @@ public final class ReleaseVerifier {
     private static VerifiedRelease refused(
             Digest digest, Optional<ReleaseManifest> manifest, List<String> keys, RefusedException why) {
         return new VerifiedRelease(
-                digest, manifest, keys.stream().limit(MOST_KEYS).toList(), List.of(), Optional.of(why.reason()));
+                digest, manifest, keys.stream().limit(MOST_KEYS).toList(), why.reason());
     }
 }

@@ -1,7 +1,9 @@
 package org.bowline.update.release;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.bowline.api.Reason;
 import org.bowline.api.RefusedException;
 import org.bowline.api.content.Digest;
@@ -15,16 +17,32 @@ import org.bowline.update.release.Publishers.Publisher;
  * @param keys ids of the keys that it claims to be signed with
  * @param signers those of this host's publishers who signed it
  * @param refused why this host would not install it, whatever the group orders
+ * @param bundles its OSGi bundles, by path; none if it is refused
  */
 public record VerifiedRelease(
         Digest digest,
         Optional<ReleaseManifest> manifest,
         List<String> keys,
         List<Publisher> signers,
-        Optional<Reason> refused) {
+        Optional<Reason> refused,
+        Map<String, BundleIdentity> bundles) {
     public VerifiedRelease {
         keys = List.copyOf(keys);
         signers = List.copyOf(signers);
+        bundles = Map.copyOf(bundles);
+    }
+
+    /** A release that is refused before its files were read. */
+    public VerifiedRelease(Digest digest, Optional<ReleaseManifest> manifest, List<String> keys, Reason refused) {
+        this(digest, manifest, keys, List.of(), Optional.of(refused), Map.of());
+    }
+
+    /** The OSGi bundles of one of its features; none if it is refused. */
+    public List<BundleIdentity> bundlesOf(String feature) {
+        return manifest.flatMap(known -> known.feature(feature)).stream()
+                .flatMap(found -> found.bundles().stream())
+                .flatMap(bundle -> Stream.ofNullable(bundles.get(bundle.path())))
+                .toList();
     }
 
     /** The manifest of a release that is not refused. */

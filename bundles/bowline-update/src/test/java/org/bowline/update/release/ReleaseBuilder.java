@@ -278,12 +278,15 @@ public final class ReleaseBuilder {
     }
 
     /** A jar with nothing in it but its name; made again it has the same bytes. */
-    public static byte[] jar(String symbolicName, String version) {
+    public static byte[] jar(String symbolicName, String version, String... headers) {
         Manifest manifest = new Manifest();
         manifest.getMainAttributes().put(Attributes.Name.MANIFEST_VERSION, "1.0");
         manifest.getMainAttributes().putValue("Bundle-ManifestVersion", "2");
         manifest.getMainAttributes().putValue("Bundle-SymbolicName", symbolicName);
         manifest.getMainAttributes().putValue("Bundle-Version", version);
+        for (int i = 0; i < headers.length; i += 2) {
+            manifest.getMainAttributes().putValue(headers[i], headers[i + 1]);
+        }
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         ZipEntry entry = new ZipEntry(JarFile.MANIFEST_NAME);
         entry.setTime(0);
