@@ -1,11 +1,10 @@
 package org.bowline.cli.release;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -93,13 +92,14 @@ final class DeployRelease implements OfflineCommand {
      * without a trusted signature do not count: whoever may upload could otherwise use up all numbers.
      */
     private long sequence(String name, String version) throws IOException {
-        ByteArrayOutputStream json = new ByteArrayOutputStream();
-        ask(List.of("update:list", "-o", "json"), json, NOTHING, AGAIN);
+        ByteArrayOutputStream rows = new ByteArrayOutputStream();
+        ask(List.of("update:list", "--no-format", "-c", "name,version,sequence,signed-by"), rows, NOTHING, AGAIN);
         long highest = 0;
-        for (JsonNode release : new ObjectMapper().readTree(json.toByteArray()).path("items")) {
-            if (release.path("name").asText().equals(name) && release.hasNonNull("signedBy")) {
-                long sequence = release.path("sequence").asLong();
-                if (release.path("version").asText().equals(version)) {
+        for (String row : rows.toString(StandardCharsets.UTF_8).split("\n")) {
+            String[] cells = row.split("\t"); // drops the last cell if it is empty
+            if (cells.length == 4 && cells[0].equals(name)) {
+                long sequence = Long.parseLong(cells[2]);
+                if (cells[1].equals(version)) {
                     return sequence;
                 }
                 highest = Math.max(highest, sequence);

@@ -19,11 +19,10 @@ import org.junit.jupiter.api.io.TempDir;
 
 class DeployReleaseTest {
     private static final String LISTED = """
-            {"items": [
-              {"name": "com.example.a", "version": "9.0.0", "sequence": 900, "signedBy": null},
-              {"name": "com.example.a", "version": "1.1.0", "sequence": 4, "signedBy": "acme"},
-              {"name": "com.example.a", "version": "1.0.0", "sequence": 2, "signedBy": "acme"},
-              {"name": "other", "version": "1.2.0", "sequence": 70, "signedBy": "acme"}]}
+            com.example.a\t9.0.0\t900\t
+            com.example.a\t1.1.0\t4\tacme
+            com.example.a\t1.0.0\t2\tacme
+            other\t1.2.0\t70\tacme
             """;
 
     @TempDir
