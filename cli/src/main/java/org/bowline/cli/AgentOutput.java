@@ -9,6 +9,7 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.bowline.base.shell.ShellFrame;
 import org.jspecify.annotations.Nullable;
 
 /** Copies what the agent says to the standard streams until the exit code comes. */
@@ -31,22 +32,19 @@ final class AgentOutput {
     /** Copies; returns the exit code. */
     int run() throws IOException {
         while (true) {
-            char type;
-            byte[] bytes;
+            ShellFrame frame;
             try {
-                type = wire.type();
-                bytes = wire.bytes();
+                frame = wire.read();
             } catch (EOFException e) { // a terminal may still be raw: so \r
                 System.err.println(
-                        "bowline: the agent ended the connection: it was killed, or it is being" + " replaced.\r");
-                System.err.println(
-                        "What was ordered goes on; see whether it answers again: bin/bowline" + " op:list\r");
+                        "bowline: the agent ended the connection: it was killed, or it is being replaced.\r");
+                System.err.println("What was ordered goes on; see whether it answers again: bin/bowline op:list\r");
                 return ExitCode.NO_AGENT;
             }
-            if (type == AgentConnection.EXIT) {
-                return ByteBuffer.wrap(bytes).getInt();
+            if (frame.type() == ShellFrame.EXIT) {
+                return ByteBuffer.wrap(frame.bytes()).getInt();
             }
-            if (!pass(type, bytes)) {
+            if (!pass(frame.type(), frame.bytes())) {
                 return ExitCode.INTERNAL;
             }
         }
@@ -54,13 +52,15 @@ final class AgentOutput {
 
     private boolean pass(char type, byte[] bytes) {
         try {
-            if (type == AgentConnection.OUT) {
+            if (type == ShellFrame.OUT) {
                 out.write(bytes);
-            } else if (type == AgentConnection.ERROR) {
+            } else if (type == ShellFrame.ERROR) {
                 error.write(bytes);
-            } else if (type == AgentConnection.READ && input != null) {
+            } else if (type == ShellFrame.READ && input != null) {
                 input.ask();
-            } else if (type == AgentConnection.FILE && input != null) {
+            } else if (type == ShellFrame.QUIET && input != null) {
+                input.hide();
+            } else if (type == ShellFrame.FILE && input != null) {
                 return input.replaceBy(new String(bytes, StandardCharsets.UTF_8));
             }
             return true;

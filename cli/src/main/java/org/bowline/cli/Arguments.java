@@ -1,7 +1,6 @@
 package org.bowline.cli;
 
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -29,10 +28,8 @@ record Arguments(boolean help, boolean version, Path base, String host, List<Str
               --            what follows is the command
 
             One word alone is taken as a whole line: bowline 'link:hosts | grep worker'
-            Commands: bowline help. Most used: link:token, link:join, link:hosts, link:status,
-            link:unlink, link:takeover, content:list, content:add, content:sync, diag:ping,
-            diag:audit; each has --help.
-
+            "bowline help" lists the commands, and each has --help. To send a file of this machine
+            that the agent cannot read, write it as @FILE.
             Without an agent: bowline keygen, bundle, sign, show make and show releases of its
             code. bowline deploy bundles, signs, adds and applies one. Each has --help.
 
@@ -69,11 +66,7 @@ record Arguments(boolean help, boolean version, Path base, String host, List<Str
                         option.equals("--base") ? "--base needs a folder" : "unknown option " + option);
             }
         }
-        List<String> command = new ArrayList<>();
-        while (at < args.length) {
-            command.add(args[at++]);
-        }
-        return new Arguments(false, false, folder(base), host, command);
+        return new Arguments(false, false, folder(base), host, List.of(args).subList(at, args.length));
     }
 
     private static Path folder(@Nullable String option) {

@@ -1,58 +1,36 @@
 package org.bowline.cli;
 
+import java.io.File;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
+import java.util.StringJoiner;
 
-/** What is said first to the agent, as JSON. */
+/** The first message to the agent. It is written by hand, because loading Jackson would slow down every command. */
 final class ClientHello {
-    private static final String[] VARIABLES = {"LANG", "LC_ALL", "NO_COLOR"};
-
     private ClientHello() {}
 
     static byte[] of(Terminal terminal, int columns, int rows, List<String> command) {
-        StringBuilder json = new StringBuilder("{\"term\":");
-        text(json, System.getenv("TERM"));
-        json.append(",\"columns\":").append(columns).append(",\"rows\":").append(rows);
-        json.append(",\"input\":").append(terminal.input());
-        json.append(",\"output\":").append(terminal.output());
-        json.append(",\"cwd\":");
-        text(json, System.getProperty("user.dir"));
-        json.append(",\"env\":{");
-        String comma = "";
-        for (String name : VARIABLES) {
-            String value = System.getenv(name);
-            if (value != null) {
-                text(json.append(comma), name);
-                text(json.append(':'), value);
-                comma = ",";
-            }
+        StringJoiner files = new StringJoiner(",", "{", "}");
+        for (Map.Entry<String, File> file : NamedFiles.of(command).entrySet()) {
+            files.add(quoted(file.getKey()) + ":" + file.getValue().length());
         }
-        json.append("},\"files\":{");
-        comma = "";
-        for (Map.Entry<String, Long> file : NamedFiles.of(command).entrySet()) {
-            text(json.append(comma), file.getKey());
-            json.append(':').append(file.getValue());
-            comma = ",";
-        }
-        json.append("},\"command\":[");
-        comma = "";
+        StringJoiner words = new StringJoiner(",", "[", "]");
         for (String word : command) {
-            text(json.append(comma), word);
-            comma = ",";
+            words.add(quoted(word));
         }
-        return json.append("]}").toString().getBytes(StandardCharsets.UTF_8);
+        String json = "{\"term\":" + quoted(System.getenv().getOrDefault("TERM", ""))
+                + ",\"columns\":" + columns + ",\"rows\":" + rows
+                + ",\"input\":" + terminal.input() + ",\"output\":" + terminal.output()
+                + ",\"cwd\":" + quoted(System.getProperty("user.dir"))
+                + ",\"env\":{\"NO_COLOR\":" + quoted(System.getenv().getOrDefault("NO_COLOR", "")) + "}"
+                + ",\"files\":" + files + ",\"command\":" + words + "}";
+        return json.getBytes(StandardCharsets.UTF_8);
     }
 
-    private static void text(StringBuilder json, @Nullable String value) {
-        if (value == null) {
-            json.append("null");
-            return;
-        }
-        json.append('"');
-        for (int at = 0; at < value.length(); at++) {
-            char c = value.charAt(at);
+    private static String quoted(String value) {
+        StringBuilder json = new StringBuilder("\"");
+        for (char c : value.toCharArray()) {
             if (c == '"' || c == '\\') {
                 json.append('\\').append(c);
             } else if (c < ' ') {
@@ -61,6 +39,6 @@ final class ClientHello {
                 json.append(c);
             }
         }
-        json.append('"');
+        return json.append('"').toString();
     }
 }

@@ -14,6 +14,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.bowline.base.shell.ShellFrame;
 
 /**
  * One {@code POST /api/v1/shell} whose request and response flow at the same time (RFC 9112). Java's own HTTP clients
@@ -56,7 +57,7 @@ final class HttpChannel implements ByteChannel {
                 "POST /api/v1/shell HTTP/1.1\r\nHost: " + url.getAuthority() + "\r\nAuthorization: Bearer " + token
                         + "\r\nContent-Type: application/octet-stream\r\nTransfer-Encoding: chunked\r\nConnection: close\r\n\r\n";
         out.write(head.getBytes(StandardCharsets.US_ASCII));
-        write(ByteBuffer.wrap(new byte[] {AgentConnection.KEEP_ALIVE, 0, 0, 0, 0})); // a server may wait for a body
+        write(ByteBuffer.wrap(new byte[] {ShellFrame.KEEP_ALIVE, 0, 0, 0, 0})); // a server may wait for a body
         String status = line();
         int length = 0;
         for (String header = line(); !header.isEmpty(); header = line()) {

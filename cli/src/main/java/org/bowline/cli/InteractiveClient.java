@@ -8,6 +8,7 @@ import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
 import java.util.List;
+import org.bowline.base.shell.ShellFrame;
 import org.jspecify.annotations.Nullable;
 
 /** Carries this terminal to the agent's shell until the session ends. */
@@ -23,7 +24,6 @@ final class InteractiveClient {
     /** Returns the exit code once the session has ended; the terminal is as it was before. */
     int run(OutputStream out) throws IOException {
         int[] size = terminal.size();
-        Runtime.getRuntime().addShutdownHook(new Thread(terminal::restore, "bowline-restore"));
         terminal.raw();
         try {
             wire.hello(ClientHello.of(terminal, size[0], size[1], List.of()));
@@ -43,7 +43,7 @@ final class InteractiveClient {
             int count = 0;
             while (count >= 0) {
                 count = in.read(bytes);
-                wire.send(AgentConnection.DATA, bytes, Math.max(count, 0));
+                wire.send(ShellFrame.DATA, bytes, Math.max(count, 0));
             }
         } catch (IOException e) {
             // the session is over: the thread that reads the agent ends the process
@@ -73,7 +73,7 @@ final class InteractiveClient {
             }
             int[] size = terminal.size();
             byte[] bytes = {(byte) (size[0] >> 8), (byte) size[0], (byte) (size[1] >> 8), (byte) size[1]};
-            wire.send(AgentConnection.WINDOW, bytes, bytes.length);
+            wire.send(ShellFrame.WINDOW, bytes, bytes.length);
             return null;
         }
     }

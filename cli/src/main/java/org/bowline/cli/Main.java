@@ -15,7 +15,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import org.bowline.cli.release.Offline;
 
@@ -99,17 +98,13 @@ public final class Main {
         }
         return command.isEmpty()
                 ? new InteractiveClient(wire, terminal).run(out)
-                : new SingleCommand(wire, terminal, command).run(out);
+                : SingleCommand.run(wire, terminal, command, out);
     }
 
     /** Without a terminal, standard input is what to run. */
     private static List<String> script() throws IOException {
         String text = new String(System.in.readAllBytes(), StandardCharsets.UTF_8).strip();
-        List<String> command = new ArrayList<>();
-        if (!text.isEmpty()) {
-            command.add(text);
-        }
-        return command;
+        return text.isEmpty() ? List.of() : List.of(text);
     }
 
     private static int refused(Path socket) {

@@ -6,25 +6,24 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The files that a command uploads. An agent that runs as another user may not be able to read them, and then asks this
- * client for the bytes. It gets no other file, because the client often runs as root.
+ * The files that the user wants to upload: each word of the form {@code @FILE}, and the files of {@code content:add}.
+ * An agent that cannot read such a file asks this client for it. It gets no other file, because the client often runs
+ * as root. The agent has no say in which files these are, since it may be hostile.
  */
 final class NamedFiles {
-    private static final List<String> UPLOADING = List.of("content:add", "host:restore");
-
     private NamedFiles() {}
 
-    /** The size in bytes of each, by the word that names it. */
-    static Map<String, Long> of(List<String> command) {
-        Map<String, Long> sizes = new LinkedHashMap<>();
-        if (!command.isEmpty() && UPLOADING.contains(command.get(0))) {
-            for (String word : command.subList(1, command.size())) {
-                File file = new File(word);
-                if (file.isFile() && file.canRead()) {
-                    sizes.put(word, file.length());
-                }
+    /** Those that are readable, by the word that names them. */
+    static Map<String, File> of(List<String> command) {
+        Map<String, File> files = new LinkedHashMap<>();
+        for (int at = 1; at < command.size(); at++) {
+            String word = command.get(at);
+            boolean marked = word.startsWith("@");
+            File file = new File(marked ? word.substring(1) : word);
+            if ((marked || command.get(0).equals("content:add")) && file.isFile() && file.canRead()) {
+                files.put(word, file);
             }
         }
-        return sizes;
+        return files;
     }
 }

@@ -22,6 +22,7 @@ import javax.net.ssl.SSLSocketFactory;
 import javax.net.ssl.TrustManager;
 import org.bowline.base.connection.AcceptAnyCertificate;
 import org.bowline.base.hash.Sha256;
+import org.bowline.base.shell.ShellFrame;
 
 /** Runs a command in the agent of another machine, over its REST port. The certificate is pinned at the first use. */
 final class RemoteClient {
@@ -43,7 +44,7 @@ final class RemoteClient {
             try (HttpChannel channel = open(host, host.token().isEmpty() ? given : host.token(), false)) {
                 AgentConnection wire = new AgentConnection(channel);
                 keepAlive(wire);
-                return new SingleCommand(wire, Terminal.ofProcess(), command).run(out);
+                return SingleCommand.run(wire, Terminal.ofProcess(), command, out);
             }
         } catch (IOException e) {
             return failed(name, e);
@@ -178,7 +179,7 @@ final class RemoteClient {
                     try {
                         while (true) {
                             Thread.sleep(KEEP_ALIVE);
-                            wire.send(AgentConnection.KEEP_ALIVE, new byte[0], 0);
+                            wire.send(ShellFrame.KEEP_ALIVE, new byte[0], 0);
                         }
                     } catch (IOException | InterruptedException e) {
                         // the thread that reads the agent says why, and ends the process

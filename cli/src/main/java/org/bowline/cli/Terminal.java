@@ -2,6 +2,8 @@ package org.bowline.cli;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** The terminal this process was started in, driven through {@code stty}. */
@@ -40,16 +42,24 @@ final class Terminal {
         return input && output;
     }
 
-    /** Hands every key over as it is typed, Ctrl-C too, until {@link #restore}. */
-    synchronized void raw() throws IOException {
-        saved = stty("-g");
-        stty("raw", "-echo");
+    /** Passes on every key as it is typed, including Ctrl-C, until {@link #restore} or the end of the process. */
+    void raw() throws IOException {
+        change("raw", "-echo");
     }
 
-    /** Shows nothing of what is typed but the end of a line, until {@link #restore}. */
-    synchronized void quiet() throws IOException {
-        saved = stty("-g");
-        stty("-echo", "echonl");
+    /** Shows nothing of what is typed except the end of a line, until the end of the process. */
+    void quiet() throws IOException {
+        if (input) {
+            change("-echo", "echonl");
+        }
+    }
+
+    private synchronized void change(String... settings) throws IOException {
+        if (saved == null) {
+            saved = stty("-g");
+            Runtime.getRuntime().addShutdownHook(new Thread(this::restore, "bowline-restore")); // also after Ctrl-C
+        }
+        stty(settings);
     }
 
     /** As it was before; also called when it never was changed. */
@@ -79,9 +89,8 @@ final class Terminal {
     }
 
     private static String stty(String... arguments) throws IOException {
-        String[] command = new String[arguments.length + 1];
-        command[0] = "stty";
-        System.arraycopy(arguments, 0, command, 1, arguments.length);
+        List<String> command = new ArrayList<>(List.of(arguments));
+        command.add(0, "stty");
         Process process = new ProcessBuilder(command)
                 .redirectInput(ProcessBuilder.Redirect.INHERIT)
                 .redirectErrorStream(true)

@@ -200,7 +200,7 @@ class RemoteShellSlowIT {
         laptop.json(5, "beta", "host:reboot --dry-run");
         laptop.json(5, "beta", "host:poweroff --dry-run");
         laptop.save("alpha.backup", "alpha", "host:backup");
-        assertThat(laptop.json(0, "alpha", "host:restore alpha.backup --dry-run")
+        assertThat(laptop.json(0, "alpha", "host:restore @alpha.backup --dry-run")
                         .path("name")
                         .asText())
                 .isEqualTo("alpha");

@@ -20,23 +20,18 @@ import org.bowline.api.content.Catalog;
 import org.bowline.api.content.CatalogItem;
 import org.bowline.api.identity.HostId;
 import org.bowline.api.pairing.HostRow;
-import org.bowline.shell.command.CommandOutput;
 import org.bowline.shell.command.Completers;
-import org.bowline.shell.command.ConfirmedCommand;
-import org.bowline.shell.command.UsageException;
+import org.bowline.shell.command.WaitingCommand;
 import org.bowline.shell.content.ContentLookup;
+import org.bowline.spi.shell.CommandOutput;
+import org.bowline.spi.shell.UsageException;
 
 /** The commands that change the group's cluster: each shows its plan first, and then asks. */
 public final class ClusterChangeCommands {
     private ClusterChangeCommands() {}
 
     /** The base of these commands. */
-    abstract static class ClusterChangeCommand extends ConfirmedCommand {
-        @Option(
-                name = "--wait",
-                description = "Seconds to wait until the nodes have settled; exit code 8 if the time runs out.")
-        String wait = "0";
-
+    abstract static class ClusterChangeCommand extends WaitingCommand {
         /** @param begun what is true once the change was ordered */
         final int order(CommandOutput out, ClusterChange change, String question, String begun) throws Exception {
             Clusters clusters = service(Clusters.class);
@@ -49,7 +44,6 @@ public final class ClusterChangeCommands {
                         clusters.change(change, out.actor());
                         return begun + " It goes on by itself: look at cluster:status.";
                     },
-                    wait,
                     new ClusterFollower(out, clusters, this::hostNames)::follow);
         }
 
@@ -104,9 +98,9 @@ public final class ClusterChangeCommands {
 
     /** The base of the commands that name one node. */
     abstract static class OneNodeCommand extends ClusterChangeCommand {
-        @Argument(name = "host", description = "Its name, address or id.", multiValued = true, valueToShowInHelp = "")
+        @Argument(name = "host", description = "Its name, address or id.", multiValued = true)
         @Completion(Completers.NodeName.class)
-        List<String> words = List.of();
+        List<String> words;
 
         final HostRow node() throws Exception {
             return hosts().named(required(words, "host"));
@@ -123,9 +117,8 @@ public final class ClusterChangeCommands {
         @Argument(
                 name = "name",
                 description = "What to call it: lower-case letters, digits and dashes.",
-                multiValued = true,
-                valueToShowInHelp = "")
-        List<String> words = List.of();
+                multiValued = true)
+        List<String> words;
 
         @Option(
                 name = "--provider",
@@ -202,13 +195,9 @@ public final class ClusterChangeCommands {
     @Service
     @Command(scope = "cluster", name = "replace", description = "Gives the role of one host to another.")
     public static final class ReplaceNodeCommand extends ClusterChangeCommand {
-        @Argument(
-                name = "host",
-                description = "The one that goes: its name, address or id.",
-                multiValued = true,
-                valueToShowInHelp = "")
+        @Argument(name = "host", description = "The one that goes: its name, address or id.", multiValued = true)
         @Completion(Completers.NodeName.class)
-        List<String> words = List.of();
+        List<String> words;
 
         @Option(name = "--by", description = "The one that comes.", valueToShowInHelp = "")
         @Completion(Completers.FreeHostNames.class)
@@ -236,13 +225,9 @@ public final class ClusterChangeCommands {
             name = "upgrade",
             description = "Brings the cluster to another version, node by node; exit code 9 if it stops at one.")
     public static final class UpgradeClusterCommand extends ClusterChangeCommand {
-        @Argument(
-                name = "content",
-                description = "The name or digest of a manifest or a provider.",
-                multiValued = true,
-                valueToShowInHelp = "")
+        @Argument(name = "content", description = "The name or digest of a manifest or a provider.", multiValued = true)
         @Completion(Completers.Provider.class)
-        List<String> words = List.of();
+        List<String> words;
 
         @Option(name = "--workers-first", description = "Upgrades the workers before the control-plane nodes.")
         boolean workersFirst;

@@ -9,10 +9,10 @@ import org.bowline.api.cluster.ClusterView.Node;
 import org.bowline.api.cluster.ClusterView.NodeState;
 import org.bowline.api.cluster.Clusters;
 import org.bowline.api.pairing.HostRow;
-import org.bowline.shell.command.BowlineCommand;
-import org.bowline.shell.command.ColouredText;
-import org.bowline.shell.command.CommandOutput;
-import org.bowline.shell.command.LinkedHosts;
+import org.bowline.spi.shell.BowlineCommand;
+import org.bowline.spi.shell.ColouredText;
+import org.bowline.spi.shell.CommandOutput;
+import org.bowline.spi.shell.LinkedHosts;
 
 /**
  * Follows the cluster until its nodes have settled, and prints each new state of a node.

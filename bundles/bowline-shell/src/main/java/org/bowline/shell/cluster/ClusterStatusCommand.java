@@ -14,11 +14,11 @@ import org.bowline.api.cluster.ClusterView.Node;
 import org.bowline.api.cluster.Clusters;
 import org.bowline.api.cluster.NodeRole;
 import org.bowline.api.identity.HostId;
-import org.bowline.shell.command.ColouredText;
-import org.bowline.shell.command.CommandOutput;
-import org.bowline.shell.command.ListingCommand;
-import org.bowline.shell.command.Table;
-import org.bowline.shell.command.UsageException;
+import org.bowline.spi.shell.ColouredText;
+import org.bowline.spi.shell.CommandOutput;
+import org.bowline.spi.shell.ListingCommand;
+import org.bowline.spi.shell.Table;
+import org.bowline.spi.shell.UsageException;
 
 /** {@code cluster:status}: the group's cluster node by node, and the hosts that are free. */
 @Service
@@ -52,20 +52,14 @@ public final class ClusterStatusCommand extends ListingCommand {
 
     @Override
     protected int run(CommandOutput out) throws Exception {
-        int seconds = number("--wait", wait, 0, LONGEST_WAIT);
+        Duration limit = waitTime(wait);
         Clusters clusters = service(Clusters.class);
-        int waited = seconds == 0
-                ? OK
-                : new ClusterFollower(out, clusters, this::hostNames).follow(Duration.ofSeconds(seconds));
+        int waited = limit.isZero() ? OK : new ClusterFollower(out, clusters, this::hostNames).follow(limit);
         ClusterView view = clusters.view();
-        if (isTree()) {
-            tree(out, view);
-        } else {
-            if (isForPeople()) {
-                head(out, view);
-            }
-            table(out, view);
+        if (isForPeople()) {
+            head(out, view);
         }
+        table(out, view);
         return waited == OK ? ClusterFollower.exitCode(view) : waited;
     }
 
@@ -112,6 +106,6 @@ public final class ClusterStatusCommand extends ListingCommand {
                 .wide("facts", row -> row.node().map(Node::facts))
                 .wide("remove", row -> row.node().map(node -> CommandOutput.allowed(node.cannotRemove())))
                 .wide("id", Row::id);
-        print(out, table, rows, "There is no host.");
+        print(out, view, table, rows, "There is no host.");
     }
 }

@@ -9,52 +9,30 @@ import org.apache.karaf.shell.api.action.Option;
 import org.apache.karaf.shell.api.action.lifecycle.Service;
 import org.bowline.api.Refusal;
 import org.bowline.api.cluster.Clusters;
-import org.bowline.api.cluster.LogPage;
 import org.bowline.api.identity.HostId;
 import org.bowline.api.pairing.HostRow;
-import org.bowline.shell.command.BowlineCommand;
-import org.bowline.shell.command.CommandOutput;
 import org.bowline.shell.command.Completers;
-import org.bowline.shell.command.LogPrinter;
-import org.bowline.shell.command.UsageException;
+import org.bowline.spi.shell.BowlineCommand;
+import org.bowline.spi.shell.CommandOutput;
+import org.bowline.spi.shell.LogCommand;
+import org.bowline.spi.shell.UsageException;
 
 /** The commands that look into one node of the cluster. */
 public final class NodeCommands {
     private NodeCommands() {}
 
-    /** The base of these commands. */
-    abstract static class NodeCommand extends BowlineCommand {
-        @Argument(
-                name = "host",
-                description = "Its name, address or id; this host if left out.",
-                multiValued = true,
-                valueToShowInHelp = "")
-        @Completion(Completers.NodeName.class)
-        List<String> words = List.of();
-
-        /** Also applies the options behind the host. */
-        final HostRow node() throws Exception {
-            String named = argument(words, "host");
-            return named == null ? hosts().self() : hosts().named(named);
-        }
-    }
-
     /** {@code cluster:logs}: what the programs of a node have written. */
     @Service
     @Command(scope = "cluster", name = "logs", description = "Prints what the programs of a node have written.")
-    public static final class LogsCommand extends NodeCommand {
-        @Option(name = "-n", aliases = "--lines", description = "How many of the last lines, up to 1000.")
-        String lines = "100";
-
-        @Option(name = "-f", aliases = "--follow", description = "Goes on with new lines until Ctrl-C.")
-        boolean follow;
+    public static final class LogsCommand extends LogCommand {
+        @Argument(name = "host", description = "Its name, address or id; this host if left out.", multiValued = true)
+        @Completion(Completers.NodeName.class)
+        List<String> words;
 
         @Override
         protected int run(CommandOutput out) throws Exception {
-            HostId node = node().id();
-            int last = number("--lines", lines, 0, LogPage.MAX_LINES);
-            LogPrinter.print(
-                    out, last, follow, (most, after) -> service(Clusters.class).logs(node, most, after));
+            HostId node = host(words).id();
+            print(out, (most, after) -> service(Clusters.class).logs(node, most, after));
             return OK;
         }
     }
@@ -65,13 +43,17 @@ public final class NodeCommands {
             scope = "cluster",
             name = "credentials",
             description = "Prints a secret of a node, such as its kubeconfig.")
-    public static final class CredentialsCommand extends NodeCommand {
+    public static final class CredentialsCommand extends BowlineCommand {
+        @Argument(name = "host", description = "Its name, address or id; this host if left out.", multiValued = true)
+        @Completion(Completers.NodeName.class)
+        List<String> words;
+
         @Option(name = "--name", description = "Which one, if the node has several.", valueToShowInHelp = "")
         String name = "";
 
         @Override
         protected int run(CommandOutput out) throws Exception {
-            HostRow node = node();
+            HostRow node = host(words);
             TreeMap<String, String> all = new TreeMap<>(service(Clusters.class).credentials(node.id(), out.actor()));
             if (all.isEmpty()) {
                 out.warn(node.name() + " has no credentials.");

@@ -8,8 +8,8 @@ import org.bowline.api.cluster.ClusterView;
 import org.bowline.api.cluster.ClusterView.Choice;
 import org.bowline.api.content.Catalog;
 import org.bowline.api.content.Digest;
-import org.bowline.shell.command.UsageException;
 import org.bowline.shell.content.ContentLookup;
+import org.bowline.spi.shell.UsageException;
 
 /** Finds what a cluster can run by what people call it. */
 final class Providers {

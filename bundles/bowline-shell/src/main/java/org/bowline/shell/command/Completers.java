@@ -3,14 +3,9 @@ package org.bowline.shell.command;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
-import java.util.function.Function;
 import java.util.stream.Stream;
-import org.apache.karaf.shell.api.action.lifecycle.Reference;
 import org.apache.karaf.shell.api.action.lifecycle.Service;
 import org.apache.karaf.shell.api.console.CommandLine;
-import org.apache.karaf.shell.api.console.Completer;
-import org.apache.karaf.shell.api.console.Session;
-import org.apache.karaf.shell.support.completers.StringsCompleter;
 import org.bowline.api.cluster.ClusterView;
 import org.bowline.api.cluster.Clusters;
 import org.bowline.api.content.Catalog;
@@ -20,9 +15,7 @@ import org.bowline.api.group.Group;
 import org.bowline.api.group.SetAsideChanges;
 import org.bowline.api.operation.Operation;
 import org.bowline.api.operation.Operations;
-import org.bowline.api.pairing.HostRow;
 import org.bowline.api.pairing.JoinTokens;
-import org.bowline.api.pairing.Pairing;
 import org.bowline.api.peers.Transports;
 import org.bowline.api.rest.Accounts;
 import org.bowline.api.settings.Setting;
@@ -30,50 +23,17 @@ import org.bowline.api.settings.SettingChange;
 import org.bowline.api.settings.Settings;
 import org.bowline.api.update.ReleaseView;
 import org.bowline.api.update.Updates;
-import org.jspecify.annotations.Nullable;
-import org.osgi.framework.BundleContext;
+import org.bowline.spi.shell.WordCompleter;
 
 /** What the Tab key offers: names and ids that the modules know now, and nothing while a module is away. */
 public final class Completers {
     private Completers() {}
 
-    /** The base of all completers. */
-    abstract static class WordCompleter implements Completer {
-        @Reference
-        @Nullable
-        BundleContext bundles;
-
-        /** All words that fit at the cursor, whatever was typed of them. */
-        abstract Stream<String> words(CommandLine line);
-
-        @Override
-        public final int complete(Session session, CommandLine line, List<String> candidates) {
-            List<String> words =
-                    words(line).filter(TerminalSanitizer::isHarmless).toList();
-            return new StringsCompleter(words).complete(session, line, candidates);
-        }
-
-        final <T, R> Stream<R> ask(Class<T> type, Function<T, List<R>> question) {
-            return new ServiceLookup(Objects.requireNonNull(bundles))
-                    .ask(type, question)
-                    .flatMap(List::stream);
-        }
-    }
-
-    /** Names of linked hosts. */
-    @Service
-    public static final class HostName extends WordCompleter {
-        @Override
-        Stream<String> words(CommandLine line) {
-            return ask(Pairing.class, Pairing::hosts).map(HostRow::name);
-        }
-    }
-
     /** Names of join tokens. */
     @Service
     public static final class JoinTokenName extends WordCompleter {
         @Override
-        Stream<String> words(CommandLine line) {
+        protected Stream<String> words(CommandLine line) {
             return ask(JoinTokens.class, JoinTokens::list).map(JoinTokens.Row::name);
         }
     }
@@ -82,7 +42,7 @@ public final class Completers {
     @Service
     public static final class FreeHostNames extends WordCompleter {
         @Override
-        Stream<String> words(CommandLine line) {
+        protected Stream<String> words(CommandLine line) {
             String typed = Objects.requireNonNullElse(line.getCursorArgument(), "");
             String before = typed.substring(0, typed.lastIndexOf(',') + 1);
             List<String> named = Arrays.asList(before.split(","));
@@ -96,7 +56,7 @@ public final class Completers {
     @Service
     public static final class UserName extends WordCompleter {
         @Override
-        Stream<String> words(CommandLine line) {
+        protected Stream<String> words(CommandLine line) {
             return ask(Accounts.class, Accounts::users).map(Accounts.UserRow::name);
         }
     }
@@ -105,7 +65,7 @@ public final class Completers {
     @Service
     public static final class SessionId extends WordCompleter {
         @Override
-        Stream<String> words(CommandLine line) {
+        protected Stream<String> words(CommandLine line) {
             return ask(Accounts.class, Accounts::sessions).map(Accounts.SessionRow::id);
         }
     }
@@ -114,7 +74,7 @@ public final class Completers {
     @Service
     public static final class TokenId extends WordCompleter {
         @Override
-        Stream<String> words(CommandLine line) {
+        protected Stream<String> words(CommandLine line) {
             return ask(Accounts.class, Accounts::tokens).map(Accounts.TokenRow::id);
         }
     }
@@ -123,7 +83,7 @@ public final class Completers {
     @Service
     public static final class NodeName extends WordCompleter {
         @Override
-        Stream<String> words(CommandLine line) {
+        protected Stream<String> words(CommandLine line) {
             return ask(
                             Clusters.class,
                             clusters -> clusters.view().cluster().stream().toList())
@@ -136,7 +96,7 @@ public final class Completers {
     @Service
     public static final class Provider extends WordCompleter {
         @Override
-        Stream<String> words(CommandLine line) {
+        protected Stream<String> words(CommandLine line) {
             return ask(Clusters.class, clusters -> clusters.view().providers())
                     .flatMap(choice -> choice.content().map(this::names).orElse(Stream.of(choice.driver())));
         }
@@ -153,7 +113,7 @@ public final class Completers {
     @Service
     public static final class Content extends WordCompleter {
         @Override
-        Stream<String> words(CommandLine line) {
+        protected Stream<String> words(CommandLine line) {
             return ask(Catalog.class, Catalog::items)
                     .flatMap(item -> Stream.concat(
                             item.named().stream().map(CatalogItem::name),
@@ -165,7 +125,7 @@ public final class Completers {
     @Service
     public static final class SetAsideId extends WordCompleter {
         @Override
-        Stream<String> words(CommandLine line) {
+        protected Stream<String> words(CommandLine line) {
             return ask(Group.class, Group::aside).map(SetAsideChanges::id);
         }
     }
@@ -174,7 +134,7 @@ public final class Completers {
     @Service
     public static final class Transport extends WordCompleter {
         @Override
-        Stream<String> words(CommandLine line) {
+        protected Stream<String> words(CommandLine line) {
             return ask(Transports.class, Transports::offered);
         }
     }
@@ -183,7 +143,7 @@ public final class Completers {
     @Service
     public static final class OperationId extends WordCompleter {
         @Override
-        Stream<String> words(CommandLine line) {
+        protected Stream<String> words(CommandLine line) {
             return ask(Operations.class, Operations::operations).map(Operation::id);
         }
     }
@@ -192,7 +152,7 @@ public final class Completers {
     @Service
     public static final class ChangeId extends WordCompleter {
         @Override
-        Stream<String> words(CommandLine line) {
+        protected Stream<String> words(CommandLine line) {
             return ask(Settings.class, Settings::journal)
                     .filter(change -> change.cannotRevert().isEmpty())
                     .map(SettingChange::id);
@@ -203,7 +163,7 @@ public final class Completers {
     @Service
     public static final class SettingOrField extends WordCompleter {
         @Override
-        Stream<String> words(CommandLine line) {
+        protected Stream<String> words(CommandLine line) {
             List<Setting> all = ask(Settings.class, Settings::all).toList();
             List<String> before = List.of(line.getArguments()).subList(0, Math.max(0, line.getCursorArgumentIndex()));
             List<String> fields = all.stream()
@@ -220,7 +180,7 @@ public final class Completers {
     @Service
     public static final class Release extends WordCompleter {
         @Override
-        Stream<String> words(CommandLine line) {
+        protected Stream<String> words(CommandLine line) {
             List<ReleaseView> releases =
                     ask(Updates.class, updates -> updates.view().releases()).toList();
             int at = line.getCursorArgumentIndex();

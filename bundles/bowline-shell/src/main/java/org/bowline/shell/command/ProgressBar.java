@@ -3,6 +3,8 @@ package org.bowline.shell.command;
 import java.io.PrintStream;
 import java.time.Duration;
 import java.util.function.LongSupplier;
+import org.bowline.spi.shell.CommandOutput;
+import org.bowline.spi.shell.TerminalSanitizer;
 
 /** Shows how far something is: a bar that is drawn anew in a terminal, a line every 5 s elsewhere. For one thread. */
 public final class ProgressBar {
@@ -19,7 +21,7 @@ public final class ProgressBar {
 
     /** On standard error, so that standard output stays what the command answers. */
     public ProgressBar(CommandOutput screen) {
-        this(screen.error(), screen.terminal(), System::nanoTime);
+        this(System.err, screen.terminal(), System::nanoTime);
     }
 
     ProgressBar(PrintStream to, boolean terminal, LongSupplier nanos) {
@@ -50,7 +52,7 @@ public final class ProgressBar {
     private void show(String what, long done, long total, long now) {
         int percent = total == 0 ? 100 : (int) (done * 100.0 / total);
         long rate = (long) (done * 1e9 / Math.max(1, now - start));
-        String text = "%3d %% of %s, %s/s".formatted(percent, ByteSizeText.text(total), ByteSizeText.text(rate));
+        String text = "%3d %% of %s, %s/s".formatted(percent, CommandOutput.size(total), CommandOutput.size(rate));
         if (terminal) {
             int filled = percent * BAR / 100;
             to.print("\r[" + "#".repeat(filled) + " ".repeat(BAR - filled) + "] " + text + "\u001B[K");

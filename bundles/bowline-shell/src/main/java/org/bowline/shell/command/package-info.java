@@ -1,4 +1,4 @@
-/** What all commands share: how they print, ask, refuse and wait. */
+/** What the commands of this module share, in addition to {@code org.bowline.spi.shell}. */
 @Header(name = "Karaf-Commands", value = "${@package}")
 @NullMarked
 package org.bowline.shell.command;

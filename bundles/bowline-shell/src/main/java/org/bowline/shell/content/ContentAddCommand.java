@@ -22,12 +22,10 @@ import org.bowline.api.content.CatalogItem;
 import org.bowline.api.content.ContentItem;
 import org.bowline.api.content.Digest;
 import org.bowline.api.content.Uploads;
-import org.bowline.shell.command.ByteSizeText;
-import org.bowline.shell.command.ClientFiles;
-import org.bowline.shell.command.CommandOutput;
-import org.bowline.shell.command.DetailCommand;
 import org.bowline.shell.command.ProgressBar;
-import org.bowline.shell.command.UsageException;
+import org.bowline.spi.shell.CommandOutput;
+import org.bowline.spi.shell.DetailCommand;
+import org.bowline.spi.shell.UsageException;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -40,13 +38,9 @@ import org.jspecify.annotations.Nullable;
         name = "add",
         description = "Adds a file of this machine, or all files of a folder, to the group's content.")
 public final class ContentAddCommand extends DetailCommand {
-    @Argument(
-            name = "file",
-            description = "A file or a folder on the agent's machine.",
-            multiValued = true,
-            valueToShowInHelp = "")
+    @Argument(name = "file", description = "A file or a folder on the agent's machine.", multiValued = true)
     @Completion(FileCompleter.class)
-    List<String> words = List.of();
+    List<String> words;
 
     @Option(name = "--name", description = "What people call it; the name of the file or folder if left out.")
     @Nullable
@@ -62,14 +56,9 @@ public final class ContentAddCommand extends DetailCommand {
     @Override
     protected int run(CommandOutput out) throws Exception {
         String word = required(words, "file");
-        requireFormat();
-        Optional<ClientFiles> client = sentByClient(word);
-        if (client.isPresent()) {
-            return addFile(
-                    out,
-                    Path.of(word),
-                    client.get().sizes().get(word),
-                    () -> client.get().open().apply(word));
+        OptionalLong sent = sentByClient(word);
+        if (sent.isPresent()) {
+            return addFile(out, Path.of(word.replaceFirst("^@", "")), sent.getAsLong(), () -> open(word));
         }
         Path path = file(word);
         if (Files.isDirectory(path)) {
@@ -89,7 +78,7 @@ public final class ContentAddCommand extends DetailCommand {
         String called = name == null ? Objects.toString(path.getFileName(), "") : name;
         FolderArchive folder = FolderArchive.of(path, called);
         int count = folder.members().size();
-        String what = "%d %s, %s".formatted(count, count == 1 ? "file" : "files", ByteSizeText.text(folder.size()));
+        String what = "%d %s, %s".formatted(count, count == 1 ? "file" : "files", CommandOutput.size(folder.size()));
         if (dry) {
             check(out, called, folder.size());
             if (isForPeople()) {
@@ -125,7 +114,7 @@ public final class ContentAddCommand extends DetailCommand {
         if (dry) {
             check(out, called, size);
             if (isForPeople()) {
-                out.line("%s would be added as %s.", ByteSizeText.text(size), called);
+                out.line("%s would be added as %s.", CommandOutput.size(size), called);
             }
             return OK;
         }
@@ -135,7 +124,7 @@ public final class ContentAddCommand extends DetailCommand {
                 ContentItem.of(item),
                 () -> out.line(
                         "Added %s, revision %d, %s, %s",
-                        item.name(), item.revision(), ByteSizeText.text(item.size()), item.digest()));
+                        item.name(), item.revision(), CommandOutput.size(item.size()), item.digest()));
         return OK;
     }
 
@@ -174,7 +163,7 @@ public final class ContentAddCommand extends DetailCommand {
     private void warn(CommandOutput out, long bytes) throws RefusedException {
         for (Catalog.Shortage host : service(Catalog.class).shortages(bytes)) {
             out.warn("%s has no space for it: it needs %s, has %s. Free some there."
-                    .formatted(host.name(), ByteSizeText.text(host.needed()), ByteSizeText.text(host.free())));
+                    .formatted(host.name(), CommandOutput.size(host.needed()), CommandOutput.size(host.free())));
         }
     }
 }

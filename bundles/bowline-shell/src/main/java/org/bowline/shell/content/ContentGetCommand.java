@@ -26,12 +26,11 @@ import org.bowline.api.content.CatalogItem;
 import org.bowline.api.content.ContentStore;
 import org.bowline.base.file.AtomicFiles;
 import org.bowline.base.hash.Sha256;
-import org.bowline.shell.command.BowlineCommand;
-import org.bowline.shell.command.ByteSizeText;
-import org.bowline.shell.command.CommandOutput;
 import org.bowline.shell.command.Completers;
 import org.bowline.shell.command.ProgressBar;
-import org.bowline.shell.command.UsageException;
+import org.bowline.spi.shell.BowlineCommand;
+import org.bowline.spi.shell.CommandOutput;
+import org.bowline.spi.shell.UsageException;
 import org.jspecify.annotations.Nullable;
 
 /** {@code content:get}: copies content out of this host's store. The agent itself writes the files. */
@@ -41,13 +40,9 @@ public final class ContentGetCommand extends BowlineCommand {
     /** What other commands take after {@code -o}. */
     private static final Set<String> FORMATS = Set.of("table", "json", "yaml", "csv");
 
-    @Argument(
-            name = "content",
-            description = "Its name or digest; a folder ends with a slash.",
-            multiValued = true,
-            valueToShowInHelp = "")
+    @Argument(name = "content", description = "Its name or digest; a folder ends with a slash.", multiValued = true)
     @Completion(Completers.Content.class)
-    List<String> words = List.of();
+    List<String> words;
 
     @Option(name = "-o", aliases = "--output", description = "A file or a folder on the agent's machine.")
     @Completion(FileCompleter.class)
@@ -81,9 +76,7 @@ public final class ContentGetCommand extends BowlineCommand {
     }
 
     private int print(CommandOutput out, CatalogItem item) throws IOException, UsageException {
-        OutputStream bytes = out.binary()
-                .orElseThrow(() -> new UsageException(
-                        "Name a file with -o, or redirect the output of bin/bowline content:get NAME."));
+        OutputStream bytes = out.binary();
         requireHere(item);
         try {
             copy(out, item, bytes);
@@ -138,7 +131,7 @@ public final class ContentGetCommand extends BowlineCommand {
                 return written == 0 ? REFUSED : PARTLY;
             }
         }
-        String size = ByteSizeText.text(
+        String size = CommandOutput.size(
                 files.values().stream().mapToLong(CatalogItem::size).sum());
         out.line("Wrote %s, %s.", files.containsKey(target) ? target : written + " files below " + target, size);
         return OK;

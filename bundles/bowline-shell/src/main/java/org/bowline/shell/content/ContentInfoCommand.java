@@ -16,19 +16,18 @@ import org.bowline.api.content.ContentItem;
 import org.bowline.api.content.ContentStore;
 import org.bowline.api.content.Image;
 import org.bowline.api.content.Images;
-import org.bowline.shell.command.ByteSizeText;
-import org.bowline.shell.command.CommandOutput;
 import org.bowline.shell.command.Completers;
-import org.bowline.shell.command.DetailCommand;
-import org.bowline.shell.command.LinkedHosts;
+import org.bowline.spi.shell.CommandOutput;
+import org.bowline.spi.shell.DetailCommand;
+import org.bowline.spi.shell.LinkedHosts;
 
 /** {@code content:info}: one content bundle and where it is. */
 @Service
 @Command(scope = "content", name = "info", description = "Shows one content bundle and which hosts hold it.")
 public final class ContentInfoCommand extends DetailCommand {
-    @Argument(name = "content", description = "Its name or digest.", multiValued = true, valueToShowInHelp = "")
+    @Argument(name = "content", description = "Its name or digest.", multiValued = true)
     @Completion(Completers.Content.class)
-    List<String> words = List.of();
+    List<String> words;
 
     @Override
     protected int run(CommandOutput out) throws Exception {
@@ -60,12 +59,12 @@ public final class ContentInfoCommand extends DetailCommand {
     private static void show(CommandOutput out, Image image, List<Images.ImageSharing> sharing) {
         String shared = sharing.stream()
                 .filter(one -> one.image().equals(image))
-                .map(one -> ", " + ByteSizeText.text(one.shared()) + " shared with other images")
+                .map(one -> ", " + CommandOutput.size(one.shared()) + " shared with other images")
                 .collect(Collectors.joining());
         String platforms = image.platforms().isEmpty() ? "artifact" : String.join(", ", image.platforms());
         out.line("Image     %s", image.names().isEmpty() ? "without a name" : String.join(", ", image.names()));
         out.line("  %s%s", image.digest(), image.converted() ? ", not the digest in the original registry" : "");
-        out.line("  %s, %s%s", platforms, ByteSizeText.text(image.size()), shared);
+        out.line("  %s, %s%s", platforms, CommandOutput.size(image.size()), shared);
     }
 
     private void show(CommandOutput out, CatalogItem item, List<SyncRow> hosts, SyncedCount synced) {
@@ -73,7 +72,7 @@ public final class ContentInfoCommand extends DetailCommand {
         out.line("Name      %s, revision %d", item.name(), item.revision());
         out.line("Digest    %s", item.digest());
         out.line("Kind      %s", item.kind());
-        out.line("Size      %s (%d bytes)", ByteSizeText.text(item.size()), item.size());
+        out.line("Size      %s (%d bytes)", CommandOutput.size(item.size()), item.size());
         out.line("Added     %s by %s on %s", item.addedAt(), item.addedBy().name(), names.name(item.addedOn()));
         out.line("Synced    %s", synced);
         hosts.forEach(row -> out.line("  %s  %s  %s", names.name(row.host()), row.stateText(), row.problem()));

@@ -5,12 +5,11 @@ import org.apache.karaf.shell.api.action.Command;
 import org.apache.karaf.shell.api.action.lifecycle.Service;
 import org.bowline.api.content.Catalog;
 import org.bowline.api.content.ContentItem;
-import org.bowline.shell.command.ByteSizeText;
-import org.bowline.shell.command.ColouredText;
-import org.bowline.shell.command.CommandOutput;
-import org.bowline.shell.command.LinkedHosts;
-import org.bowline.shell.command.ListingCommand;
-import org.bowline.shell.command.Table;
+import org.bowline.spi.shell.ColouredText;
+import org.bowline.spi.shell.CommandOutput;
+import org.bowline.spi.shell.LinkedHosts;
+import org.bowline.spi.shell.ListingCommand;
+import org.bowline.spi.shell.Table;
 
 /** {@code content:list}: the content bundles of the group. */
 @Service
@@ -26,7 +25,7 @@ public final class ContentListCommand extends ListingCommand {
                 .column("name", ContentItem::name)
                 .column("revision", ContentItem::revision)
                 .column("kind", ContentItem::kind)
-                .column("size", item -> ByteSizeText.text(item.size()))
+                .column("size", item -> CommandOutput.size(item.size()))
                 .column("synced", item -> {
                     SyncedCount synced = SyncedCount.of(holdings, item.digest(), hosts);
                     return ColouredText.state(synced, synced.everywhere(), true);

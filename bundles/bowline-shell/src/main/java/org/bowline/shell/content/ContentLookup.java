@@ -7,7 +7,7 @@ import org.bowline.api.RefusedException;
 import org.bowline.api.content.Catalog;
 import org.bowline.api.content.CatalogItem;
 import org.bowline.api.content.Digest;
-import org.bowline.shell.command.UsageException;
+import org.bowline.spi.shell.UsageException;
 
 /** Finds the content bundle that somebody means. */
 public final class ContentLookup {

@@ -11,11 +11,10 @@ import org.apache.karaf.shell.api.action.Option;
 import org.apache.karaf.shell.api.action.lifecycle.Service;
 import org.bowline.api.content.Catalog;
 import org.bowline.api.content.CatalogItem;
-import org.bowline.shell.command.BowlineCommand;
-import org.bowline.shell.command.ByteSizeText;
-import org.bowline.shell.command.CommandOutput;
 import org.bowline.shell.command.Completers;
-import org.bowline.shell.command.UsageException;
+import org.bowline.spi.shell.BowlineCommand;
+import org.bowline.spi.shell.CommandOutput;
+import org.bowline.spi.shell.UsageException;
 import org.jspecify.annotations.Nullable;
 
 /** {@code content:remove}: retires a content bundle or a folder on every host. */
@@ -25,13 +24,9 @@ import org.jspecify.annotations.Nullable;
         name = "remove",
         description = "Retires a content bundle or a folder; its bytes come free on every host.")
 public final class ContentRemoveCommand extends BowlineCommand {
-    @Argument(
-            name = "content",
-            description = "Its name or digest; a folder ends with a slash.",
-            multiValued = true,
-            valueToShowInHelp = "")
+    @Argument(name = "content", description = "Its name or digest; a folder ends with a slash.", multiValued = true)
     @Completion(Completers.Content.class)
-    List<String> words = List.of();
+    List<String> words;
 
     @Option(name = "--name", description = "Which of its names goes, where a digest has several.")
     @Nullable
@@ -66,7 +61,7 @@ public final class ContentRemoveCommand extends BowlineCommand {
                 folder,
                 files.size(),
                 files.size() == 1 ? "file" : "files",
-                ByteSizeText.text(files.stream().mapToLong(CatalogItem::size).sum()),
+                CommandOutput.size(files.stream().mapToLong(CatalogItem::size).sum()),
                 catalog.holdings().size());
         return confirmed(out, folder, () -> catalog.retireFolder(folder, out.actor()));
     }
@@ -77,7 +72,7 @@ public final class ContentRemoveCommand extends BowlineCommand {
                 "%s, revision %d, %s, %s: it goes from %d hosts%s.",
                 item.name(),
                 item.revision(),
-                ByteSizeText.text(item.size()),
+                CommandOutput.size(item.size()),
                 item.digest(),
                 catalog.holdings().size(),
                 names > 1 ? ", and stays there under its other names" : "");

@@ -12,24 +12,19 @@ import org.bowline.api.ConditionWait;
 import org.bowline.api.content.Catalog;
 import org.bowline.api.content.CatalogItem;
 import org.bowline.api.content.Digest;
-import org.bowline.shell.command.ByteSizeText;
-import org.bowline.shell.command.CommandOutput;
 import org.bowline.shell.command.Completers;
-import org.bowline.shell.command.LinkedHosts;
-import org.bowline.shell.command.ListingCommand;
-import org.bowline.shell.command.Table;
+import org.bowline.spi.shell.CommandOutput;
+import org.bowline.spi.shell.LinkedHosts;
+import org.bowline.spi.shell.ListingCommand;
+import org.bowline.spi.shell.Table;
 
 /** {@code content:sync}: which content bundles each host holds. */
 @Service
 @Command(scope = "content", name = "sync", description = "Shows which content bundles each host holds.")
 public final class ContentSyncCommand extends ListingCommand {
-    @Argument(
-            name = "content",
-            description = "Only this one: its name or digest.",
-            multiValued = true,
-            valueToShowInHelp = "")
+    @Argument(name = "content", description = "Only this one: its name or digest.", multiValued = true)
     @Completion(Completers.Content.class)
-    List<String> words = List.of();
+    List<String> words;
 
     @Option(name = "--retry", description = "Retries failed transfers and quarantined content on this host.")
     boolean retry;
@@ -44,12 +39,11 @@ public final class ContentSyncCommand extends ListingCommand {
         Optional<Digest> only = wanted == null
                 ? Optional.empty()
                 : Optional.of(ContentLookup.find(catalog, wanted).digest());
-        int seconds = number("--wait", wait, 0, LONGEST_WAIT);
+        Duration limit = waitTime(wait);
         if (retry) {
             catalog.retryNow();
         }
-        boolean done = seconds == 0
-                || ConditionWait.until(catalog::watch, () -> isSynced(catalog, only), Duration.ofSeconds(seconds));
+        boolean done = limit.isZero() || ConditionWait.until(catalog::watch, () -> isSynced(catalog, only), limit);
         LinkedHosts hosts = hostNames();
         Table<SyncRow> table = new Table<SyncRow>()
                 .column("name", row -> name(catalog, row))
@@ -85,6 +79,6 @@ public final class ContentSyncCommand extends ListingCommand {
     }
 
     private static String size(long bytes, String unit) {
-        return bytes == 0 ? "" : ByteSizeText.text(bytes) + unit;
+        return bytes == 0 ? "" : CommandOutput.size(bytes) + unit;
     }
 }

@@ -16,7 +16,7 @@ import org.bowline.api.Refusal;
 import org.bowline.api.RefusedException;
 import org.bowline.api.content.Uploads;
 import org.bowline.base.archive.TarHeader;
-import org.bowline.shell.command.UsageException;
+import org.bowline.spi.shell.UsageException;
 import org.jspecify.annotations.Nullable;
 
 /** The files in and below a folder as a tar archive, which is made while it is read. Follows links. */

@@ -8,9 +8,9 @@ import org.apache.karaf.shell.api.action.Option;
 import org.apache.karaf.shell.api.action.lifecycle.Service;
 import org.apache.karaf.shell.support.completers.StringsCompleter;
 import org.bowline.api.content.ImageRegistry;
-import org.bowline.shell.command.CommandOutput;
-import org.bowline.shell.command.DetailCommand;
-import org.bowline.shell.command.UsageException;
+import org.bowline.spi.shell.CommandOutput;
+import org.bowline.spi.shell.DetailCommand;
+import org.bowline.spi.shell.UsageException;
 
 /** {@code content:registry}: this host's registry, and how an engine is told to pull from it. */
 @Service
@@ -20,12 +20,11 @@ public final class RegistryCommand extends DetailCommand {
     @Argument(
             name = "engine",
             description = "podman, containerd, k3s, rke2 or docker: prints only its file.",
-            multiValued = true,
-            valueToShowInHelp = "")
+            multiValued = true)
     @Completion(
             value = StringsCompleter.class,
             values = {"podman", "containerd", "k3s", "rke2", "docker"})
-    List<String> words = List.of();
+    List<String> words;
 
     @Option(name = "--write", description = "Writes the engine's file; needs system.apply.")
     boolean write;
@@ -33,7 +32,6 @@ public final class RegistryCommand extends DetailCommand {
     @Override
     protected int run(CommandOutput out) throws Exception {
         String engine = write ? required(words, "engine") : argument(words, "engine");
-        requireFormat();
         ImageRegistry registry = service(ImageRegistry.class);
         ImageRegistry.View view = registry.view();
         view.problem().ifPresent(problem -> out.warn("There is no registry. " + problem));

@@ -10,7 +10,7 @@ import org.bowline.api.content.CatalogItem;
 import org.bowline.api.content.Digest;
 import org.bowline.api.content.HostContentStatus;
 import org.bowline.api.identity.HostId;
-import org.bowline.shell.command.ColouredText;
+import org.bowline.spi.shell.ColouredText;
 
 /** How much of one content bundle one host holds, in the same form as in REST. */
 record SyncRow(HostId host, Digest digest, @JsonUnwrapped HostContentStatus status) {

@@ -6,7 +6,7 @@ import org.bowline.api.content.Digest;
 import org.bowline.api.content.HostContentStatus;
 import org.bowline.api.identity.HostId;
 import org.bowline.api.pairing.HostRow;
-import org.bowline.shell.command.LinkedHosts;
+import org.bowline.spi.shell.LinkedHosts;
 
 /**
  * How many hosts hold a content bundle.

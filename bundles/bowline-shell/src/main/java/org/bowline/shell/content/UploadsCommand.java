@@ -11,10 +11,9 @@ import org.bowline.api.RefusedException;
 import org.bowline.api.audit.AuditEvent;
 import org.bowline.api.content.Uploads;
 import org.bowline.api.content.Uploads.Upload;
-import org.bowline.shell.command.ByteSizeText;
-import org.bowline.shell.command.CommandOutput;
-import org.bowline.shell.command.ListingCommand;
-import org.bowline.shell.command.Table;
+import org.bowline.spi.shell.CommandOutput;
+import org.bowline.spi.shell.ListingCommand;
+import org.bowline.spi.shell.Table;
 import org.jspecify.annotations.Nullable;
 
 /** {@code content:uploads}: uploads that have not ended on this host; drops one on request. */
@@ -60,11 +59,11 @@ public final class UploadsCommand extends ListingCommand {
                 .column("by", Row::by)
                 .column(
                         "received",
-                        row -> ByteSizeText.text(row.offset() + row.sending().orElse(0)))
+                        row -> CommandOutput.size(row.offset() + row.sending().orElse(0)))
                 .column(
                         "size",
                         row -> row.length().isPresent()
-                                ? ByteSizeText.text(row.length().getAsLong())
+                                ? CommandOutput.size(row.length().getAsLong())
                                 : "")
                 .column("state", row -> row.sending().isPresent() ? "sending" : "stopped");
         print(out, table, rows, "No upload is under way.");

@@ -12,12 +12,12 @@ import org.bowline.api.audit.AuditEvent;
 import org.bowline.api.audit.AuditLine;
 import org.bowline.api.audit.AuditSearch;
 import org.bowline.api.pairing.HostRow;
-import org.bowline.shell.command.ColouredText;
-import org.bowline.shell.command.CommandOutput;
-import org.bowline.shell.command.LinkedHosts;
-import org.bowline.shell.command.ListingCommand;
-import org.bowline.shell.command.Table;
-import org.bowline.shell.command.UsageException;
+import org.bowline.spi.shell.ColouredText;
+import org.bowline.spi.shell.CommandOutput;
+import org.bowline.spi.shell.LinkedHosts;
+import org.bowline.spi.shell.ListingCommand;
+import org.bowline.spi.shell.Table;
+import org.bowline.spi.shell.UsageException;
 import org.jspecify.annotations.Nullable;
 
 /** {@code diag:audit}: what was done and refused, on this host or on all of its group. */
@@ -53,12 +53,8 @@ public final class AuditCommand extends ListingCommand {
                 all, Optional.empty(), Optional.ofNullable(action), Optional.ofNullable(actor), Optional.empty());
         AuditSearch.Result page = search.find(service(Audit.class), lines, limit);
         LinkedHosts names = hostNames();
-        if (isTree()) {
-            tree(out, page);
-        } else {
-            String none = page.next().isEmpty() ? "There is no such line." : "None was found yet.";
-            print(out, table(names), page.items(), none);
-        }
+        String none = page.next().isEmpty() ? "There is no such line." : "None was found yet.";
+        print(out, page, table(names), page.items(), none);
         if (page.items().size() < lines && page.next().isPresent()) {
             out.warn("There may be older ones: go on with --before "
                     + page.next().get());

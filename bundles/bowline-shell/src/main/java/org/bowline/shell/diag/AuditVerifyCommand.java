@@ -8,13 +8,11 @@ import org.apache.karaf.shell.api.action.Option;
 import org.apache.karaf.shell.api.action.lifecycle.Service;
 import org.bowline.api.audit.Audit;
 import org.bowline.api.pairing.HostRow;
-import org.bowline.shell.command.CommandOutput;
-import org.bowline.shell.command.Completers;
-import org.bowline.shell.command.LinkedHosts;
-import org.bowline.shell.command.ListingCommand;
-import org.bowline.shell.command.Table;
-import org.bowline.shell.command.UsageException;
-import org.jspecify.annotations.Nullable;
+import org.bowline.spi.shell.CommandOutput;
+import org.bowline.spi.shell.ListingCommand;
+import org.bowline.spi.shell.Table;
+import org.bowline.spi.shell.UsageException;
+import org.bowline.spi.shell.WordCompleter;
 
 /** {@code diag:audit-verify}: reads audit logs from end to end and says whether they are whole. */
 @Service
@@ -23,20 +21,19 @@ import org.jspecify.annotations.Nullable;
         name = "audit-verify",
         description = "Says whether a host's audit log is whole: not cut, not rewritten.")
 public final class AuditVerifyCommand extends ListingCommand {
-    @Argument(
-            name = "host",
-            description = "Its name, address or id; without it, this host.",
-            multiValued = true,
-            valueToShowInHelp = "")
-    @Completion(Completers.HostName.class)
-    List<String> words = List.of();
+    @Argument(name = "host", description = "Its name, address or id; without it, this host.", multiValued = true)
+    @Completion(WordCompleter.HostName.class)
+    List<String> words;
 
     @Option(name = "--all", description = "Of all hosts of the group.")
     boolean all;
 
     @Override
     protected int run(CommandOutput out) throws Exception {
-        List<HostRow> wanted = wanted(argument(words, "host"));
+        if (all && !words.isEmpty()) {
+            throw new UsageException("Either " + words.get(0) + " or --all, not both.");
+        }
+        List<HostRow> wanted = all ? hosts().rows() : List.of(host(words));
         Audit audit = service(Audit.class);
         List<AuditVerifyResult> proofs =
                 wanted.stream().map(row -> AuditVerifyResult.of(audit, row)).toList();
@@ -49,13 +46,5 @@ public final class AuditVerifyCommand extends ListingCommand {
                 .wide("host-id", AuditVerifyResult::host);
         print(out, table, proofs, "There is no host.");
         return proofs.stream().allMatch(AuditVerifyResult::whole) ? OK : PARTLY;
-    }
-
-    private List<HostRow> wanted(@Nullable String host) throws Exception {
-        if (all && host != null) {
-            throw new UsageException("Either " + host + " or --all, not both.");
-        }
-        LinkedHosts hosts = hosts();
-        return all ? hosts.rows() : List.of(host == null ? hosts.self() : hosts.named(host));
     }
 }

@@ -7,7 +7,7 @@ import org.bowline.api.audit.Audit;
 import org.bowline.api.audit.AuditVerdict;
 import org.bowline.api.identity.HostId;
 import org.bowline.api.pairing.HostRow;
-import org.bowline.shell.command.ColouredText;
+import org.bowline.spi.shell.ColouredText;
 
 /**
  * The result of verifying one host's audit log.

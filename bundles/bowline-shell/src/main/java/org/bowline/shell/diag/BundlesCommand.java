@@ -12,11 +12,11 @@ import org.bowline.api.update.Inventory;
 import org.bowline.api.update.Inventory.BundleRow;
 import org.bowline.api.update.Inventory.ComponentRow;
 import org.bowline.api.update.Updates;
-import org.bowline.shell.command.ColouredText;
-import org.bowline.shell.command.CommandOutput;
-import org.bowline.shell.command.Completers;
-import org.bowline.shell.command.ListingCommand;
-import org.bowline.shell.command.Table;
+import org.bowline.spi.shell.ColouredText;
+import org.bowline.spi.shell.CommandOutput;
+import org.bowline.spi.shell.ListingCommand;
+import org.bowline.spi.shell.Table;
+import org.bowline.spi.shell.WordCompleter;
 
 /** {@code diag:bundles}: the OSGi bundles of a host's agent, and their components. */
 @Service
@@ -46,13 +46,9 @@ public final class BundlesCommand extends ListingCommand {
             .column("state", part -> ColouredText.state(part.component().state(), runs(part.component()), false))
             .column("problem", part -> part.component().reason());
 
-    @Argument(
-            name = "host",
-            description = "Its name, address or id; without it, this host.",
-            multiValued = true,
-            valueToShowInHelp = "")
-    @Completion(Completers.HostName.class)
-    List<String> words = List.of();
+    @Argument(name = "host", description = "Its name, address or id; without it, this host.", multiValued = true)
+    @Completion(WordCompleter.HostName.class)
+    List<String> words;
 
     @Option(name = "--all", description = "Also those of the platform below.")
     boolean all;
@@ -62,13 +58,8 @@ public final class BundlesCommand extends ListingCommand {
 
     @Override
     protected int run(CommandOutput out) throws Exception {
-        String wanted = argument(words, "host");
-        HostRow host = wanted == null ? hosts().self() : hosts().named(wanted);
+        HostRow host = host(words);
         Inventory inventory = service(Updates.class).inventory(host.id());
-        if (isTree()) {
-            tree(out, inventory);
-            return OK;
-        }
         List<BundleRow> bundles = inventory.bundles().stream()
                 .filter(bundle -> all || bundle.ours())
                 .toList();
@@ -76,9 +67,9 @@ public final class BundlesCommand extends ListingCommand {
             List<Part> parts = bundles.stream()
                     .flatMap(bundle -> bundle.components().stream().map(of -> new Part(bundle, of)))
                     .toList();
-            print(out, COMPONENTS, parts, "There is no component.");
+            print(out, inventory, COMPONENTS, parts, "There is no component.");
         } else {
-            print(out, BUNDLES, bundles, "There is no bundle.");
+            print(out, inventory, BUNDLES, bundles, "There is no bundle.");
         }
         return OK;
     }

@@ -10,11 +10,11 @@ import org.bowline.api.RefusedException;
 import org.bowline.api.pairing.HostRow;
 import org.bowline.api.pairing.Pairing;
 import org.bowline.api.pairing.ReachabilityCheck;
-import org.bowline.shell.command.ColouredText;
-import org.bowline.shell.command.CommandOutput;
-import org.bowline.shell.command.Completers;
-import org.bowline.shell.command.ListingCommand;
-import org.bowline.shell.command.Table;
+import org.bowline.spi.shell.ColouredText;
+import org.bowline.spi.shell.CommandOutput;
+import org.bowline.spi.shell.ListingCommand;
+import org.bowline.spi.shell.Table;
+import org.bowline.spi.shell.WordCompleter;
 
 /** {@code diag:ping}: dials a linked host on each of its addresses, now. */
 @Service
@@ -23,24 +23,20 @@ import org.bowline.shell.command.Table;
         name = "ping",
         description = "Looks from here whether a linked host answers, on each of its addresses.")
 public final class PingCommand extends ListingCommand {
-    @Argument(name = "host", description = "Its name, address or id.", multiValued = true, valueToShowInHelp = "")
-    @Completion(Completers.HostName.class)
-    List<String> words = List.of();
+    @Argument(name = "host", description = "Its name, address or id.", multiValued = true)
+    @Completion(WordCompleter.HostName.class)
+    List<String> words;
 
     @Override
     protected int run(CommandOutput out) throws Exception {
         HostRow row = hosts().named(required(words, "host"));
         ReachabilityCheck check = service(Pairing.class).check(row.id());
-        if (isTree()) {
-            tree(out, check);
-        } else {
-            Table<ReachabilityCheck.Try> table = new Table<ReachabilityCheck.Try>()
-                    .column("address", ReachabilityCheck.Try::endpoint)
-                    .column("answer", PingCommand::answer)
-                    .column("ms", ReachabilityCheck.Try::millis)
-                    .column("problem", ReachabilityCheck.Try::failed);
-            print(out, table, check.tries(), "No address is known.");
-        }
+        Table<ReachabilityCheck.Try> table = new Table<ReachabilityCheck.Try>()
+                .column("address", ReachabilityCheck.Try::endpoint)
+                .column("answer", PingCommand::answer)
+                .column("ms", ReachabilityCheck.Try::millis)
+                .column("problem", ReachabilityCheck.Try::failed);
+        print(out, check, table, check.tries(), "No address is known.");
         if (isForPeople() && !check.standing().isEmpty()) {
             out.line(check.standing());
         }

@@ -15,11 +15,10 @@ import org.bowline.api.identity.HostId;
 import org.bowline.api.identity.Identity;
 import org.bowline.api.monitoring.Diagnostics;
 import org.bowline.api.monitoring.SupportPlan;
-import org.bowline.shell.command.BowlineCommand;
-import org.bowline.shell.command.CommandOutput;
-import org.bowline.shell.command.Completers;
-import org.bowline.shell.command.NewFile;
-import org.bowline.shell.command.UsageException;
+import org.bowline.spi.shell.BowlineCommand;
+import org.bowline.spi.shell.CommandOutput;
+import org.bowline.spi.shell.UsageException;
+import org.bowline.spi.shell.WordCompleter;
 import org.jspecify.annotations.Nullable;
 
 /** {@code diag:support}: says what a support bundle contains, and writes it. */
@@ -29,13 +28,9 @@ import org.jspecify.annotations.Nullable;
         name = "support",
         description = "Writes a support bundle: logs and state of one host or all, without secrets, as a zip archive.")
 public final class SupportCommand extends BowlineCommand {
-    @Argument(
-            name = "host",
-            description = "Its name, address or id; without it, this host.",
-            multiValued = true,
-            valueToShowInHelp = "")
-    @Completion(Completers.HostName.class)
-    List<String> words = List.of();
+    @Argument(name = "host", description = "Its name, address or id; without it, this host.", multiValued = true)
+    @Completion(WordCompleter.HostName.class)
+    List<String> words;
 
     @Option(name = "--all", description = "Of all linked hosts.")
     boolean all;
@@ -59,8 +54,8 @@ public final class SupportCommand extends BowlineCommand {
         Optional<HostId> host = host();
         Diagnostics diagnostics = service(Diagnostics.class);
         SupportPlan plan = diagnostics.plan(host);
-        if (!dry && output == null && out.binary().isEmpty()) {
-            throw new UsageException("Name a file with -o, or redirect the output of bin/bowline diag:support.");
+        if (!dry && output == null) {
+            out.binary(); // refuses a terminal before the question is asked
         }
         show(plan, dry ? out::line : out::warn); // standard output may be the archive
         if (dry) {
@@ -71,12 +66,7 @@ public final class SupportCommand extends BowlineCommand {
             return CANCELLED;
         }
         List<String> missing = new ArrayList<>();
-        NewFile.Content bundle = zip -> missing.addAll(diagnostics.write(host, zip, out.actor()));
-        if (output == null) {
-            bundle.writeTo(out.binary().orElseThrow());
-        } else {
-            NewFile.write(out, file(output), bundle);
-        }
+        write(out, output, zip -> missing.addAll(diagnostics.write(host, zip, out.actor())));
         missing.forEach(line -> out.warn("It is not complete: " + line));
         return missing.isEmpty() ? OK : PARTLY;
     }

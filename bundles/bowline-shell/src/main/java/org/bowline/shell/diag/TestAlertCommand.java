@@ -4,10 +4,10 @@ import java.util.List;
 import org.apache.karaf.shell.api.action.Command;
 import org.apache.karaf.shell.api.action.lifecycle.Service;
 import org.bowline.api.monitoring.Alerts;
-import org.bowline.shell.command.ColouredText;
-import org.bowline.shell.command.CommandOutput;
-import org.bowline.shell.command.ListingCommand;
-import org.bowline.shell.command.Table;
+import org.bowline.spi.shell.ColouredText;
+import org.bowline.spi.shell.CommandOutput;
+import org.bowline.spi.shell.ListingCommand;
+import org.bowline.spi.shell.Table;
 
 /** {@code diag:test-alert}: shows whether alerts of this host would arrive. */
 @Service
@@ -20,7 +20,6 @@ public final class TestAlertCommand extends ListingCommand {
 
     @Override
     protected int run(CommandOutput out) throws Exception {
-        requireFormat();
         List<Alerts.Delivery> deliveries = service(Alerts.class).test(out.actor());
         print(out, DELIVERIES, deliveries, "There is no receiver.");
         return deliveries.stream().allMatch(Alerts.Delivery::delivered) ? OK : PARTLY;

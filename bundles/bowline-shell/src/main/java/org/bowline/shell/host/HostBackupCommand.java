@@ -6,10 +6,8 @@ import org.apache.karaf.shell.api.action.Option;
 import org.apache.karaf.shell.api.action.lifecycle.Service;
 import org.apache.karaf.shell.support.completers.FileCompleter;
 import org.bowline.api.backup.Backups;
-import org.bowline.shell.command.BowlineCommand;
-import org.bowline.shell.command.CommandOutput;
-import org.bowline.shell.command.NewFile;
-import org.bowline.shell.command.UsageException;
+import org.bowline.spi.shell.BowlineCommand;
+import org.bowline.spi.shell.CommandOutput;
 import org.jspecify.annotations.Nullable;
 
 /** {@code host:backup}: writes all that a new machine needs to become this host. */
@@ -34,14 +32,7 @@ public final class HostBackupCommand extends BowlineCommand {
     @Override
     protected int run(CommandOutput out) throws Exception {
         Backups backups = service(Backups.class);
-        NewFile.Content backup = bytes -> backups.write(!noContent, bytes, out.actor());
-        if (output == null) {
-            backup.writeTo(out.binary()
-                    .orElseThrow(() -> new UsageException(
-                            "Name a file with -o, or redirect the output of bin/bowline host:backup.")));
-        } else {
-            NewFile.write(out, file(output), backup);
-        }
+        write(out, output, bytes -> backups.write(!noContent, bytes, out.actor()));
         return OK;
     }
 }

@@ -12,8 +12,8 @@ import org.apache.karaf.shell.api.action.lifecycle.Service;
 import org.apache.karaf.shell.support.completers.FileCompleter;
 import org.bowline.api.backup.Backups;
 import org.bowline.api.backup.RestorePlan;
-import org.bowline.shell.command.CommandOutput;
-import org.bowline.shell.command.ConfirmedCommand;
+import org.bowline.spi.shell.CommandOutput;
+import org.bowline.spi.shell.ConfirmedCommand;
 
 /** {@code host:restore}: makes this machine the host of a backup. */
 @Service
@@ -22,9 +22,12 @@ import org.bowline.shell.command.ConfirmedCommand;
         name = "restore",
         description = "Makes this new machine the host of a backup, in place of one that is lost. The agent restarts.")
 public final class HostRestoreCommand extends ConfirmedCommand {
-    @Argument(name = "file", description = "What host:backup has written.", multiValued = true, valueToShowInHelp = "")
+    @Argument(
+            name = "file",
+            description = "What host:backup has written; @FILE if the agent cannot read it.",
+            multiValued = true)
     @Completion(FileCompleter.class)
-    List<String> words = List.of();
+    List<String> words;
 
     @Override
     protected int run(CommandOutput out) throws Exception {

@@ -3,8 +3,8 @@ package org.bowline.shell.host;
 import org.apache.karaf.shell.api.action.Command;
 import org.apache.karaf.shell.api.action.lifecycle.Service;
 import org.bowline.api.settings.Power;
-import org.bowline.shell.command.CommandOutput;
-import org.bowline.shell.command.ConfirmedCommand;
+import org.bowline.spi.shell.CommandOutput;
+import org.bowline.spi.shell.ConfirmedCommand;
 
 /** The commands that take this machine down. */
 public final class PowerCommands {

@@ -16,10 +16,10 @@ import org.bowline.api.operation.Operation.Status;
 import org.bowline.api.pairing.LinkPreview;
 import org.bowline.api.pairing.LinkView;
 import org.bowline.api.pairing.Pairing;
-import org.bowline.shell.command.BowlineCommand;
-import org.bowline.shell.command.ColouredText;
-import org.bowline.shell.command.CommandOutput;
-import org.bowline.shell.command.UsageException;
+import org.bowline.spi.shell.BowlineCommand;
+import org.bowline.spi.shell.ColouredText;
+import org.bowline.spi.shell.CommandOutput;
+import org.bowline.spi.shell.UsageException;
 
 /** {@code link:join}: Link this device to another, with the token that the other shows. */
 @Service
@@ -43,9 +43,8 @@ public final class JoinCommand extends BowlineCommand {
             description =
                     "What the leader shows. Better leave it out: it is asked for, or read from standard input, and stays out of process lists.",
             censor = true,
-            multiValued = true,
-            valueToShowInHelp = "")
-    List<String> words = List.of();
+            multiValued = true)
+    List<String> words;
 
     @Option(name = "-y", aliases = "--yes", description = "Does not ask.")
     boolean yes;
@@ -58,8 +57,8 @@ public final class JoinCommand extends BowlineCommand {
 
     @Override
     protected int run(CommandOutput out) throws Exception {
-        String token = String.join(" ", arguments(words)); // one token, also if it was broken into words
-        int seconds = number("--wait", wait, 0, LONGEST_WAIT);
+        String token = String.join(" ", words); // one token, also if it was broken into words
+        Duration limit = waitTime(wait);
         if (!yes && !dry && !out.answers()) {
             throw new UsageException("Nobody can confirm here: say it with -y.");
         }
@@ -84,7 +83,7 @@ public final class JoinCommand extends BowlineCommand {
         String done = linked
                 ? preview.leaderName() + " is found. This host stays linked to it."
                 : "Linked. The group is in link:hosts.";
-        return seconds > 0 ? follow(out, pairing, begun, Duration.ofSeconds(seconds), done) : OK;
+        return limit.isZero() ? OK : follow(out, pairing, begun, limit, done);
     }
 
     /** Asks for the token, and for more while what was pasted is not a whole one. */

@@ -7,12 +7,12 @@ import org.apache.karaf.shell.api.action.Completion;
 import org.apache.karaf.shell.api.action.Option;
 import org.apache.karaf.shell.api.action.lifecycle.Service;
 import org.bowline.api.pairing.JoinTokens;
-import org.bowline.shell.command.BowlineCommand;
-import org.bowline.shell.command.CommandOutput;
 import org.bowline.shell.command.Completers;
-import org.bowline.shell.command.DetailCommand;
-import org.bowline.shell.command.ListingCommand;
-import org.bowline.shell.command.Table;
+import org.bowline.spi.shell.BowlineCommand;
+import org.bowline.spi.shell.CommandOutput;
+import org.bowline.spi.shell.DetailCommand;
+import org.bowline.spi.shell.ListingCommand;
+import org.bowline.spi.shell.Table;
 
 /** The commands for the tokens by which new hosts link themselves. */
 public final class JoinTokenCommands {
@@ -54,12 +54,11 @@ public final class JoinTokenCommands {
         String uses = "1";
 
         @Argument(name = "name", multiValued = true, description = "A name for the token, such as rack-7.")
-        List<String> words = List.of();
+        List<String> words;
 
         @Override
         protected int run(CommandOutput out) throws Exception {
             String name = required(words, "name");
-            requireFormat();
             int life = number("--hours", hours, 1, JoinTokens.MAX_HOURS);
             int hosts = number("--uses", uses, 1, JoinTokens.MAX_USES);
             JoinTokens.Created token = service(JoinTokens.class).create(name, life, hosts, out.actor());
@@ -81,7 +80,7 @@ public final class JoinTokenCommands {
     public static final class RevokeJoinToken extends BowlineCommand {
         @Argument(name = "name", multiValued = true, description = "The token's name.")
         @Completion(Completers.JoinTokenName.class)
-        List<String> words = List.of();
+        List<String> words;
 
         @Override
         protected int run(CommandOutput out) throws Exception {

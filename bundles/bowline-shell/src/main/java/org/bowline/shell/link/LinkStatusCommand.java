@@ -14,9 +14,9 @@ import org.bowline.api.operation.Operation.Status;
 import org.bowline.api.pairing.LeaderView;
 import org.bowline.api.pairing.LinkView;
 import org.bowline.api.pairing.Pairing;
-import org.bowline.shell.command.ApiJson;
-import org.bowline.shell.command.CommandOutput;
-import org.bowline.shell.command.DetailCommand;
+import org.bowline.spi.rest.ApiJson;
+import org.bowline.spi.shell.CommandOutput;
+import org.bowline.spi.shell.DetailCommand;
 
 /** {@code link:status}: whether this host leads or follows, and the links in progress. */
 @Service
@@ -38,7 +38,7 @@ public final class LinkStatusCommand extends DetailCommand {
         Map<String, Object> both = new LinkedHashMap<>();
         both.put("leader", leader);
         both.put("link", link);
-        JsonNode tree = ApiJson.tree(both);
+        JsonNode tree = ApiJson.MAPPER.valueToTree(both);
         ((ObjectNode) tree.get("leader")).putNull("token");
         return tree;
     }

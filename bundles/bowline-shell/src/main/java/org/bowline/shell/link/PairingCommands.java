@@ -13,10 +13,10 @@ import org.bowline.api.identity.HostId;
 import org.bowline.api.pairing.ActionPlan;
 import org.bowline.api.pairing.HostRow;
 import org.bowline.api.pairing.Pairing;
-import org.bowline.shell.command.CommandOutput;
-import org.bowline.shell.command.Completers;
-import org.bowline.shell.command.ConfirmedCommand;
-import org.bowline.shell.command.UsageException;
+import org.bowline.spi.shell.CommandOutput;
+import org.bowline.spi.shell.ConfirmedCommand;
+import org.bowline.spi.shell.UsageException;
+import org.bowline.spi.shell.WordCompleter;
 import org.jspecify.annotations.Nullable;
 
 /** The commands that change this host's place in its group: each shows its plan first, and then asks. */
@@ -110,13 +110,9 @@ public final class PairingCommands {
             name = "unlink",
             description = "Unlinks this host from its leader; on the leader, a follower.")
     public static final class UnlinkCommand extends PairingCommand {
-        @Argument(
-                name = "host",
-                description = "Its name, address or id; without it, this host.",
-                multiValued = true,
-                valueToShowInHelp = "")
-        @Completion(Completers.HostName.class)
-        List<String> words = List.of();
+        @Argument(name = "host", description = "Its name, address or id; without it, this host.", multiValued = true)
+        @Completion(WordCompleter.HostName.class)
+        List<String> words;
 
         @Option(name = "--forget", description = "Forgets an unreachable host that will never return.")
         boolean forget;

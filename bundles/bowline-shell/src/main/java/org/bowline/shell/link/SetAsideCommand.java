@@ -2,6 +2,8 @@ package org.bowline.shell.link;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.databind.node.TextNode;
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
@@ -19,12 +21,12 @@ import org.bowline.api.group.Group;
 import org.bowline.api.group.SetAsideChanges;
 import org.bowline.api.rest.Accounts;
 import org.bowline.api.settings.Settings;
-import org.bowline.shell.command.ApiJson;
-import org.bowline.shell.command.CommandOutput;
 import org.bowline.shell.command.Completers;
-import org.bowline.shell.command.LinkedHosts;
-import org.bowline.shell.command.ListingCommand;
-import org.bowline.shell.command.Table;
+import org.bowline.spi.rest.ApiJson;
+import org.bowline.spi.shell.CommandOutput;
+import org.bowline.spi.shell.LinkedHosts;
+import org.bowline.spi.shell.ListingCommand;
+import org.bowline.spi.shell.Table;
 import org.jspecify.annotations.Nullable;
 
 /** {@code link:aside}: what this host alone held when it followed a takeover; deletes it on request. */
@@ -89,10 +91,6 @@ public final class SetAsideCommand extends ListingCommand {
     }
 
     private void list(CommandOutput out, List<SetAsideChanges> asides) throws Exception {
-        if (isTree()) {
-            tree(out, tree(asides));
-            return;
-        }
         LinkedHosts names = hostNames();
         Table<Row> table = new Table<Row>()
                 .column("id", row -> row.aside().id())
@@ -108,23 +106,36 @@ public final class SetAsideCommand extends ListingCommand {
                 .wide("group", row -> row.aside().group())
                 .wide("generation", row -> row.aside().generation())
                 .wide("successor", row -> row.aside().successor());
-        print(out, table, asides.stream().flatMap(Row::of).toList(), "Nothing is set aside on this host.");
+        print(
+                out,
+                tree(asides),
+                table,
+                asides.stream().flatMap(Row::of).toList(),
+                "Nothing is set aside on this host.");
     }
 
     /** The same tree as in REST: a value is the JSON that its module wrote. */
     private static JsonNode tree(List<SetAsideChanges> asides) {
-        JsonNode tree = ApiJson.tree(Map.of("items", asides));
+        JsonNode tree = ApiJson.MAPPER.valueToTree(Map.of("items", asides));
         for (int at = 0; at < asides.size(); at++) {
             List<SetAsideChanges.Item> items = asides.get(at).items();
             ((ObjectNode) tree.at("/items/" + at)).put("count", items.size());
             for (int of = 0; of < items.size(); of++) {
                 byte[] value = items.get(of).value();
                 if (value != null && tree.at("/items/" + at + "/items/" + of) instanceof ObjectNode item) {
-                    item.set("value", isSecret(items.get(of)) ? null : ApiJson.read(value));
+                    item.set("value", isSecret(items.get(of)) ? null : json(value));
                 }
             }
         }
         return tree;
+    }
+
+    private static JsonNode json(byte[] value) {
+        try {
+            return ApiJson.MAPPER.readTree(value);
+        } catch (IOException e) { // a module may write anything
+            return TextNode.valueOf(new String(value, StandardCharsets.UTF_8));
+        }
     }
 
     private static boolean isSecret(SetAsideChanges.Item item) {

@@ -6,9 +6,9 @@ import org.apache.karaf.shell.api.action.lifecycle.Service;
 import org.bowline.api.pairing.LeaderView;
 import org.bowline.api.pairing.Pairing;
 import org.bowline.api.pairing.TokenView;
-import org.bowline.shell.command.ColouredText;
-import org.bowline.shell.command.CommandOutput;
-import org.bowline.shell.command.DetailCommand;
+import org.bowline.spi.shell.ColouredText;
+import org.bowline.spi.shell.CommandOutput;
+import org.bowline.spi.shell.DetailCommand;
 
 /**
  * {@code link:token}: shows the token that links another host to this one. On a host that does not lead yet this is
@@ -25,7 +25,6 @@ public final class TokenCommand extends DetailCommand {
 
     @Override
     protected int run(CommandOutput out) throws Exception {
-        requireFormat();
         Pairing pairing = service(Pairing.class);
         LeaderView before = pairing.leader();
         if (before.token().isEmpty()) {

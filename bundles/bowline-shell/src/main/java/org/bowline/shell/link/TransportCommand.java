@@ -11,11 +11,11 @@ import org.bowline.api.RefusedException;
 import org.bowline.api.audit.AuditEvent;
 import org.bowline.api.peers.Transports;
 import org.bowline.api.peers.Transports.InUse;
-import org.bowline.shell.command.CommandOutput;
 import org.bowline.shell.command.Completers;
-import org.bowline.shell.command.LinkedHosts;
-import org.bowline.shell.command.ListingCommand;
-import org.bowline.shell.command.Table;
+import org.bowline.spi.shell.CommandOutput;
+import org.bowline.spi.shell.LinkedHosts;
+import org.bowline.spi.shell.ListingCommand;
+import org.bowline.spi.shell.Table;
 
 /** {@code link:transport}: over which transports this host talks with others; prefers another one when it is named. */
 @Service
@@ -29,24 +29,18 @@ public final class TransportCommand extends ListingCommand {
     @Argument(
             name = "transport",
             description = "The one to prefer from now on, such as tls or ssh.",
-            multiValued = true,
-            valueToShowInHelp = "")
+            multiValued = true)
     @Completion(Completers.Transport.class)
-    List<String> wanted = List.of();
+    List<String> words;
 
     @Override
     protected int run(CommandOutput out) throws Exception {
-        String preferred = argument(wanted, "transport");
+        String preferred = argument(words, "transport");
         Transports transports = service(Transports.class);
         if (preferred != null) {
-            requireFormat();
             prefer(transports, preferred, out.actor());
         }
         Transports.View view = transports.view();
-        if (isTree()) {
-            tree(out, view);
-            return OK;
-        }
         if (isForPeople()) {
             out.line("This host prefers %s; it offers %s.", view.preferred(), String.join(" and ", view.offered()));
         }
@@ -55,7 +49,7 @@ public final class TransportCommand extends ListingCommand {
                 .column("name", row -> names.name(row.host()))
                 .column("over", InUse::transports)
                 .wide("id", InUse::host);
-        print(out, table, view.hosts(), "It is connected with no other host now.");
+        print(out, view, table, view.hosts(), "It is connected with no other host now.");
         return OK;
     }
 

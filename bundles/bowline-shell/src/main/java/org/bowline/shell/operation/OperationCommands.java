@@ -15,13 +15,13 @@ import org.bowline.api.ConditionWait;
 import org.bowline.api.identity.HostId;
 import org.bowline.api.operation.Operation;
 import org.bowline.api.operation.Operation.Status;
-import org.bowline.shell.command.BowlineCommand;
-import org.bowline.shell.command.ColouredText;
-import org.bowline.shell.command.CommandOutput;
 import org.bowline.shell.command.Completers;
-import org.bowline.shell.command.DetailCommand;
-import org.bowline.shell.command.ListingCommand;
-import org.bowline.shell.command.Table;
+import org.bowline.spi.shell.BowlineCommand;
+import org.bowline.spi.shell.ColouredText;
+import org.bowline.spi.shell.CommandOutput;
+import org.bowline.spi.shell.DetailCommand;
+import org.bowline.spi.shell.ListingCommand;
+import org.bowline.spi.shell.Table;
 
 /** The commands for operations: work that goes on after its order was answered. */
 public final class OperationCommands {
@@ -63,13 +63,9 @@ public final class OperationCommands {
     @Service
     @Command(scope = "op", name = "show", description = "Shows one operation step by step.")
     public static final class ShowOperationCommand extends DetailCommand {
-        @Argument(
-                name = "operation",
-                description = "Its id, as op:list shows it.",
-                multiValued = true,
-                valueToShowInHelp = "")
+        @Argument(name = "operation", description = "Its id, as op:list shows it.", multiValued = true)
         @Completion(Completers.OperationId.class)
-        List<String> words = List.of();
+        List<String> words;
 
         @Override
         protected int run(CommandOutput out) throws Exception {
@@ -95,13 +91,9 @@ public final class OperationCommands {
     @Service
     @Command(scope = "op", name = "cancel", description = "Cancels an operation, after telling what that does.")
     public static final class CancelOperationCommand extends BowlineCommand {
-        @Argument(
-                name = "operation",
-                description = "Its id, as op:list shows it.",
-                multiValued = true,
-                valueToShowInHelp = "")
+        @Argument(name = "operation", description = "Its id, as op:list shows it.", multiValued = true)
         @Completion(Completers.OperationId.class)
-        List<String> words = List.of();
+        List<String> words;
 
         @Option(name = "-y", aliases = "--yes", description = "Does not ask.")
         boolean yes;
@@ -131,13 +123,9 @@ public final class OperationCommands {
             description = "Follows one operation; exit code 4 if it is gone, 5 if it failed, 8 if it goes on,"
                     + " 9 if it stands still.")
     public static final class WatchOperationCommand extends BowlineCommand {
-        @Argument(
-                name = "operation",
-                description = "Its id, as op:list shows it.",
-                multiValued = true,
-                valueToShowInHelp = "")
+        @Argument(name = "operation", description = "Its id, as op:list shows it.", multiValued = true)
         @Completion(Completers.OperationId.class)
-        List<String> words = List.of();
+        List<String> words;
 
         @Option(name = "--wait", description = "Seconds to wait at most; then exit code 8.")
         String wait = "3600";
@@ -147,8 +135,8 @@ public final class OperationCommands {
 
         @Override
         protected int run(CommandOutput out) throws Exception {
-            String id = required(words, "operation"); // first of all: it applies the options behind it, too
-            int seconds = number("--wait", wait, 0, LONGEST_WAIT);
+            String id = required(words, "operation");
+            Duration limit = waitTime(wait);
             OperationLookup lookup = new OperationLookup(services());
             OperationFollower follower = new OperationFollower(lookup, id, System::nanoTime);
             boolean rests = ConditionWait.until(
@@ -157,7 +145,7 @@ public final class OperationCommands {
                         follower.look().steps().forEach(step -> tell(out, step));
                         return follower.rests();
                     },
-                    Duration.ofSeconds(seconds));
+                    limit);
             if (!rests) {
                 out.warn("It still goes on: look at op:show " + id + ".");
                 return TIMEOUT;

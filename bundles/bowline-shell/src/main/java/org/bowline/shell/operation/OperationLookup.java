@@ -8,7 +8,7 @@ import org.bowline.api.RefusedException;
 import org.bowline.api.Subscription;
 import org.bowline.api.operation.Operation;
 import org.bowline.api.operation.Operations;
-import org.bowline.shell.command.ServiceLookup;
+import org.bowline.spi.shell.ServiceLookup;
 
 /** Finds the operations of all modules. */
 record OperationLookup(ServiceLookup services) {

@@ -13,6 +13,7 @@ import java.util.stream.Stream;
 import org.apache.karaf.shell.api.console.Command;
 import org.apache.karaf.shell.api.console.Registry;
 import org.bowline.base.json.Json;
+import org.bowline.base.shell.ShellFrame;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -2,10 +2,13 @@ package org.bowline.shell.server;
 
 import java.io.IOException;
 import org.apache.karaf.shell.api.console.Session;
-import org.bowline.shell.command.CommandOutput;
+import org.bowline.spi.shell.ShellClient;
 
 /** What a client is connected to. The calls come from the thread that reads the socket. */
-interface ClientSession {
+interface ClientSession extends ShellClient {
+    /** What the client has sent first. */
+    ClientHello hello();
+
     /**
      * Runs until it is over, on a thread of its own.
      *
@@ -22,12 +25,26 @@ interface ClientSession {
     /** The client is gone, or the agent stops: ends {@link #run}. */
     void hangUp();
 
-    /** Tells a new session of the client. */
-    static void introduce(Session session, ClientHello hello) {
+    @Override
+    default boolean colours() {
+        return hello().colours();
+    }
+
+    @Override
+    default boolean terminal() {
+        return hello().output();
+    }
+
+    @Override
+    default boolean answers() {
+        return hello().input();
+    }
+
+    /** Prepares a new session of Karaf for this client. */
+    default void introduce(Session session, ModuleCommands commands) {
         // Also if the agent may not enter it: a relative name must never mean a file in the agent's own folder.
-        session.currentDir(hello.directory());
-        session.put(CommandOutput.COLOURS, hello.colours());
-        session.put(CommandOutput.TERMINAL, hello.output());
-        session.put(CommandOutput.ASKS, hello.input());
+        session.currentDir(hello().directory());
+        session.put(VARIABLE, this);
+        commands.explainMissing(session);
     }
 }

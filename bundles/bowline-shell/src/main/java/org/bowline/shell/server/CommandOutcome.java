@@ -7,7 +7,7 @@ import java.util.concurrent.CancellationException;
 import org.apache.karaf.shell.support.CommandException;
 import org.bowline.api.Refusal;
 import org.bowline.api.RefusedException;
-import org.bowline.shell.command.TerminalSanitizer;
+import org.bowline.spi.shell.TerminalSanitizer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,6 +24,10 @@ record CommandOutcome(int code, String message) {
     /** Of a command that returned; an integer is its exit code. */
     static CommandOutcome of(Object result) {
         return new CommandOutcome(result instanceof Integer code ? code & 0xff : 0, "");
+    }
+
+    static CommandOutcome notFound(String message) {
+        return new CommandOutcome(NOT_FOUND, message + "\nList the commands with: bin/bowline help");
     }
 
     /** Of a command that failed. */
@@ -60,8 +64,7 @@ record CommandOutcome(int code, String message) {
         }
         // gogo does not export its exceptions.
         return switch (thrown.getClass().getSimpleName()) {
-            case "CommandNotFoundException" ->
-                new CommandOutcome(NOT_FOUND, thrown.getMessage() + "\nList the commands with: bin/bowline help");
+            case "CommandNotFoundException" -> notFound(thrown.getMessage());
             case "SyntaxError", "EOFError" ->
                 new CommandOutcome(USAGE, "The command cannot be read: " + thrown.getMessage());
             case "Exception" -> // what the command throw makes

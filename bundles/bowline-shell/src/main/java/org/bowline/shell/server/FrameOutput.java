@@ -1,6 +1,7 @@
 package org.bowline.shell.server;
 
 import java.io.ByteArrayOutputStream;
+import org.bowline.base.shell.ShellFrame;
 
 /** Collects bytes and sends them as frames of one type. Safe for use by any thread. */
 final class FrameOutput extends ByteArrayOutputStream {
@@ -22,8 +23,10 @@ final class FrameOutput extends ByteArrayOutputStream {
 
     @Override
     public synchronized void write(byte[] bytes, int offset, int length) {
-        super.write(bytes, offset, length);
-        flushIfFull();
+        for (int done = 0; done < length; done += FULL) { // a client limits the length of a frame
+            super.write(bytes, offset + done, Math.min(FULL, length - done));
+            flushIfFull();
+        }
     }
 
     private void flushIfFull() {

@@ -2,11 +2,11 @@ package org.bowline.shell.server;
 
 import java.io.IOException;
 import java.nio.channels.ByteChannel;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.Queue;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
+import org.bowline.base.shell.ShellFrame;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -70,7 +70,7 @@ final class FrameWriter implements Runnable {
             if (!ended && !gone) {
                 ended = true;
                 if (!text.isEmpty()) {
-                    waiting.add(new ShellFrame(ShellFrame.ERROR, text.getBytes(StandardCharsets.UTF_8)));
+                    waiting.add(ShellFrame.of(ShellFrame.ERROR, text));
                 }
                 waiting.add(ShellFrame.exit(code));
                 changed.signalAll();

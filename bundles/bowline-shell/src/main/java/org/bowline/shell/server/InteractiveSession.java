@@ -9,6 +9,7 @@ import org.apache.felix.service.command.Function;
 import org.apache.karaf.shell.api.console.Session;
 import org.apache.karaf.shell.api.console.SessionFactory;
 import org.bowline.api.identity.HostFacts;
+import org.bowline.base.shell.ShellFrame;
 import org.bowline.base.thread.NamedThreads;
 import org.jline.reader.LineReader;
 import org.jspecify.annotations.Nullable;
@@ -20,6 +21,7 @@ final class InteractiveSession implements ClientSession {
     private static final Logger LOG = LoggerFactory.getLogger(InteractiveSession.class);
 
     private final ShellUser client;
+    private final ClientHello hello;
     private final RemoteTerminal terminal;
     private final TerminalInput keyboard;
     private final Session session;
@@ -27,6 +29,7 @@ final class InteractiveSession implements ClientSession {
 
     InteractiveSession(
             SessionFactory factory,
+            ModuleCommands commands,
             HostFacts host,
             String notice,
             ShellUser client,
@@ -34,13 +37,14 @@ final class InteractiveSession implements ClientSession {
             FrameWriter writer)
             throws IOException {
         this.client = client;
+        this.hello = hello;
         terminal = new RemoteTerminal(
                 hello.term(), new FrameOutput(writer, ShellFrame.OUT), hello.columns(), hello.rows());
         keyboard = new TerminalInput(terminal);
         PrintStream out = new PrintStream(terminal.output(), true, StandardCharsets.UTF_8);
         session = factory.create(terminal.input(), out, out, terminal, "UTF-8", () -> writer.end(0));
         SessionStreams.install(session, terminal.input(), terminal.output());
-        ClientSession.introduce(session, hello);
+        introduce(session, commands);
         prepare(host.name().replaceAll("[^A-Za-z0-9._-]", "_"));
         banner = (notice.isEmpty() ? "" : notice + "\n")
                 + "Bowline %s on %s. Tab completes, help lists, Ctrl-D leaves; the agent goes on."
@@ -65,6 +69,11 @@ final class InteractiveSession implements ClientSession {
             return null;
         }
         return shell.execute("*:exit");
+    }
+
+    @Override
+    public ClientHello hello() {
+        return hello;
     }
 
     @Override

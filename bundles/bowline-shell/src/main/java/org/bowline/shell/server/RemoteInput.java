@@ -2,7 +2,7 @@ package org.bowline.shell.server;
 
 import java.io.InputStream;
 import java.io.InterruptedIOException;
-import java.nio.charset.StandardCharsets;
+import org.bowline.base.shell.ShellFrame;
 import org.jspecify.annotations.Nullable;
 
 /** Standard input of a client with one command, fetched when a command reads it. */
@@ -17,12 +17,6 @@ final class RemoteInput extends InputStream {
 
     RemoteInput(FrameWriter writer) {
         this.writer = writer;
-    }
-
-    /** From now on it reads a file that the client has offered. */
-    InputStream ofFile(String word) {
-        writer.put(new ShellFrame(ShellFrame.FILE, word.getBytes(StandardCharsets.UTF_8)));
-        return this;
     }
 
     /** Takes what the client sent; none means the end. */

@@ -1,6 +1,6 @@
 package org.bowline.shell.server;
 
-import org.bowline.shell.command.TerminalSanitizer;
+import org.bowline.spi.shell.TerminalSanitizer;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Modified;

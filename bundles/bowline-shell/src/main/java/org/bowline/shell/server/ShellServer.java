@@ -7,7 +7,6 @@ import java.nio.channels.ByteChannel;
 import java.nio.channels.ClosedChannelException;
 import java.nio.channels.ServerSocketChannel;
 import java.nio.channels.SocketChannel;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -21,8 +20,10 @@ import org.apache.karaf.shell.api.console.SessionFactory;
 import org.bowline.api.audit.Audit;
 import org.bowline.api.identity.Host;
 import org.bowline.api.rest.RemoteShell;
+import org.bowline.base.shell.ShellFrame;
 import org.bowline.base.thread.NamedThreads;
 import org.jspecify.annotations.Nullable;
+import org.osgi.framework.BundleContext;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.ConfigurationPolicy;
@@ -59,9 +60,11 @@ public final class ShellServer implements RemoteShell {
     private static final Logger LOG = LoggerFactory.getLogger(ShellServer.class);
     private static final int MAX_CLIENTS = 16; // a session costs about five threads
     private static final int MAX_REMOTE = 8; // besides those; each also holds a thread of the web server
+    private static final Duration STARTUP = Duration.ofSeconds(10); // for which a missing command is waited for
     private static final Duration LAST_WORDS = Duration.ofSeconds(3);
 
     private final SessionFactory factory;
+    private final ModuleCommands commands;
     private final Host host;
     private final SessionBanner banner;
     private final Set<ClientConnection> connections = ConcurrentHashMap.newKeySet();
@@ -71,13 +74,20 @@ public final class ShellServer implements RemoteShell {
     @Reference(policy = ReferencePolicy.DYNAMIC, cardinality = ReferenceCardinality.MULTIPLE)
     volatile List<Audit> audits = List.of();
 
-    private final long opened = System.nanoTime();
-
     private @Nullable SocketFile file;
     private @Nullable ServerSocketChannel server;
 
     @Activate // wiring only, so that a test may build one without starting it
-    public ShellServer(@Reference SessionFactory factory, @Reference Host host, @Reference SessionBanner banner) {
+    public ShellServer(
+            @Reference SessionFactory factory,
+            @Reference Host host,
+            @Reference SessionBanner banner,
+            BundleContext bundles) {
+        this(factory, host, banner, bundles, STARTUP);
+    }
+
+    ShellServer(SessionFactory factory, Host host, SessionBanner banner, BundleContext bundles, Duration startup) {
+        this.commands = new ModuleCommands(factory.getRegistry(), bundles, System.nanoTime() + startup.toNanos());
         this.factory = factory;
         this.host = host;
         this.banner = banner;
@@ -148,8 +158,8 @@ public final class ShellServer implements RemoteShell {
     private ClientSession session(ClientHello hello, SocketChannel socket, FrameWriter writer) throws IOException {
         ShellUser client = ShellUser.at(socket, () -> audits);
         return hello.interactive()
-                ? new InteractiveSession(factory, host.facts(), banner.text(), client, hello, writer)
-                : new SingleCommandSession(factory, client, hello, writer, opened);
+                ? new InteractiveSession(factory, commands, host.facts(), banner.text(), client, hello, writer)
+                : new SingleCommandSession(factory, commands, client, hello, writer);
     }
 
     @Override
@@ -157,7 +167,7 @@ public final class ShellServer implements RemoteShell {
         StreamChannel channel = new StreamChannel(in, out);
         ShellUser client = new ShellUser(user, "The API token " + user + " from " + source, true, () -> audits);
         ClientConnection connection = new ClientConnection(
-                channel, (hello, writer) -> new SingleCommandSession(factory, client, hello, writer, opened));
+                channel, (hello, writer) -> new SingleCommandSession(factory, commands, client, hello, writer));
         try {
             if (remote.incrementAndGet() > MAX_REMOTE) {
                 refuse(channel, MAX_REMOTE);
@@ -175,7 +185,7 @@ public final class ShellServer implements RemoteShell {
     private static void refuse(ByteChannel client, int limit) {
         String message = limit + " shell sessions are open already.\nEnd one of them first.\n";
         try (client) {
-            new ShellFrame(ShellFrame.ERROR, message.getBytes(StandardCharsets.UTF_8)).write(client);
+            ShellFrame.of(ShellFrame.ERROR, message).write(client);
             ShellFrame.exit(5).write(client);
         } catch (IOException e) {
             LOG.debug("A client that was refused had gone: {}", e.toString());

@@ -1,19 +1,19 @@
 package org.bowline.shell.server;
 
+import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
-import java.time.Duration;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import org.apache.felix.service.command.CommandSession;
 import org.apache.felix.service.command.Converter;
 import org.apache.felix.service.command.Job;
 import org.apache.karaf.shell.api.console.Session;
 import org.apache.karaf.shell.api.console.SessionFactory;
-import org.bowline.api.ConditionWait;
-import org.bowline.shell.command.ClientFiles;
-import org.bowline.shell.command.CommandOutput;
+import org.bowline.base.shell.ShellFrame;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -21,19 +21,16 @@ import org.slf4j.LoggerFactory;
 final class SingleCommandSession implements ClientSession {
     private static final Logger LOG = LoggerFactory.getLogger(SingleCommandSession.class);
 
-    /** Karaf registers a bundle's commands by itself, some of them after the socket has opened. */
-    private static final Duration BEGINNING = Duration.ofSeconds(10);
-
     /** Karaf's commands that throw if the session has no terminal. */
     private static final Pattern NEED_TERMINAL =
             Pattern.compile("(shell:)?(clear|complete|history|keymap|less|ls|more|setopt|tmux|ttop|unsetopt|widget)");
 
     /** Karaf's {@code help} says nothing about a command if the session has no terminal. */
-    private static final Pattern HELP_OF_COMMAND = Pattern.compile("^help ([a-z]+:[a-z-]+)$");
+    private static final Pattern HELP_OF_COMMAND = Pattern.compile("^help ([\\w-]+:[\\w-]+)$");
 
-    /** What a client on another machine may run. Karaf's language would let it call any method and read any file. */
-    private static final Pattern OF_BOWLINE =
-            Pattern.compile("help|(cluster|content|diag|host|link|op|site|update|user):[a-z-]+");
+    private static final CommandOutcome LOCAL_ONLY = new CommandOutcome(CommandOutcome.USAGE, """
+            With --host, name one of the commands of Bowline or its plug-ins, or help.
+            Karaf's own commands, pipes and scripts run only in the shell of that host.""");
 
     private final ShellUser client;
     private final ClientHello hello;
@@ -42,47 +39,34 @@ final class SingleCommandSession implements ClientSession {
     private final PrintStream error;
     private final Session session;
     private final CommandSession shell;
-    private final long opened;
+    private final ModuleCommands commands;
+    private final FrameWriter writer;
+    private final FrameOutput binary;
+    private volatile boolean sendsFile;
     private volatile int code; // of the line's last job that has ended
 
-    /** @param opened when the socket was opened, in nanoTime */
-    SingleCommandSession(SessionFactory factory, ShellUser client, ClientHello hello, FrameWriter writer, long opened) {
-        this.opened = opened;
+    SingleCommandSession(
+            SessionFactory factory, ModuleCommands commands, ShellUser client, ClientHello hello, FrameWriter writer) {
+        this.commands = commands;
+        this.writer = writer;
         this.client = client;
         this.hello = hello;
         in = new RemoteInput(writer);
-        FrameOutput binary = new FrameOutput(writer, ShellFrame.OUT);
+        binary = new FrameOutput(writer, ShellFrame.OUT);
         out = stream(binary);
         error = stream(new FrameOutput(writer, ShellFrame.ERROR));
         session = factory.create(in, out, error);
         // gogo's own: Karaf's execute stumbles over an open quote before gogo can name it
         shell = (CommandSession) session.get(".commandSession");
         shell.setJobListener(this::changed);
-        ClientSession.introduce(session, hello);
-        session.put(CommandOutput.BINARY, binary);
-        session.put(ClientFiles.VARIABLE, new ClientFiles(hello.files(), in::ofFile, client.remote()));
+        introduce(session, commands);
         session.put("USER", client.name());
     }
 
     @Override
     public int run() {
         try {
-            if (client.remote() && !mayRunRemotely()) {
-                client.recordRefusal();
-                error.println("With --host, name one of Bowline's commands, such as link:hosts, or help.");
-                error.println("Karaf's own commands, pipes and scripts run only in the shell of that host.");
-                return CommandOutcome.USAGE;
-            }
-            awaitCommands();
-            List<String> names = hello.commandNames(session.getRegistry());
-            client.recordRun(names);
-            CommandOutcome outcome = names.stream()
-                    .filter(NEED_TERMINAL.asMatchPredicate())
-                    .findFirst()
-                    .map(name -> new CommandOutcome(
-                            CommandOutcome.USAGE,
-                            name + " needs a terminal.\nOpen the shell with bin/bowline, and run it there."))
-                    .orElseGet(this::execute);
+            CommandOutcome outcome = checkAndExecute();
             if (!outcome.message().isEmpty()) {
                 error.println(outcome.message());
             }
@@ -100,23 +84,30 @@ final class SingleCommandSession implements ClientSession {
         }
     }
 
-    private boolean mayRunRemotely() {
-        return !hello.interactive()
-                && (hello.command().get(0).equals("help")
-                                ? hello.command()
-                                : hello.command().subList(0, 1))
-                        .stream().allMatch(OF_BOWLINE.asMatchPredicate());
-    }
-
-    private void awaitCommands() throws InterruptedException {
-        String scope = hello.command().get(0).split(":", 2)[0];
-        if (hello.command().get(0).startsWith(scope + ":")) {
-            ConditionWait.until(
-                    changed -> () -> {},
-                    () -> session.getRegistry().getCommands().stream()
-                            .anyMatch(command -> command.getScope().equals(scope)),
-                    BEGINNING.minusNanos(System.nanoTime() - opened));
+    private CommandOutcome checkAndExecute() throws InterruptedException {
+        List<String> words = hello.interactive() ? List.of("") : hello.command();
+        commands.await(words.get(0));
+        if (client.remote()) {
+            for (String name : words.get(0).equals("help") ? words.subList(1, words.size()) : words.subList(0, 1)) {
+                if (commands.isMissing(name)) {
+                    client.recordRun(List.of());
+                    return commands.missing(name);
+                }
+                if (!commands.isRemote(name)) {
+                    client.recordRefusal();
+                    return LOCAL_ONLY;
+                }
+            }
         }
+        List<String> names = hello.commandNames(session.getRegistry());
+        client.recordRun(names);
+        return names.stream()
+                .filter(NEED_TERMINAL.asMatchPredicate())
+                .findFirst()
+                .map(name -> new CommandOutcome(
+                        CommandOutcome.USAGE,
+                        name + " needs a terminal.\nOpen the shell with bin/bowline, and run it there."))
+                .orElseGet(this::execute);
     }
 
     /** gogo itself forgets a job's code: the line's, and in it that of a group or a function. */
@@ -153,6 +144,43 @@ final class SingleCommandSession implements ClientSession {
 
     private PrintStream stream(OutputStream to) {
         return new PrintStream(hello.colours() ? to : new PlainOutput(to), true, StandardCharsets.UTF_8);
+    }
+
+    @Override
+    public ClientHello hello() {
+        return hello;
+    }
+
+    @Override
+    public boolean answers() {
+        return hello.input() && !sendsFile;
+    }
+
+    @Override
+    public boolean remote() {
+        return client.remote();
+    }
+
+    @Override
+    public Optional<OutputStream> binary() {
+        return Optional.of(binary);
+    }
+
+    @Override
+    public Map<String, Long> files() {
+        return hello.files();
+    }
+
+    @Override
+    public InputStream open(String word) {
+        sendsFile = true;
+        writer.put(ShellFrame.of(ShellFrame.FILE, word));
+        return in;
+    }
+
+    @Override
+    public void hideInput() {
+        writer.put(ShellFrame.of(ShellFrame.QUIET, ""));
     }
 
     @Override

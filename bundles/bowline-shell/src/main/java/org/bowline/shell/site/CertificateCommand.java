@@ -14,9 +14,9 @@ import org.apache.karaf.shell.api.action.Option;
 import org.apache.karaf.shell.api.action.lifecycle.Service;
 import org.apache.karaf.shell.support.completers.FileCompleter;
 import org.bowline.api.rest.SiteCertificate;
-import org.bowline.shell.command.CommandOutput;
-import org.bowline.shell.command.DetailCommand;
-import org.bowline.shell.command.UsageException;
+import org.bowline.spi.shell.CommandOutput;
+import org.bowline.spi.shell.DetailCommand;
+import org.bowline.spi.shell.UsageException;
 
 /** {@code site:certificate}: shows the certificate of Local UI and REST, installs the site's own, or removes it. */
 @Service
@@ -28,10 +28,9 @@ public final class CertificateCommand extends DetailCommand {
     @Argument(
             name = "files",
             description = "PEM files with the certificate, those that signed it, and its key.",
-            multiValued = true,
-            valueToShowInHelp = "")
+            multiValued = true)
     @Completion(FileCompleter.class)
-    List<String> words = List.of();
+    List<String> words;
 
     @Option(name = "--stdin", description = "Reads them from standard input; for files that the agent may not read.")
     boolean piped;
@@ -41,9 +40,7 @@ public final class CertificateCommand extends DetailCommand {
 
     @Override
     protected int run(CommandOutput out) throws Exception {
-        List<String> files = arguments(words);
-        requireFormat();
-        if (Stream.of(!files.isEmpty(), piped, remove).filter(given -> given).count() > 1) {
+        if (Stream.of(!words.isEmpty(), piped, remove).filter(given -> given).count() > 1) {
             throw new UsageException("Give files, --stdin or --remove, but only one of them.");
         }
         if (piped && out.answers()) {
@@ -52,8 +49,8 @@ public final class CertificateCommand extends DetailCommand {
         SiteCertificate certificate = service(SiteCertificate.class);
         if (remove) {
             certificate.remove(out.actor());
-        } else if (piped || !files.isEmpty()) {
-            certificate.install(piped ? text(System.in) : text(files), out.actor());
+        } else if (piped || !words.isEmpty()) {
+            certificate.install(piped ? text(System.in) : text(words), out.actor());
         }
         SiteCertificate.View view = certificate.view();
         print(out, view, () -> describe(out, view));

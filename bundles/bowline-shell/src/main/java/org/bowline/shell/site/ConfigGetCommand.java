@@ -10,11 +10,11 @@ import org.bowline.api.settings.Setting.Field;
 import org.bowline.api.settings.Setting.OnHost;
 import org.bowline.api.settings.Setting.State;
 import org.bowline.api.settings.Settings;
-import org.bowline.shell.command.ColouredText;
-import org.bowline.shell.command.CommandOutput;
 import org.bowline.shell.command.Completers;
-import org.bowline.shell.command.ListingCommand;
-import org.bowline.shell.command.Table;
+import org.bowline.spi.shell.ColouredText;
+import org.bowline.spi.shell.CommandOutput;
+import org.bowline.spi.shell.ListingCommand;
+import org.bowline.spi.shell.Table;
 import org.jspecify.annotations.Nullable;
 
 /** {@code site:config-get}: what can be set and what is; of one setting all there is to know. */
@@ -33,25 +33,23 @@ public final class ConfigGetCommand extends ListingCommand {
             .wide("revision", Setting::revision)
             .wide("help", Setting::help);
 
-    @Argument(
-            name = "setting",
-            description = "Such as bowline.ntp; without it, all of them.",
-            multiValued = true,
-            valueToShowInHelp = "")
+    @Argument(name = "setting", description = "Such as bowline.ntp; without it, all of them.", multiValued = true)
     @Completion(Completers.SettingOrField.class)
-    List<String> words = List.of();
+    List<String> words;
 
     @Override
     protected int run(CommandOutput out) throws Exception {
         @Nullable String wanted = argument(words, "setting");
         List<Setting> all = service(Settings.class).all();
-        List<Setting> shown = wanted == null ? all : List.of(SettingTexts.find(all, wanted));
-        if (wanted != null && isTree()) {
-            tree(out, shown.get(0));
-        } else if (wanted != null && isForPeople()) {
-            show(out, shown.get(0));
+        if (wanted == null) {
+            print(out, TABLE, all, "There is nothing to set.");
+            return OK;
+        }
+        Setting setting = SettingTexts.find(all, wanted);
+        if (isForPeople()) {
+            show(out, setting);
         } else {
-            print(out, TABLE, shown, "There is nothing to set.");
+            print(out, setting, TABLE, List.of(setting), "");
         }
         return OK;
     }

@@ -12,9 +12,9 @@ import org.apache.karaf.shell.api.action.lifecycle.Service;
 import org.bowline.api.settings.Setting;
 import org.bowline.api.settings.SettingPlan;
 import org.bowline.api.settings.Settings;
-import org.bowline.shell.command.CommandOutput;
 import org.bowline.shell.command.Completers;
-import org.bowline.shell.command.UsageException;
+import org.bowline.spi.shell.CommandOutput;
+import org.bowline.spi.shell.UsageException;
 
 /** {@code site:config-set}: changes a setting, of the whole group or of this host. */
 @Service
@@ -30,21 +30,19 @@ public final class ConfigSetCommand extends SettingChangeCommand {
             description = "The setting, then field=value; several values with commas, none for the"
                     + " default. =@file takes the text of a file, a value a line; =- asks"
                     + " for a secret.",
-            multiValued = true,
-            valueToShowInHelp = "")
+            multiValued = true)
     @Completion(Completers.SettingOrField.class)
-    List<String> words = List.of();
+    List<String> words;
 
     @Override
     protected int run(CommandOutput out) throws Exception {
-        List<String> arguments = arguments(words);
-        if (arguments.size() < 2) {
+        if (words.size() < 2) {
             throw new UsageException("Which setting, and what of it? Try --help.");
         }
         Settings settings = service(Settings.class);
-        Setting setting = SettingTexts.find(settings.all(), arguments.get(0));
+        Setting setting = SettingTexts.find(settings.all(), words.get(0));
         Map<String, List<String>> values = new LinkedHashMap<>();
-        for (String word : arguments.subList(1, arguments.size())) {
+        for (String word : words.subList(1, words.size())) {
             int equals = word.indexOf('=');
             if (equals < 1) {
                 throw new UsageException(word + " is not of the form field=value.");

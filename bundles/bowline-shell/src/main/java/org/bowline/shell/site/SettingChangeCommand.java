@@ -11,30 +11,22 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
-import org.apache.karaf.shell.api.action.Option;
 import org.bowline.api.ConditionWait;
 import org.bowline.api.settings.Setting;
 import org.bowline.api.settings.SettingPlan;
 import org.bowline.api.settings.Settings;
-import org.bowline.shell.command.ByteSizeText;
-import org.bowline.shell.command.CommandOutput;
-import org.bowline.shell.command.ConfirmedCommand;
-import org.bowline.shell.command.UsageException;
+import org.bowline.shell.command.WaitingCommand;
+import org.bowline.spi.shell.CommandOutput;
+import org.bowline.spi.shell.UsageException;
 
 /** The base of the commands that change settings: they can wait until the hosts have applied them. */
-abstract class SettingChangeCommand extends ConfirmedCommand {
-    @Option(
-            name = "--wait",
-            description = "Seconds to wait for the hosts: exit code 9 if one could not apply it, 8 if one"
-                    + " has not answered.")
-    String wait = "0";
-
+abstract class SettingChangeCommand extends WaitingCommand {
     /** Shows the plans, asks, changes, and waits as long as it was asked for. */
     final int change(
             CommandOutput out, Plan shown, Collection<SettingPlan> plans, String question, Callable<String> action)
             throws Exception {
         Set<String> pids = plans.stream().map(SettingPlan::pid).collect(Collectors.toSet());
-        return carryOut(out, shown, question, action, wait, limit -> follow(out, pids, limit));
+        return carryOut(out, shown, question, action, limit -> follow(out, pids, limit));
     }
 
     static Plan shown(SettingPlan plan) {
@@ -50,7 +42,7 @@ abstract class SettingChangeCommand extends ConfirmedCommand {
         try (InputStream in = open(file)) {
             byte[] bytes = in.readNBytes(longest + 1);
             if (bytes.length > longest) {
-                throw new UsageException(file + " is too long: more than " + ByteSizeText.text(longest) + ".");
+                throw new UsageException(file + " is too long: more than " + CommandOutput.size(longest) + ".");
             }
             return StandardCharsets.UTF_8
                     .newDecoder()

@@ -16,10 +16,10 @@ import org.bowline.api.settings.Setting;
 import org.bowline.api.settings.SettingChange;
 import org.bowline.api.settings.SettingPlan;
 import org.bowline.api.settings.Settings;
-import org.bowline.shell.command.CommandOutput;
 import org.bowline.shell.command.Completers;
-import org.bowline.shell.command.ListingCommand;
-import org.bowline.shell.command.Table;
+import org.bowline.spi.shell.CommandOutput;
+import org.bowline.spi.shell.ListingCommand;
+import org.bowline.spi.shell.Table;
 
 /** The commands that show how settings changed, and take one change back. */
 public final class SettingHistoryCommands {
@@ -79,9 +79,9 @@ public final class SettingHistoryCommands {
     @Service
     @Command(scope = "site", name = "revert", description = "Takes a change of a setting back.")
     public static final class RevertCommand extends SettingChangeCommand {
-        @Argument(name = "change", description = "Its id in site:history.", multiValued = true, valueToShowInHelp = "")
+        @Argument(name = "change", description = "Its id in site:history.", multiValued = true)
         @Completion(Completers.ChangeId.class)
-        List<String> words = List.of();
+        List<String> words;
 
         @Override
         protected int run(CommandOutput out) throws Exception {

@@ -13,12 +13,12 @@ import org.bowline.api.update.RolloutView;
 import org.bowline.api.update.UpdatePlan;
 import org.bowline.api.update.Updates;
 import org.bowline.api.update.UpdatesView;
-import org.bowline.shell.command.ColouredText;
-import org.bowline.shell.command.CommandOutput;
 import org.bowline.shell.command.Completers;
-import org.bowline.shell.command.DetailCommand;
-import org.bowline.shell.command.ListingCommand;
-import org.bowline.shell.command.Table;
+import org.bowline.spi.shell.ColouredText;
+import org.bowline.spi.shell.CommandOutput;
+import org.bowline.spi.shell.DetailCommand;
+import org.bowline.spi.shell.ListingCommand;
+import org.bowline.spi.shell.Table;
 
 /** The commands that show releases. */
 public final class ReleaseCommands {
@@ -74,16 +74,14 @@ public final class ReleaseCommands {
         @Argument(
                 name = "release",
                 description = "Its name and version, or the beginning of its digest.",
-                multiValued = true,
-                valueToShowInHelp = "")
+                multiValued = true)
         @Completion(Completers.Release.class)
-        List<String> words = List.of();
+        List<String> words;
 
         @Override
         protected int run(CommandOutput out) throws Exception {
-            List<String> wanted = arguments(words);
             Updates updates = service(Updates.class);
-            UpdatePlan plan = updates.plan(ReleaseLookup.find(updates, wanted).digest());
+            UpdatePlan plan = updates.plan(ReleaseLookup.find(updates, words).digest());
             print(out, plan, () -> ReleaseLookup.lines(plan).forEach(out::line));
             RefusedException.throwIf(plan.refused());
             return OK;

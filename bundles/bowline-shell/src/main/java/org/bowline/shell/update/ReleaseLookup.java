@@ -10,9 +10,9 @@ import org.bowline.api.RefusedException;
 import org.bowline.api.update.ReleaseView;
 import org.bowline.api.update.UpdatePlan;
 import org.bowline.api.update.Updates;
-import org.bowline.shell.command.CommandOutput;
-import org.bowline.shell.command.UsageException;
 import org.bowline.shell.content.ContentLookup;
+import org.bowline.spi.shell.CommandOutput;
+import org.bowline.spi.shell.UsageException;
 
 /** Finds releases, and describes what is in them. */
 final class ReleaseLookup {

@@ -17,21 +17,19 @@ import org.bowline.api.identity.HostId;
 import org.bowline.api.update.RolloutView;
 import org.bowline.api.update.UpdatePlan;
 import org.bowline.api.update.Updates;
-import org.bowline.shell.command.BowlineCommand;
-import org.bowline.shell.command.CommandOutput;
 import org.bowline.shell.command.Completers;
-import org.bowline.shell.command.ConfirmedCommand;
-import org.bowline.shell.command.UsageException;
+import org.bowline.shell.command.WaitingCommand;
+import org.bowline.spi.shell.BowlineCommand;
+import org.bowline.spi.shell.CommandOutput;
+import org.bowline.spi.shell.UsageException;
+import org.bowline.spi.shell.WordCompleter;
 
 /** The commands that begin a rollout, steer it, or forbid all of them. */
 public final class RolloutCommands {
     private RolloutCommands() {}
 
     /** The base of the commands that begin a rollout: they show its plan first, and then ask. */
-    abstract static class RolloutCommand extends ConfirmedCommand {
-        @Option(name = "--wait", description = "Seconds to wait until it has ended; then exit code 8.")
-        String wait = "0";
-
+    abstract static class RolloutCommand extends WaitingCommand {
         /** @param start returns the id of the rollout */
         final int start(CommandOutput out, UpdatePlan plan, String question, Callable<String> start) throws Exception {
             Updates updates = service(Updates.class);
@@ -44,7 +42,6 @@ public final class RolloutCommands {
                         id[0] = start.call();
                         return "Rollout " + id[0] + " goes on by itself: look at update:status.";
                     },
-                    wait,
                     limit -> new RolloutFollower(out, updates, services()).follow(id[0], limit));
         }
     }
@@ -56,25 +53,23 @@ public final class RolloutCommands {
         @Argument(
                 name = "release",
                 description = "Its name and version, or the beginning of its digest.",
-                multiValued = true,
-                valueToShowInHelp = "")
+                multiValued = true)
         @Completion(Completers.Release.class)
-        List<String> words = List.of();
+        List<String> words;
 
         @Option(name = "--max-failures", description = "Hosts that may fail; one more stops the rollout.")
         String maxFailures = "0";
 
         @Option(name = "--first", description = "Hosts that go before all others, separated by commas.")
-        @Completion(Completers.HostName.class)
+        @Completion(WordCompleter.HostName.class)
         String first = "";
 
         @Override
         protected int run(CommandOutput out) throws Exception {
-            List<String> wanted = arguments(words);
             int most = number("--max-failures", maxFailures, 0, Integer.MAX_VALUE);
             Updates updates = service(Updates.class);
 
-            Digest release = ReleaseLookup.find(updates, wanted).digest();
+            Digest release = ReleaseLookup.find(updates, words).digest();
             Set<HostId> chosen = new HashSet<>();
             for (String host : first.isEmpty() ? new String[0] : first.split(",")) {
                 chosen.add(hosts().named(host).id());
@@ -93,9 +88,8 @@ public final class RolloutCommands {
         @Argument(
                 name = "plug-in",
                 description = "The name of its releases, or of one of its features.",
-                multiValued = true,
-                valueToShowInHelp = "")
-        List<String> words = List.of();
+                multiValued = true)
+        List<String> words;
 
         @Override
         protected int run(CommandOutput out) throws Exception {
@@ -166,12 +160,12 @@ public final class RolloutCommands {
     @Service
     @Command(scope = "update", name = "freeze", description = "Forbids rollouts until update:unfreeze.")
     public static final class FreezeCommand extends BowlineCommand {
-        @Argument(name = "reason", description = "Why, for people.", multiValued = true, valueToShowInHelp = "")
-        List<String> words = List.of();
+        @Argument(name = "reason", description = "Why, for people.", multiValued = true)
+        List<String> words;
 
         @Override
         protected int run(CommandOutput out) throws Exception {
-            String reason = String.join(" ", arguments(words)).strip();
+            String reason = String.join(" ", words).strip();
             if (reason.isEmpty()) {
                 throw new UsageException("Why? Say it in a few words.");
             }

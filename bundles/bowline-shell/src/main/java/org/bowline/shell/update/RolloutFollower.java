@@ -8,10 +8,10 @@ import org.bowline.api.ConditionWait;
 import org.bowline.api.update.HostRollout;
 import org.bowline.api.update.RolloutView;
 import org.bowline.api.update.Updates;
-import org.bowline.shell.command.BowlineCommand;
-import org.bowline.shell.command.ColouredText;
-import org.bowline.shell.command.CommandOutput;
-import org.bowline.shell.command.ServiceLookup;
+import org.bowline.spi.shell.BowlineCommand;
+import org.bowline.spi.shell.ColouredText;
+import org.bowline.spi.shell.CommandOutput;
+import org.bowline.spi.shell.ServiceLookup;
 
 /**
  * Follows one rollout, and prints each new state of a host.

@@ -18,10 +18,10 @@ import org.bowline.api.update.RolloutView;
 import org.bowline.api.update.Updates;
 import org.bowline.api.update.UpdatesView;
 import org.bowline.api.update.UpdatesView.HostState;
-import org.bowline.shell.command.ColouredText;
-import org.bowline.shell.command.CommandOutput;
-import org.bowline.shell.command.ListingCommand;
-import org.bowline.shell.command.Table;
+import org.bowline.spi.shell.ColouredText;
+import org.bowline.spi.shell.CommandOutput;
+import org.bowline.spi.shell.ListingCommand;
+import org.bowline.spi.shell.Table;
 
 /** {@code update:status}: the newest rollout, and what every host has. */
 @Service
@@ -58,18 +58,14 @@ public final class UpdateStatusCommand extends ListingCommand {
 
     @Override
     protected int run(CommandOutput out) throws Exception {
-        int seconds = number("--wait", wait, 0, LONGEST_WAIT);
+        Duration limit = waitTime(wait);
         Updates updates = service(Updates.class);
-        int code = seconds == 0 ? OK : follow(out, updates, Duration.ofSeconds(seconds));
+        int code = limit.isZero() ? OK : follow(out, updates, limit);
         UpdatesView view = service(Updates.class).view();
-        if (isTree()) {
-            tree(out, view);
-            return code;
-        }
         if (isForPeople()) {
             head(out, view);
         }
-        print(out, TABLE, rows(view), "There is no host.");
+        print(out, view, TABLE, rows(view), "There is no host.");
         return code;
     }
 

@@ -12,12 +12,12 @@ import org.apache.karaf.shell.support.completers.StringsCompleter;
 import org.bowline.api.rest.Accounts;
 import org.bowline.api.rest.Accounts.NewToken;
 import org.bowline.api.rest.Accounts.TokenRow;
-import org.bowline.shell.command.BowlineCommand;
-import org.bowline.shell.command.CommandOutput;
 import org.bowline.shell.command.Completers;
-import org.bowline.shell.command.DetailCommand;
-import org.bowline.shell.command.ListingCommand;
-import org.bowline.shell.command.Table;
+import org.bowline.spi.shell.BowlineCommand;
+import org.bowline.spi.shell.CommandOutput;
+import org.bowline.spi.shell.DetailCommand;
+import org.bowline.spi.shell.ListingCommand;
+import org.bowline.spi.shell.Table;
 
 /** The commands that list, make and revoke API tokens. */
 public final class ApiTokenCommands {
@@ -46,12 +46,8 @@ public final class ApiTokenCommands {
     @Service
     @Command(scope = "user", name = "token-add", description = "Makes an API token for this host, and shows it once.")
     public static final class AddToken extends DetailCommand {
-        @Argument(
-                name = "name",
-                description = "What it is for, as the audit will call it.",
-                multiValued = true,
-                valueToShowInHelp = "")
-        List<String> words = List.of();
+        @Argument(name = "name", description = "What it is for, as the audit will call it.", multiValued = true)
+        List<String> words;
 
         @Option(name = "--role", description = "metrics, pull (images), viewer, operator, deployer or admin.")
         @Completion(
@@ -65,7 +61,6 @@ public final class ApiTokenCommands {
         @Override
         protected int run(CommandOutput out) throws Exception {
             String name = required(words, "name");
-            requireFormat();
             OptionalInt life =
                     days.equals("never") ? OptionalInt.empty() : OptionalInt.of(number("--days", days, 1, 3660));
             NewToken made = service(Accounts.class).makeToken(name, role, life, out.actor());
@@ -82,9 +77,9 @@ public final class ApiTokenCommands {
     @Service
     @Command(scope = "user", name = "token-revoke", description = "Revokes an API token.")
     public static final class RevokeToken extends BowlineCommand {
-        @Argument(name = "id", description = "As user:tokens shows it.", multiValued = true, valueToShowInHelp = "")
+        @Argument(name = "id", description = "As user:tokens shows it.", multiValued = true)
         @Completion(Completers.TokenId.class)
-        List<String> words = List.of();
+        List<String> words;
 
         @Override
         protected int run(CommandOutput out) throws Exception {

@@ -7,11 +7,11 @@ import org.apache.karaf.shell.api.action.Completion;
 import org.apache.karaf.shell.api.action.lifecycle.Service;
 import org.bowline.api.rest.Accounts;
 import org.bowline.api.rest.Accounts.SessionRow;
-import org.bowline.shell.command.BowlineCommand;
-import org.bowline.shell.command.CommandOutput;
 import org.bowline.shell.command.Completers;
-import org.bowline.shell.command.ListingCommand;
-import org.bowline.shell.command.Table;
+import org.bowline.spi.shell.BowlineCommand;
+import org.bowline.spi.shell.CommandOutput;
+import org.bowline.spi.shell.ListingCommand;
+import org.bowline.spi.shell.Table;
 
 /** The commands that list and end the sessions of the Local UI. */
 public final class SessionCommands {
@@ -38,9 +38,9 @@ public final class SessionCommands {
     @Service
     @Command(scope = "user", name = "sign-out", description = "Ends a session of the Local UI.")
     public static final class EndSession extends BowlineCommand {
-        @Argument(name = "id", description = "As user:sessions shows it.", multiValued = true, valueToShowInHelp = "")
+        @Argument(name = "id", description = "As user:sessions shows it.", multiValued = true)
         @Completion(Completers.SessionId.class)
-        List<String> words = List.of();
+        List<String> words;
 
         @Override
         protected int run(CommandOutput out) throws Exception {

@@ -13,12 +13,12 @@ import org.bowline.api.Refusal;
 import org.bowline.api.RefusedException;
 import org.bowline.api.rest.Accounts;
 import org.bowline.api.rest.Accounts.UserRow;
-import org.bowline.shell.command.BowlineCommand;
-import org.bowline.shell.command.CommandOutput;
 import org.bowline.shell.command.Completers;
-import org.bowline.shell.command.ListingCommand;
-import org.bowline.shell.command.Table;
-import org.bowline.shell.command.UsageException;
+import org.bowline.spi.shell.BowlineCommand;
+import org.bowline.spi.shell.CommandOutput;
+import org.bowline.spi.shell.ListingCommand;
+import org.bowline.spi.shell.Table;
+import org.bowline.spi.shell.UsageException;
 
 /** The commands that list and change users. No password is ever an argument: other processes could read it. */
 public final class UserCommands {
@@ -47,12 +47,8 @@ public final class UserCommands {
             name = "add",
             description = "Adds a user. The password is asked for, or read from standard input.")
     public static final class AddUser extends BowlineCommand {
-        @Argument(
-                name = "name",
-                description = "What the user signs in with.",
-                multiValued = true,
-                valueToShowInHelp = "")
-        List<String> words = List.of();
+        @Argument(name = "name", description = "What the user signs in with.", multiValued = true)
+        List<String> words;
 
         @Option(name = "--role", description = "viewer, operator, deployer or admin.")
         @Completion(
@@ -79,19 +75,17 @@ public final class UserCommands {
         @Argument(
                 name = "name role",
                 description = "The user, and viewer, operator, deployer or admin.",
-                multiValued = true,
-                valueToShowInHelp = "")
+                multiValued = true)
         @Completion(Completers.UserName.class)
-        List<String> words = List.of();
+        List<String> words;
 
         @Override
         protected int run(CommandOutput out) throws Exception {
-            List<String> given = arguments(words);
-            if (given.size() != 2) {
+            if (words.size() != 2) {
                 throw new UsageException("Name a user and a role: user:role ann operator");
             }
-            service(Accounts.class).changeRole(given.get(0), given.get(1), out.actor());
-            out.line("%s has the role %s.", given.get(0), given.get(1));
+            service(Accounts.class).changeRole(words.get(0), words.get(1), out.actor());
+            out.line("%s has the role %s.", words.get(0), words.get(1));
             return OK;
         }
     }
@@ -103,13 +97,9 @@ public final class UserCommands {
             name = "reset",
             description = "Gives a user a new password, which is asked for, or read from standard input.")
     public static final class ResetPassword extends BowlineCommand {
-        @Argument(
-                name = "name",
-                description = "The user; the only admin if left out.",
-                multiValued = true,
-                valueToShowInHelp = "")
+        @Argument(name = "name", description = "The user; the only admin if left out.", multiValued = true)
         @Completion(Completers.UserName.class)
-        List<String> words = List.of();
+        List<String> words;
 
         @Override
         protected int run(CommandOutput out) throws Exception {
@@ -147,9 +137,9 @@ public final class UserCommands {
     @Service
     @Command(scope = "user", name = "remove", description = "Removes a user; never the last admin.")
     public static final class RemoveUser extends BowlineCommand {
-        @Argument(name = "name", description = "The user.", multiValued = true, valueToShowInHelp = "")
+        @Argument(name = "name", description = "The user.", multiValued = true)
         @Completion(Completers.UserName.class)
-        List<String> words = List.of();
+        List<String> words;
 
         @Option(name = "-y", aliases = "--yes", description = "Does not ask.")
         boolean yes;

@@ -8,9 +8,9 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import org.bowline.api.RefusedException;
 import org.bowline.api.operation.Operation.Status;
-import org.bowline.shell.command.ServiceLookup;
-import org.bowline.shell.server.TestServices;
+import org.bowline.spi.shell.ServiceLookup;
 import org.bowline.testkit.FakeOperations;
+import org.bowline.testkit.TestServices;
 import org.junit.jupiter.api.Test;
 
 class OperationFollowerTest {

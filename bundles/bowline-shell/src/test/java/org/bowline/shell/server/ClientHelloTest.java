@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import org.bowline.base.shell.ShellFrame;
 import org.junit.jupiter.api.Test;
 
 class ClientHelloTest {

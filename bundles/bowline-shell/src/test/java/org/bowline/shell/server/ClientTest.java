@@ -18,11 +18,16 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import org.apache.karaf.shell.api.action.Command;
+import org.apache.karaf.shell.api.action.lifecycle.Service;
+import org.bowline.base.shell.ShellFrame;
 import org.bowline.cli.Main;
 import org.bowline.shell.FakePairing;
 import org.bowline.shell.link.HostsCommand;
 import org.bowline.shell.link.JoinCommand;
 import org.bowline.shell.link.TokenCommand;
+import org.bowline.spi.shell.BowlineCommand;
+import org.bowline.spi.shell.CommandOutput;
 import org.bowline.testkit.AwaitDefaults;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -34,10 +39,21 @@ class ClientTest {
     private final FakePairing pairing = new FakePairing();
     private TestShell shell;
 
+    /** Prints the length of a secret. */
+    @Service
+    @Command(scope = "test", name = "secret")
+    public static final class SecretCommand extends BowlineCommand {
+        @Override
+        protected int run(CommandOutput out) throws IOException {
+            out.line("length %d", out.askSecret("Secret: ").length());
+            return OK;
+        }
+    }
+
     @BeforeEach
     void openShell(@TempDir Path base) throws Exception {
         shell = new TestShell(base);
-        shell.install(List.of(HostsCommand.class, TokenCommand.class, JoinCommand.class), pairing);
+        shell.install(List.of(HostsCommand.class, TokenCommand.class, JoinCommand.class, SecretCommand.class), pairing);
         shell.install(HangCommand.class);
     }
 
@@ -159,6 +175,20 @@ class ClientTest {
                 .isTrue();
         awaits(screen, " icanon");
         awaits(screen, " echo ");
+    }
+
+    @Test
+    void aSecretThatAnyCommandAsksForIsNotShown() throws Exception {
+        assumeTrue(Files.isExecutable(Path.of("/usr/bin/script")), "util-linux is not here");
+        String line = String.join(" ", java("-Dbowline.tty=io")) + " --base " + shell.base + " test:secret; stty -a";
+        Process process = new ProcessBuilder("script", "-qec", line, "/dev/null").start();
+        StringBuffer screen = pump(process.getInputStream());
+
+        awaits(screen, "Secret: ");
+        type(process.getOutputStream(), "hunter2\n");
+
+        awaits(screen, " echo ");
+        assertThat(screen.toString()).contains("length 7").doesNotContain("hunter2");
     }
 
     private static void awaits(StringBuffer screen, String text) {

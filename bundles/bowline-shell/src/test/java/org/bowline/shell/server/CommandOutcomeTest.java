@@ -7,7 +7,7 @@ import java.io.UncheckedIOException;
 import java.lang.reflect.InvocationTargetException;
 import org.bowline.api.Refusal;
 import org.bowline.api.RefusedException;
-import org.bowline.shell.command.UsageException;
+import org.bowline.spi.shell.UsageException;
 import org.junit.jupiter.api.Test;
 
 class CommandOutcomeTest {

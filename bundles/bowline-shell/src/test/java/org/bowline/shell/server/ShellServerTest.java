@@ -16,7 +16,7 @@ import org.bowline.api.audit.AuditEvent;
 import org.bowline.shell.FakePairing;
 import org.bowline.shell.link.HostsCommand;
 import org.bowline.shell.link.TokenCommand;
-import org.bowline.shell.update.ReleaseCommands;
+import org.bowline.testkit.TestServices;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -184,15 +184,6 @@ class ShellServerTest {
     }
 
     @Test
-    void aCommandThatComesAfterTheSocketHasOpenedIsWaitedFor() throws Exception {
-        try (TestClient client = TestClient.command(shell.socket(), "", "\"update:list\", \"--help\"")) {
-            shell.install(ReleaseCommands.ListReleasesCommand.class);
-
-            assertThat(client.awaitExit()).isZero();
-        }
-    }
-
-    @Test
     void wordsOfACommandAreTakenLiterally() throws Exception {
         String[] words = {"echo", "a b", "$HOME", "x;y", "it's", "say \\\"hi\\\"", "%5", "a|b", "*", "{x}", ""};
         try (TestClient client = command("", words)) {
@@ -333,7 +324,7 @@ class ShellServerTest {
 
     @Test
     void aPathThatIsTooLongIsRefusedWithTheFix() {
-        ShellServer server = new ShellServer(shell.factory, shell.host, shell.banner);
+        ShellServer server = new ShellServer(shell.factory, shell.host, shell.banner, TestServices.context(List.of()));
 
         assertThatThrownBy(() -> server.start(TestShell.config("/tmp/" + "x".repeat(110))))
                 .hasMessageContaining("at most 107")

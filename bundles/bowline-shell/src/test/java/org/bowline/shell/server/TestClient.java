@@ -9,6 +9,7 @@ import java.nio.channels.SocketChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.OptionalInt;
+import org.bowline.base.shell.ShellFrame;
 
 /** A client of the shell, as a test drives it. */
 final class TestClient implements AutoCloseable {

@@ -7,6 +7,7 @@ import java.lang.annotation.Annotation;
 import java.net.URISyntaxException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -18,8 +19,10 @@ import org.apache.karaf.shell.api.action.lifecycle.Service;
 import org.apache.karaf.shell.impl.action.command.ManagerImpl;
 import org.apache.karaf.shell.impl.console.SessionFactoryImpl;
 import org.bowline.shell.FakePairing;
+import org.bowline.spi.shell.WordCompleter;
 import org.bowline.testkit.MemoryAudit;
 import org.bowline.testkit.TestHost;
+import org.bowline.testkit.TestServices;
 
 /** Karaf's own shell behind its socket, in this JVM and without OSGi. */
 public final class TestShell implements AutoCloseable {
@@ -34,8 +37,8 @@ public final class TestShell implements AutoCloseable {
 
     final SessionBanner banner = new SessionBanner();
     final MemoryAudit audit = new MemoryAudit(FakePairing.SELF);
-    private final List<Object> services = new CopyOnWriteArrayList<>();
-    private ShellServer server;
+    final List<Object> services = new CopyOnWriteArrayList<>();
+    ShellServer server;
 
     public TestShell(Path base) throws IOException {
         this.base = base;
@@ -81,7 +84,12 @@ public final class TestShell implements AutoCloseable {
 
     /** Opens the socket, again after {@link #shut}. */
     void open() throws IOException {
-        server = new ShellServer(factory, host, banner);
+        open(Duration.ZERO);
+    }
+
+    /** @param startup for how long missing commands are waited for */
+    void open(Duration startup) throws IOException {
+        server = new ShellServer(factory, host, banner, TestServices.context(services), startup);
         server.audits = List.of(audit);
         server.start(config(socket().toString()));
     }
@@ -130,7 +138,7 @@ public final class TestShell implements AutoCloseable {
                     .getCodeSource()
                     .getLocation()
                     .toURI());
-            List<Class<?>> found = new ArrayList<>();
+            List<Class<?>> found = new ArrayList<>(List.of(WordCompleter.HostName.class));
             try (Stream<Path> files = Files.walk(classes)) {
                 for (Path file :
                         files.filter(path -> path.toString().endsWith(".class")).toList()) {

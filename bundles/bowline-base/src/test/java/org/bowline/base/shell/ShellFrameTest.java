@@ -1,4 +1,4 @@
-package org.bowline.shell.server;
+package org.bowline.base.shell;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;

@@ -1,4 +1,4 @@
-package org.bowline.shell.command;
+package org.bowline.spi.shell;
 
 import java.util.List;
 import org.apache.karaf.shell.api.action.Completion;
@@ -22,7 +22,7 @@ public abstract class ListingCommand extends BowlineCommand {
     boolean bare;
 
     /**
-     * Prints records in the format that was asked for.
+     * Prints records in the format that was asked for; JSON and YAML are {@code {"items": [...]}}.
      *
      * @param empty what to say in a table if there is none
      */
@@ -31,13 +31,17 @@ public abstract class ListingCommand extends BowlineCommand {
         table.print(out, format, columns, bare, rows, empty);
     }
 
-    /** Prints all there is, where {@link #isTree}. */
-    protected final void tree(CommandOutput out, Object all) throws UsageException {
-        out.tree(format, all);
+    /** Like the other {@code print}, but JSON and YAML show {@code all} instead of the rows. */
+    protected final <T> void print(CommandOutput out, Object all, Table<T> table, List<T> rows, String empty)
+            throws UsageException {
+        if (isTree()) {
+            out.tree(format, all);
+        } else {
+            print(out, table, rows, empty);
+        }
     }
 
-    /** Whether the output is for a program that wants all there is, not rows and columns. */
-    protected final boolean isTree() {
+    private boolean isTree() {
         return "json".equals(format) || "yaml".equals(format);
     }
 
@@ -46,10 +50,8 @@ public abstract class ListingCommand extends BowlineCommand {
         return !bare && ("table".equals(format) || "wide".equals(format));
     }
 
-    /** For a command that changes something before it lists: refuses an unknown format first. */
-    protected final void requireFormat() throws UsageException {
-        if (!isTree() && !List.of("table", "wide", "csv").contains(format)) {
-            throw CommandOutput.unknown(format);
-        }
+    @Override
+    final void checkOptions() throws UsageException {
+        CommandOutput.requireFormat(format, "table", "wide", "json", "yaml", "csv");
     }
 }

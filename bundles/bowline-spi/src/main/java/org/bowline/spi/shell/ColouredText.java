@@ -1,4 +1,4 @@
-package org.bowline.shell.command;
+package org.bowline.spi.shell;
 
 /**
  * A value in a colour, which is left out where nobody would see it. {@link CommandOutput} adds the colour after it took

@@ -1,6 +1,5 @@
-package org.bowline.shell.command;
+package org.bowline.spi.shell;
 
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -29,11 +28,6 @@ public abstract class ConfirmedCommand extends DetailCommand {
         }
     }
 
-    /** Waits for the end of what was begun; returns the exit code. */
-    protected interface Follower {
-        int follow(Duration limit) throws Exception;
-    }
-
     /**
      * Shows the plan, asks, and does it.
      *
@@ -42,7 +36,7 @@ public abstract class ConfirmedCommand extends DetailCommand {
      */
     protected final int carryOut(CommandOutput out, Plan plan, String question, Callable<String> action)
             throws Exception {
-        show(out, plan);
+        print(out, plan.record(), () -> plan.lines().forEach(out::line));
         RefusedException.throwIf(plan.refused());
         if (isDry()) {
             return OK;
@@ -55,26 +49,8 @@ public abstract class ConfirmedCommand extends DetailCommand {
         return confirmed ? OK : CANCELLED;
     }
 
-    /**
-     * Shows the plan, asks, does it, and follows it for as long as {@code --wait} says.
-     *
-     * @param wait the option's value
-     */
-    protected final int carryOut(
-            CommandOutput out, Plan plan, String question, Callable<String> action, String wait, Follower follower)
-            throws Exception {
-        int seconds = number("--wait", wait, 0, LONGEST_WAIT);
-        int code = carryOut(out, plan, question, action);
-        return code != OK || isDry() || seconds == 0 ? code : follower.follow(Duration.ofSeconds(seconds));
-    }
-
     /** Whether only the plan is to be shown. */
     protected boolean isDry() {
         return dry;
-    }
-
-    /** Shows the plan alone. */
-    protected final void show(CommandOutput out, Plan plan) throws UsageException {
-        print(out, plan.record(), () -> plan.lines().forEach(out::line));
     }
 }

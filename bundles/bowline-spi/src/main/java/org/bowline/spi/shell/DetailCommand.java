@@ -1,6 +1,5 @@
-package org.bowline.shell.command;
+package org.bowline.spi.shell;
 
-import java.util.List;
 import org.apache.karaf.shell.api.action.Completion;
 import org.apache.karaf.shell.api.action.Option;
 import org.apache.karaf.shell.support.completers.StringsCompleter;
@@ -18,7 +17,7 @@ public abstract class DetailCommand extends BowlineCommand {
      *
      * @param forPeople prints the lines that people read
      */
-    protected final void print(CommandOutput out, Object record, Runnable forPeople) throws UsageException {
+    protected final void print(CommandOutput out, Object record, Runnable forPeople) {
         if (isForPeople()) {
             forPeople.run();
         } else {
@@ -31,10 +30,8 @@ public abstract class DetailCommand extends BowlineCommand {
         return "table".equals(format);
     }
 
-    /** For a command that changes something before it prints: refuses an unknown format first. */
-    protected final void requireFormat() throws UsageException {
-        if (!List.of("table", "json", "yaml").contains(format)) {
-            throw CommandOutput.unknown(format);
-        }
+    @Override
+    final void checkOptions() throws UsageException {
+        CommandOutput.requireFormat(format, "table", "json", "yaml");
     }
 }

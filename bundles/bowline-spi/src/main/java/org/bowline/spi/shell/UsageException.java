@@ -1,4 +1,4 @@
-package org.bowline.shell.command;
+package org.bowline.spi.shell;
 
 import org.apache.karaf.shell.support.CommandException;
 

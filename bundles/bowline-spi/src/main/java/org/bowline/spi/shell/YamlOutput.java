@@ -1,4 +1,4 @@
-package org.bowline.shell.command;
+package org.bowline.spi.shell;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.TextNode;

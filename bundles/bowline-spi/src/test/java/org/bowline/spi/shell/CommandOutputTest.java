@@ -1,4 +1,4 @@
-package org.bowline.shell.command;
+package org.bowline.spi.shell;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -10,7 +10,6 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.stream.Stream;
 import org.apache.karaf.shell.api.console.Session;
 import org.apache.karaf.shell.api.console.Terminal;
@@ -35,12 +34,13 @@ class CommandOutputTest {
 
     /** A terminal with colours in which somebody always answers with yes. */
     private Session session() {
-        Set<String> set = Set.of(CommandOutput.COLOURS, CommandOutput.TERMINAL, CommandOutput.ASKS);
+        ShellClient client = (ShellClient) Proxy.newProxyInstance(
+                ShellClient.class.getClassLoader(), new Class<?>[] {ShellClient.class}, (self, method, args) -> true);
         return (Session) Proxy.newProxyInstance(
                 Session.class.getClassLoader(),
                 new Class<?>[] {Session.class},
                 (self, method, args) -> switch (method.getName()) {
-                    case "get" -> set.contains(args[0]) ? true : null;
+                    case "get" -> client;
                     case "getTerminal" -> terminal();
                     case "readLine" -> answer((String) args[0]);
                     default -> null;

@@ -1,4 +1,4 @@
-package org.bowline.shell.command;
+package org.bowline.spi.shell;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.BufferedReader;
@@ -10,6 +10,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
@@ -20,67 +21,58 @@ import org.apache.karaf.shell.api.console.Session;
 import org.bowline.api.Actor;
 import org.bowline.api.Reason;
 import org.bowline.api.RefusedException;
+import org.bowline.spi.rest.ApiJson;
 import org.jline.reader.EndOfFileException;
 import org.jline.reader.UserInterruptException;
 import org.jspecify.annotations.Nullable;
 
 /** Prints what a command answers, and asks its user. For one run of one command. */
 public final class CommandOutput {
-    /** Session variable: whether colours are welcome. */
-    public static final String COLOURS = "bowline.colours";
-
-    /** Session variable: whether standard output is a terminal. */
-    public static final String TERMINAL = "bowline.terminal";
-
-    /** Session variable: whether standard input is a terminal, so that somebody can answer. */
-    public static final String ASKS = "bowline.asks";
-
-    /** Session variable: standard output as a stream that changes no byte; only a single command has it. */
-    public static final String BINARY = "bowline.binary";
-
+    private static final String[] UNITS = {"B", "KiB", "MiB", "GiB", "TiB"};
     private static final String PLAIN = "\u001B[0m";
 
     private final Session session;
+    private final ShellClient client;
     private final PrintStream out;
     private final PrintStream error;
     private final Map<Object, String> told = new HashMap<>(); // the last line of progress of each thing
     private @Nullable BufferedReader in; // kept, as it may hold the next line already
 
     /** Prints to what the running command's standard streams are now. */
-    public CommandOutput(Session session) {
+    CommandOutput(Session session) {
         this(session, System.out, System.err);
     }
 
     CommandOutput(Session session, PrintStream out, PrintStream error) {
         this.session = session;
+        this.client = client(session);
         this.out = out;
         this.error = error;
     }
 
-    /** Standard error; never closed by a command. */
-    PrintStream error() {
-        return error;
+    static ShellClient client(Session session) {
+        return session.get(ShellClient.VARIABLE) instanceof ShellClient client ? client : new ShellClient() {};
     }
 
     /** Whether somebody is there to answer. */
     public boolean answers() {
-        return is(ASKS) && isOfSession(0);
+        return client.answers() && isOfSession(0);
     }
 
     /** Whether standard output is a terminal, not a pipe or a file. */
     public boolean terminal() {
-        return is(TERMINAL) && isOfSession(1);
+        return client.terminal() && isOfSession(1);
     }
 
-    /** Standard output for bytes of any kind; empty where a terminal or another command of this shell reads it. */
-    public Optional<OutputStream> binary() {
-        return !is(TERMINAL) && isOfSession(1) && session.get(BINARY) instanceof OutputStream bytes
-                ? Optional.of(bytes)
-                : Optional.empty();
-    }
-
-    private boolean is(String variable) {
-        return Boolean.TRUE.equals(session.get(variable));
+    /**
+     * Standard output for bytes of any kind. Do not close it.
+     *
+     * @throws UsageException if a terminal or another command of this shell reads it
+     */
+    public OutputStream binary() throws UsageException {
+        return client.binary()
+                .filter(bytes -> !client.terminal() && isOfSession(1))
+                .orElseThrow(() -> new UsageException("Name a file with -o, or redirect the output of bin/bowline."));
     }
 
     /** Whether this stream is the session's own: within a pipe of the shell it is not. */
@@ -106,7 +98,7 @@ public final class CommandOutput {
         } else if (value instanceof ColouredText coloured) {
             return text(coloured.value());
         } else if (value instanceof Enum<?> word) {
-            return ApiJson.tree(word).asText();
+            return ApiJson.MAPPER.valueToTree(word).asText();
         } else if (value instanceof Boolean yes) {
             return yes ? "yes" : "no";
         } else if (value instanceof Collection<?> values) {
@@ -120,6 +112,17 @@ public final class CommandOutput {
             return sentence(reason.title() + ": " + reason.detail(), reason.fix());
         }
         return value.toString();
+    }
+
+    /** A number of bytes as people read it, such as {@code 1.5 MiB}. */
+    public static String size(long bytes) {
+        double value = bytes;
+        int unit = 0;
+        while (value >= 1024 && unit < UNITS.length - 1) {
+            value /= 1024;
+            unit++;
+        }
+        return unit == 0 ? bytes + " B" : String.format(Locale.ROOT, "%.1f %s", value, UNITS[unit]);
     }
 
     /** Whether something is allowed, or why not. */
@@ -181,7 +184,7 @@ public final class CommandOutput {
             return cell(optional.orElse(null));
         }
         String text = TerminalSanitizer.cell(text(value));
-        boolean painted = value instanceof ColouredText && !text.isEmpty() && is(COLOURS) && terminal();
+        boolean painted = value instanceof ColouredText && !text.isEmpty() && client.colours() && terminal();
         return painted ? ((ColouredText) value).colour() + text + PLAIN : text;
     }
 
@@ -191,18 +194,16 @@ public final class CommandOutput {
     }
 
     /** Prints a record or a tree of them as JSON or YAML. */
-    public void tree(String format, Object value) throws UsageException {
-        JsonNode tree = ApiJson.tree(value);
-        out.print(TerminalSanitizer.quoted(
-                switch (format) {
-                    case "json" -> ApiJson.text(tree) + "\n";
-                    case "yaml" -> YamlOutput.text(tree);
-                    default -> throw unknown(format);
-                }));
+    void tree(String format, Object value) {
+        JsonNode tree = ApiJson.MAPPER.valueToTree(value);
+        out.print(
+                TerminalSanitizer.quoted(format.equals("yaml") ? YamlOutput.text(tree) : tree.toPrettyString() + "\n"));
     }
 
-    static UsageException unknown(String format) {
-        return new UsageException("No output format " + format + ": see --help for those it knows.");
+    static void requireFormat(String format, String... known) throws UsageException {
+        if (!List.of(known).contains(format)) {
+            throw new UsageException("No output format " + format + ": use " + String.join(", ", known) + ".");
+        }
     }
 
     /** Says on standard error what is missing from the output. */
@@ -214,7 +215,7 @@ public final class CommandOutput {
     void refused(RefusedException refused) {
         Reason reason = refused.reason();
         String title = TerminalSanitizer.cell(reason.title());
-        error.println((is(COLOURS) ? ColouredText.RED + title + PLAIN : title)
+        error.println((client.colours() ? ColouredText.RED + title + PLAIN : title)
                 + TerminalSanitizer.text(": " + reason.detail() + "\n" + reason.fix()));
     }
 
@@ -240,9 +241,7 @@ public final class CommandOutput {
         return ask(question, null);
     }
 
-    /**
-     * Reads a line that nobody else may see. Whoever runs one command has its terminal show nothing of what is typed.
-     */
+    /** Like {@link #ask}, but the terminal does not show what is typed. */
     public String askSecret(String question) throws IOException {
         return ask(question, '*');
     }
@@ -253,6 +252,9 @@ public final class CommandOutput {
             return edited(prompt, mask);
         }
         if (answers()) {
+            if (mask != null) {
+                client.hideInput();
+            }
             error.print(prompt);
             error.flush();
         }

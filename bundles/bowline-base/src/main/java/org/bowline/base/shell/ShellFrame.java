@@ -1,10 +1,11 @@
-package org.bowline.shell.server;
+package org.bowline.base.shell;
 
 import java.io.EOFException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.ReadableByteChannel;
 import java.nio.channels.WritableByteChannel;
+import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 
 /**
@@ -14,48 +15,57 @@ import java.util.Optional;
  * @param type one of the letters below
  * @param bytes what it carries; never changed after
  */
-record ShellFrame(char type, byte[] bytes) {
-    /** From the client, first and once: a {@link ClientHello} as JSON. */
-    static final char HELLO = 'H';
+public record ShellFrame(char type, byte[] bytes) {
+    /** From the client, first and once: its terminal, its files and its command, as JSON. */
+    public static final char HELLO = 'H';
 
     /** From the client: bytes typed or piped in; none of them means the end of input. */
-    static final char DATA = 'D';
+    public static final char DATA = 'D';
 
     /** From the client: the terminal's size, two bytes of columns and two of rows. */
-    static final char WINDOW = 'W';
+    public static final char WINDOW = 'W';
 
     /** From a client on another machine, at any time: nothing, so that its connection is not closed as idle. */
-    static final char KEEP_ALIVE = 'K';
+    public static final char KEEP_ALIVE = 'K';
 
     /** From the server: bytes for standard output. */
-    static final char OUT = 'O';
+    public static final char OUT = 'O';
 
     /** From the server: bytes for standard error. */
-    static final char ERROR = 'E';
+    public static final char ERROR = 'E';
 
     /**
      * From the server to a client with one command: send standard input up to the next {@link #DATA}. So a command that
      * reads nothing takes nothing from the script that called it.
      */
-    static final char READ = 'R';
+    public static final char READ = 'R';
 
     /** From the server: answer {@link #READ} from now on with this file, which the hello has offered. */
-    static final char FILE = 'F';
+    public static final char FILE = 'F';
+
+    /** From the server to a client with one command: a secret is about to be typed, so turn off the echo. */
+    public static final char QUIET = 'Q';
 
     /** From the server, last: the exit code, four bytes. */
-    static final char EXIT = 'X';
+    public static final char EXIT = 'X';
 
-    /** Longest payload taken from a client, in bytes: a command line with its arguments. */
-    static final int MAX_LENGTH = 1 << 20;
+    /** The longest payload, in bytes. It limits a command line with its arguments. */
+    public static final int MAX_LENGTH = 1 << 20;
 
     private static final int HEADER = 5; // bytes
 
-    static ShellFrame exit(int code) {
+    /** A frame with that text in UTF-8. */
+    public static ShellFrame of(char type, String text) {
+        return new ShellFrame(type, text.getBytes(StandardCharsets.UTF_8));
+    }
+
+    /** The last frame of a server. */
+    public static ShellFrame exit(int code) {
         return new ShellFrame(EXIT, ByteBuffer.allocate(4).putInt(code).array());
     }
 
     /** Waits for the next frame; empty once the other end has closed. */
-    static Optional<ShellFrame> read(ReadableByteChannel socket) throws IOException {
+    public static Optional<ShellFrame> read(ReadableByteChannel socket) throws IOException {
         Optional<ShellFrame> frame;
         do {
             frame = readAny(socket);
@@ -81,7 +91,7 @@ record ShellFrame(char type, byte[] bytes) {
     }
 
     /** Writes it whole; waits while the other end does not read. */
-    void write(WritableByteChannel socket) throws IOException {
+    public void write(WritableByteChannel socket) throws IOException {
         ByteBuffer all = ByteBuffer.allocate(HEADER + bytes.length);
         all.put((byte) type).putInt(bytes.length).put(bytes).flip();
         while (all.hasRemaining()) {

@@ -1,10 +1,12 @@
-package org.bowline.shell.command;
+package org.bowline.spi.shell;
 
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.bowline.api.StartupProblem;
 import org.jspecify.annotations.Nullable;
 import org.osgi.framework.BundleContext;
 import org.osgi.framework.InvalidSyntaxException;
@@ -20,7 +22,7 @@ public record ServiceLookup(BundleContext bundles) {
         return all(type, null);
     }
 
-    <T> List<T> all(Class<T> type, @Nullable String filter) {
+    private <T> List<T> all(Class<T> type, @Nullable String filter) {
         try {
             return bundles.getServiceReferences(type, filter).stream()
                     .map(bundles::getService)
@@ -36,6 +38,13 @@ public record ServiceLookup(BundleContext bundles) {
     /** The one service of that type; empty while its module is away. */
     public <T> Optional<T> find(Class<T> type) {
         return all(type).stream().findFirst();
+    }
+
+    /** The installer's service, for {@link StartupProblem}; null if there is none. */
+    public @Nullable Supplier<?> installer() {
+        return all(Supplier.class, StartupProblem.INSTALLER).stream()
+                .findFirst()
+                .orElse(null);
     }
 
     /** What all services of that type answer, except for those whose module stops while it is asked. */

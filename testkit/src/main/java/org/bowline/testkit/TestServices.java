@@ -1,8 +1,9 @@
-package org.bowline.shell.server;
+package org.bowline.testkit;
 
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
 import java.util.List;
+import org.osgi.framework.Bundle;
 import org.osgi.framework.BundleContext;
 import org.osgi.framework.ServiceReference;
 
@@ -18,6 +19,8 @@ public final class TestServices {
                         .filter(((Class<?>) arguments[0])::isInstance)
                         .map(TestServices::reference)
                         .toList();
+            case "getBundles" ->
+                services.stream().filter(Bundle.class::isInstance).toArray(Bundle[]::new);
             case "getService" -> ((ServiceReference<?>) arguments[0]).getProperty("service");
             case "hashCode" -> System.identityHashCode(self);
             case "equals" -> self == arguments[0];

@@ -1,0 +1,29 @@
+package org.bowline.shell.command;
+
+import java.time.Duration;
+import java.util.concurrent.Callable;
+import org.apache.karaf.shell.api.action.Option;
+import org.bowline.spi.shell.CommandOutput;
+import org.bowline.spi.shell.ConfirmedCommand;
+
+/** A command that starts a change after confirmation, and can wait for its result. */
+public abstract class WaitingCommand extends ConfirmedCommand {
+    @Option(
+            name = "--wait",
+            description = "Seconds to wait for the hosts; exit code 8 if the time runs out, 9 if a host has failed.")
+    String wait = "0";
+
+    /** Waits for the result, and returns the exit code. */
+    protected interface Follower {
+        int follow(Duration limit) throws Exception;
+    }
+
+    /** Shows the plan, asks, starts the change, and follows it for as long as {@code --wait} says. */
+    protected final int carryOut(
+            CommandOutput out, Plan plan, String question, Callable<String> action, Follower follower)
+            throws Exception {
+        Duration limit = waitTime(wait);
+        int code = carryOut(out, plan, question, action);
+        return code != OK || isDry() || limit.isZero() ? code : follower.follow(limit);
+    }
+}

@@ -1,0 +1,97 @@
+package org.bowline.shell.server;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.function.Supplier;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.apache.felix.service.command.CommandSession;
+import org.apache.felix.service.command.Function;
+import org.apache.felix.service.command.Process;
+import org.apache.karaf.shell.api.console.Command;
+import org.apache.karaf.shell.api.console.Registry;
+import org.apache.karaf.shell.api.console.Session;
+import org.bowline.api.ConditionWait;
+import org.bowline.api.StartupProblem;
+import org.bowline.spi.shell.BowlineCommand;
+import org.bowline.spi.shell.ServiceLookup;
+import org.jspecify.annotations.Nullable;
+import org.osgi.framework.Bundle;
+import org.osgi.framework.BundleContext;
+
+/**
+ * The commands that modules and plug-ins have registered with Karaf.
+ *
+ * @param started until when commands are waited for after the socket has opened, in nanoTime
+ */
+record ModuleCommands(Registry registry, BundleContext bundles, long started) {
+    private static final Pattern SCOPED = Pattern.compile("[\\w-]+:[\\w-]+");
+
+    /** Whether the word has the form {@code scope:name}, but no command has that name now. */
+    boolean isMissing(String word) {
+        return SCOPED.matcher(word).matches() && named(word).isEmpty();
+    }
+
+    /** Waits for a missing command while the agent starts: Karaf registers some after the socket has opened. */
+    void await(String word) throws InterruptedException {
+        ConditionWait.until(changed -> () -> {}, () -> !isMissing(word), Duration.ofNanos(started - System.nanoTime()));
+    }
+
+    /**
+     * Whether a client on another machine may run the command. Karaf's own commands and its language would let it call
+     * any method and read any file.
+     */
+    boolean isRemote(String word) {
+        List<Command> commands = named(word);
+        return !commands.isEmpty() && commands.stream().allMatch(ModuleCommands::isBowlineCommand);
+    }
+
+    private List<Command> named(String word) {
+        return registry.getCommands().stream()
+                .filter(command -> word.equals(command.getScope() + ":" + command.getName()))
+                .toList();
+    }
+
+    /** Uses reflection, because Karaf does not export the class with which it wraps an action. */
+    private static boolean isBowlineCommand(Command command) {
+        try {
+            return command.getClass().getMethod("getActionClass").invoke(command) instanceof Class<?> action
+                    && BowlineCommand.class.isAssignableFrom(action);
+        } catch (ReflectiveOperationException e) {
+            return false; // not an action, such as the commands of gogo
+        }
+    }
+
+    /** Whether commands may be missing because a module is being replaced, or is not running. */
+    private boolean isIncomplete() {
+        boolean stopped = Stream.of(bundles.getBundles())
+                .anyMatch(bundle -> bundle.getState() != Bundle.ACTIVE
+                        && bundle.getHeaders("").get("Karaf-Commands") != null);
+        return stopped || StartupProblem.isUpdate(installer());
+    }
+
+    private @Nullable Supplier<?> installer() {
+        return new ServiceLookup(bundles).installer();
+    }
+
+    /** Makes the session report an unknown command as unavailable while that may be the reason. */
+    void explainMissing(Session session) {
+        // gogo calls the function "default" for an unknown command, and computes a variable that starts with # at each
+        // use.
+        session.put("#default", (Function) (shell, none) -> isIncomplete() ? (Function) this::refuse : null);
+    }
+
+    private @Nullable Object refuse(CommandSession shell, List<Object> words) {
+        CommandOutcome outcome = missing(String.valueOf(words.get(0)));
+        System.err.println(outcome.message());
+        Process.Utils.current().error(outcome.code());
+        return null;
+    }
+
+    /** The answer to a command that is missing. */
+    CommandOutcome missing(String name) {
+        return isIncomplete()
+                ? CommandOutcome.of(StartupProblem.refusal(installer(), "The module of the command " + name))
+                : CommandOutcome.notFound("Command not found: " + name);
+    }
+}

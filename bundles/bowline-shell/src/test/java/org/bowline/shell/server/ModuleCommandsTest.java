@@ -1,0 +1,142 @@
+package org.bowline.shell.server;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.ByteBuffer;
+import java.nio.channels.Channels;
+import java.nio.channels.Pipe;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Supplier;
+import org.apache.karaf.shell.api.action.Argument;
+import org.apache.karaf.shell.api.action.Command;
+import org.apache.karaf.shell.api.action.lifecycle.Manager;
+import org.apache.karaf.shell.api.action.lifecycle.Service;
+import org.apache.karaf.shell.impl.action.command.ManagerImpl;
+import org.bowline.api.Refusal;
+import org.bowline.base.shell.ShellFrame;
+import org.bowline.base.thread.NamedThreads;
+import org.bowline.shell.server.TestShell.Ran;
+import org.bowline.spi.rest.ApiJson;
+import org.bowline.spi.shell.CommandOutput;
+import org.bowline.spi.shell.DetailCommand;
+import org.bowline.testkit.AwaitDefaults;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Commands of a plug-in, which come and go. */
+class ModuleCommandsTest {
+    @AutoClose
+    private TestShell shell;
+
+    private Manager plugin;
+
+    /** A command in a scope that the shell has never heard of. */
+    @Service
+    @Command(scope = "acme", name = "greet")
+    public static final class GreetCommand extends DetailCommand {
+        @Argument(multiValued = true)
+        List<String> words;
+
+        @Override
+        protected int run(CommandOutput out) throws Exception {
+            String name = required(words, "name");
+            if (name.startsWith("@")) {
+                open(name).close();
+            }
+            print(out, Map.of("name", name), () -> out.line("Hello, %s", name));
+            return OK;
+        }
+    }
+
+    @BeforeEach
+    void openShell(@TempDir Path base) throws Exception {
+        shell = new TestShell(base);
+        plugin = new ManagerImpl(shell.factory, shell.factory);
+    }
+
+    @Test
+    void theCommandOfAPluginWorksFromAnotherMachineUntilItIsRemoved() throws Exception {
+        plugin.register(GreetCommand.class);
+
+        assertThat(remotely("acme:greet", "ann")).isEqualTo(new Ran(0, "Hello, ann\n", ""));
+        assertThat(remotely("acme:greet", "ann", "-o=yaml").out()).isEqualTo("name: \"ann\"\n");
+        assertThat(remotely("help", "acme:greet").out()).contains("--output");
+
+        plugin.unregister(GreetCommand.class);
+
+        assertThat(remotely("acme:greet", "ann").code()).isEqualTo(127);
+        assertThat(shell.run("", "acme:greet", "ann").code()).isEqualTo(127);
+        assertThat(remotely("help").out()).contains("shell:echo").doesNotContain("acme");
+    }
+
+    @Test
+    void anotherMachineGetsNeitherKarafsCommandsNorItsLanguageNorFiles() throws Exception {
+        plugin.register(GreetCommand.class);
+        shell.install(HangCommand.class); // a plain action of Karaf
+        String file = "@" + shell.base.resolve("etc/org.apache.karaf.shell.cfg");
+
+        for (String line : List.of("shell:echo", "echo", "test:hang", "acme:greet ann; echo", "acme:greet ann")) {
+            assertThat(remotely(line).code()).as(line).isEqualTo(2);
+        }
+        assertThat(remotely("help", "shell:echo").code()).isEqualTo(2);
+        assertThat(remotely("acme:greet", file).code()).isEqualTo(2);
+        assertThat(shell.run("", "acme:greet", file).code()).isZero();
+    }
+
+    @Test
+    void aMissingCommandIsBeingUpdatedWhileModulesAreReplaced() throws Exception {
+        shell.services.add((Supplier<?>) () -> Map.of("updating", "true", "trouble", ""));
+
+        for (Ran ran :
+                List.of(shell.run("", "acme:greet", "ann"), shell.run("", "acme:greet"), remotely("acme:greet"))) {
+            assertThat(ran.code()).isEqualTo(7);
+            assertThat(ran.error()).contains(Refusal.BEING_UPDATED.title(), "acme:greet");
+        }
+        try (TestClient client = TestClient.terminal(shell.socket())) {
+            client.awaitScreen("> ");
+            client.type("acme:greet ann\r");
+            client.awaitScreen(Refusal.BEING_UPDATED.title());
+        }
+    }
+
+    @Test
+    void aCommandThatComesAfterTheSocketHasOpenedIsWaitedFor() throws Exception {
+        shell.shut();
+        shell.open(AwaitDefaults.LIMIT);
+
+        try (TestClient client = TestClient.command(shell.socket(), "", "\"acme:greet\", \"ann\"")) {
+            plugin.register(GreetCommand.class);
+
+            assertThat(client.awaitExit()).isZero();
+        }
+    }
+
+    /** Runs a command as REST does for {@code bowline --host}. */
+    private Ran remotely(String... words) throws Exception {
+        Pipe request = Pipe.open();
+        Pipe response = Pipe.open();
+        new ShellFrame(ShellFrame.HELLO, ApiJson.bytes(Map.of("command", words))).write(request.sink());
+        NamedThreads.start(
+                "test-rest",
+                () -> shell.server.serve(
+                        Channels.newInputStream(request.source()),
+                        Channels.newOutputStream(response.sink()),
+                        "laptop",
+                        "192.0.2.9"));
+        StringBuilder out = new StringBuilder();
+        StringBuilder error = new StringBuilder();
+        ShellFrame frame = ShellFrame.read(response.source()).orElseThrow();
+        for (;
+                frame.type() != ShellFrame.EXIT;
+                frame = ShellFrame.read(response.source()).orElseThrow()) {
+            (frame.type() == ShellFrame.OUT ? out : error).append(new String(frame.bytes(), StandardCharsets.UTF_8));
+        }
+        request.sink().close();
+        return new Ran(ByteBuffer.wrap(frame.bytes()).getInt(), out.toString(), error.toString());
+    }
+}

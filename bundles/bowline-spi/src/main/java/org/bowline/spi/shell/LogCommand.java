@@ -1,0 +1,35 @@
+package org.bowline.spi.shell;
+
+import java.io.IOException;
+import java.time.Duration;
+import org.apache.karaf.shell.api.action.Option;
+import org.bowline.api.cluster.LogPage;
+
+/** A command that prints the last lines of a log, and can follow it. */
+public abstract class LogCommand extends BowlineCommand {
+    /** A host answers at once and does not announce new lines, so following means asking again. */
+    private static final Duration POLL_PAUSE = Duration.ofMillis(500);
+
+    @Option(name = "-n", aliases = "--lines", description = "How many of the last lines, up to 1000.")
+    String lines = "100";
+
+    @Option(name = "-f", aliases = "--follow", description = "Continues with new lines until Ctrl-C.")
+    boolean follow;
+
+    /** Reads one page of a log. */
+    public interface Pages {
+        /** @param after the cursor of the previous page; empty for the last lines */
+        LogPage read(int lines, String after) throws IOException;
+    }
+
+    /** Prints the log; with {@code -f} until the thread is interrupted. */
+    protected final void print(CommandOutput out, Pages pages) throws Exception {
+        LogPage page = pages.read(number("--lines", lines, 0, LogPage.MAX_LINES), "");
+        page.lines().forEach(out::line);
+        while (follow) {
+            Thread.sleep(POLL_PAUSE.toMillis());
+            page = pages.read(LogPage.MAX_LINES, page.cursor());
+            page.lines().forEach(out::line);
+        }
+    }
+}

@@ -1,0 +1,47 @@
+package org.bowline.spi.shell;
+
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.apache.karaf.shell.api.action.lifecycle.Reference;
+import org.apache.karaf.shell.api.action.lifecycle.Service;
+import org.apache.karaf.shell.api.console.CommandLine;
+import org.apache.karaf.shell.api.console.Completer;
+import org.apache.karaf.shell.api.console.Session;
+import org.apache.karaf.shell.support.completers.StringsCompleter;
+import org.bowline.api.pairing.HostRow;
+import org.bowline.api.pairing.Pairing;
+import org.jspecify.annotations.Nullable;
+import org.osgi.framework.BundleContext;
+
+/** The base of completers. Annotate a subclass with {@code @Service}, and name it in a field's {@code @Completion}. */
+public abstract class WordCompleter implements Completer {
+    @Reference
+    private @Nullable BundleContext bundles;
+
+    /** All words that fit at the cursor, regardless of what was typed of them. Must not block. */
+    protected abstract Stream<String> words(CommandLine line);
+
+    @Override
+    public final int complete(Session session, CommandLine line, List<String> candidates) {
+        List<String> words = words(line).filter(TerminalSanitizer::isHarmless).toList();
+        return new StringsCompleter(words).complete(session, line, candidates);
+    }
+
+    /** What the services of that type list; nothing while they are unavailable. */
+    protected final <T, R> Stream<R> ask(Class<T> type, Function<T, List<R>> question) {
+        return new ServiceLookup(Objects.requireNonNull(bundles))
+                .ask(type, question)
+                .flatMap(List::stream);
+    }
+
+    /** Completes the names of linked hosts. */
+    @Service
+    public static final class HostName extends WordCompleter {
+        @Override
+        protected Stream<String> words(CommandLine line) {
+            return ask(Pairing.class, Pairing::hosts).map(HostRow::name);
+        }
+    }
+}

@@ -1,0 +1,73 @@
+package org.bowline.testkit;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.ByteArrayOutputStream;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.io.PrintStream;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.apache.felix.gogo.runtime.threadio.ThreadIOImpl;
+import org.apache.felix.service.command.CommandSession;
+import org.apache.felix.service.command.Job;
+import org.apache.karaf.shell.api.console.Session;
+import org.apache.karaf.shell.impl.action.command.ManagerImpl;
+import org.apache.karaf.shell.impl.console.SessionFactoryImpl;
+import org.apache.karaf.shell.support.CommandException;
+import org.bowline.spi.shell.ShellClient;
+
+/**
+ * Runs the commands of a module in Karaf's shell as {@code bin/bowline} would in a script, without OSGi or a socket.
+ */
+public final class CommandRunner {
+    private static final ThreadIOImpl STREAMS = new ThreadIOImpl(); // replaces System.out, so there is only one
+
+    static {
+        STREAMS.start();
+    }
+
+    private final SessionFactoryImpl factory = new SessionFactoryImpl(STREAMS);
+
+    /** The exit code, standard output and standard error of a command. */
+    public record Ran(int code, String out, String error) {}
+
+    /** @param services all that the commands can find */
+    public CommandRunner(List<Class<?>> commands, Object... services) {
+        factory.register(TestServices.context(List.of(services)));
+        commands.forEach(new ManagerImpl(factory, factory)::register);
+    }
+
+    /** Runs a command with empty standard input. No word may contain a single quote. */
+    public Ran run(String command, String... words) throws Exception {
+        ByteArrayOutputStream out = new ByteArrayOutputStream();
+        ByteArrayOutputStream error = new ByteArrayOutputStream();
+        Session session = factory.create(
+                InputStream.nullInputStream(), new PrintStream(out, true, UTF_8), new PrintStream(error, true, UTF_8));
+        session.put(ShellClient.VARIABLE, new ShellClient() {
+            @Override
+            public Optional<OutputStream> binary() {
+                return Optional.of(out);
+            }
+        });
+        CommandSession shell = (CommandSession) session.get(".commandSession");
+        CompletableFuture<Integer> code = new CompletableFuture<>();
+        shell.setJobListener((job, before, now) -> {
+            if (now == Job.Status.Done) {
+                code.complete(job.result().error());
+            }
+        });
+        try {
+            shell.execute(
+                    command + Stream.of(words).map(word -> " '" + word + "'").collect(Collectors.joining()));
+            return new Ran(code.get(), out.toString(UTF_8), error.toString(UTF_8));
+        } catch (CommandException e) {
+            return new Ran(2, out.toString(UTF_8), error.toString(UTF_8) + e.getMessage());
+        } finally {
+            session.close();
+        }
+    }
+}
