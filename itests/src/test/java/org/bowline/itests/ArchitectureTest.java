@@ -264,7 +264,7 @@ class ArchitectureTest {
     void commandsThatAreNamedExist() throws IOException {
         Pattern declared = Pattern.compile("scope = \"([a-z]+)\",\\s+name = \"([a-z-]+)\"");
         Set<String> commands = new HashSet<>();
-        for (Path file : files("bundles/bowline-shell/src/main", ".java")) {
+        for (Path file : files("bundles", "Command.java", "Commands.java")) {
             declared.matcher(Files.readString(file))
                     .results()
                     .forEach(found -> commands.add(found.group(1) + ":" + found.group(2)));

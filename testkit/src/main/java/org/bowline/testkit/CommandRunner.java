@@ -18,6 +18,9 @@ import org.apache.karaf.shell.api.console.Session;
 import org.apache.karaf.shell.impl.action.command.ManagerImpl;
 import org.apache.karaf.shell.impl.console.SessionFactoryImpl;
 import org.apache.karaf.shell.support.CommandException;
+import org.bowline.api.identity.HostId;
+import org.bowline.api.pairing.HostRow;
+import org.bowline.api.pairing.Pairing;
 import org.bowline.spi.shell.ShellClient;
 
 /**
@@ -39,6 +42,29 @@ public final class CommandRunner {
     public CommandRunner(List<Class<?>> commands, Object... services) {
         factory.register(TestServices.context(List.of(services)));
         commands.forEach(new ManagerImpl(factory, factory)::register);
+    }
+
+    /** A pairing service that only lists one other host, so that a command can find it by its name. */
+    public static Pairing pairingWith(HostId id, String name) {
+        HostRow.Cell cell = new HostRow.Cell("healthy", 100, "", "");
+        HostRow row = new HostRow(
+                id,
+                name,
+                List.of(),
+                5080,
+                false,
+                Optional.empty(),
+                HostRow.Status.READY,
+                cell,
+                cell,
+                "0.1.0",
+                Optional.empty(),
+                false,
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty());
+        return TestServices.proxy(Pairing.class, (self, method, arguments) -> List.of(row));
     }
 
     /** Runs a command with empty standard input. No word may contain a single quote. */

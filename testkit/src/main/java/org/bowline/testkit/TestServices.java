@@ -32,7 +32,7 @@ public final class TestServices {
         return proxy(ServiceReference.class, (self, method, arguments) -> service);
     }
 
-    private static <T> T proxy(Class<T> type, InvocationHandler handler) {
+    static <T> T proxy(Class<T> type, InvocationHandler handler) {
         return type.cast(Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, handler));
     }
 }

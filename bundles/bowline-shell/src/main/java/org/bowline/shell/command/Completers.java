@@ -15,7 +15,6 @@ import org.bowline.api.group.Group;
 import org.bowline.api.group.SetAsideChanges;
 import org.bowline.api.operation.Operation;
 import org.bowline.api.operation.Operations;
-import org.bowline.api.pairing.JoinTokens;
 import org.bowline.api.peers.Transports;
 import org.bowline.api.rest.Accounts;
 import org.bowline.api.settings.Setting;
@@ -28,15 +27,6 @@ import org.bowline.spi.shell.WordCompleter;
 /** What the Tab key offers: names and ids that the modules know now, and nothing while a module is away. */
 public final class Completers {
     private Completers() {}
-
-    /** Names of join tokens. */
-    @Service
-    public static final class JoinTokenName extends WordCompleter {
-        @Override
-        protected Stream<String> words(CommandLine line) {
-            return ask(JoinTokens.class, JoinTokens::list).map(JoinTokens.Row::name);
-        }
-    }
 
     /** Names of hosts that could get a role in the cluster, one after the other behind commas. */
     @Service

@@ -1,4 +1,4 @@
-/** The commands {@code diag:}: whether a host answers, its logs, and what was done and refused. */
+/** The commands {@code diag:}: whether a host answers, its bundles, and what was done and refused. */
 @Header(name = "Karaf-Commands", value = "${@package}")
 @NullMarked
 package org.bowline.shell.diag;

@@ -1,7 +1,7 @@
-/** The commands {@code host:}: this machine as a whole. */
+/** The commands {@code host:backup} and {@code host:restore}. */
 @Header(name = "Karaf-Commands", value = "${@package}")
 @NullMarked
-package org.bowline.shell.host;
+package org.bowline.backup.shell;
 
 import org.jspecify.annotations.NullMarked;
 import org.osgi.annotation.bundle.Header;

@@ -1,4 +1,4 @@
-package org.bowline.shell.diag;
+package org.bowline.monitoring.shell;
 
 import java.util.List;
 import org.apache.karaf.shell.api.action.Command;

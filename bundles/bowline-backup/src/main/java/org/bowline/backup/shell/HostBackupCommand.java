@@ -1,4 +1,4 @@
-package org.bowline.shell.host;
+package org.bowline.backup.shell;
 
 import org.apache.karaf.shell.api.action.Command;
 import org.apache.karaf.shell.api.action.Completion;

@@ -1,4 +1,4 @@
-package org.bowline.shell.content;
+package org.bowline.registry.shell;
 
 import java.util.List;
 import org.apache.karaf.shell.api.action.Argument;

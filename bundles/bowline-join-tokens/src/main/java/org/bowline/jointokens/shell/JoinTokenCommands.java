@@ -1,18 +1,20 @@
-package org.bowline.shell.link;
+package org.bowline.jointokens.shell;
 
 import java.util.List;
+import java.util.stream.Stream;
 import org.apache.karaf.shell.api.action.Argument;
 import org.apache.karaf.shell.api.action.Command;
 import org.apache.karaf.shell.api.action.Completion;
 import org.apache.karaf.shell.api.action.Option;
 import org.apache.karaf.shell.api.action.lifecycle.Service;
+import org.apache.karaf.shell.api.console.CommandLine;
 import org.bowline.api.pairing.JoinTokens;
-import org.bowline.shell.command.Completers;
 import org.bowline.spi.shell.BowlineCommand;
 import org.bowline.spi.shell.CommandOutput;
 import org.bowline.spi.shell.DetailCommand;
 import org.bowline.spi.shell.ListingCommand;
 import org.bowline.spi.shell.Table;
+import org.bowline.spi.shell.WordCompleter;
 
 /** The commands for the tokens by which new hosts link themselves. */
 public final class JoinTokenCommands {
@@ -79,7 +81,7 @@ public final class JoinTokenCommands {
             description = "Ends a join token. The hosts that it has linked stay linked.")
     public static final class RevokeJoinToken extends BowlineCommand {
         @Argument(name = "name", multiValued = true, description = "The token's name.")
-        @Completion(Completers.JoinTokenName.class)
+        @Completion(JoinTokenName.class)
         List<String> words;
 
         @Override
@@ -88,6 +90,15 @@ public final class JoinTokenCommands {
             service(JoinTokens.class).revoke(name, out.actor());
             out.line("The join token %s is revoked.", name);
             return OK;
+        }
+    }
+
+    /** Names of join tokens. */
+    @Service
+    public static final class JoinTokenName extends WordCompleter {
+        @Override
+        protected Stream<String> words(CommandLine line) {
+            return ask(JoinTokens.class, JoinTokens::list).map(JoinTokens.Row::name);
         }
     }
 }

@@ -1,4 +1,4 @@
-package org.bowline.shell.host;
+package org.bowline.backup.shell;
 
 import java.io.ByteArrayInputStream;
 import java.io.InputStream;
