@@ -33,8 +33,15 @@ import org.bowline.api.update.UpdatePlan;
 import org.bowline.api.update.Updates;
 import org.bowline.api.update.UpdatesView;
 import org.bowline.base.thread.ReconcileLoop;
+import org.bowline.update.host.InstallMonitor;
+import org.bowline.update.host.InstallOrders;
 import org.bowline.update.host.InstallerFiles;
+import org.bowline.update.host.PeerProbe;
+import org.bowline.update.host.ReleasePreparation;
 import org.bowline.update.host.ReleaseReconciler;
+import org.bowline.update.host.ReleaseReporter;
+import org.bowline.update.host.ThisHost;
+import org.bowline.update.host.UpdateStateStore;
 import org.bowline.update.inventory.Inventories;
 import org.bowline.update.leader.HostStatuses;
 import org.bowline.update.leader.RolloutChecks;
@@ -79,7 +86,7 @@ public final class GroupUpdates implements Updates, HealthCheck {
     private final ReleaseVerifier verifier;
     private final RolloutControl commands;
     private final UpdateViews views;
-    private final ReleaseReconciler host;
+    private final ReleaseReporter reporter;
     private final ChangeListeners listeners = new ChangeListeners();
     private final ReconcileLoop hostRounds;
     private final ReconcileLoop leadRounds;
@@ -158,23 +165,20 @@ public final class GroupUpdates implements Updates, HealthCheck {
                 new RolloutChecks(slice, self.product(), catalog, hosts, verifier::known, self.running(), millis);
         commands = new RolloutControl(group, slice, checks, hosts, millis);
         views = new UpdateViews(slice, hosts, checks, self.product());
-        host = new ReleaseReconciler(
-                group,
+        reporter = new ReleaseReporter(presence, audit, self.product(), staging);
+        ReleaseStore releases = new ReleaseStore(services.content(), staging, self.folder(), self.releases());
+        InstallerFiles files = new InstallerFiles(self.folder(), this::wakeInstaller);
+        UpdateStateStore state = new UpdateStateStore(self.folder());
+        PeerProbe probe = new PeerProbe(presence, self, group.view().self(), nanos, timing.steady());
+        ReleaseReconciler host = new ReleaseReconciler(
+                self,
                 slice,
-                presence,
-                audit,
-                services.content(),
                 verifier,
-                new ReleaseStore(services.content(), staging, self.folder(), self.releases()),
-                staging,
-                new InstallerFiles(self.folder(), this::wakeInstaller),
-                self.product(),
-                self.homes(),
-                self.rest(),
-                self.ui(),
-                timing,
-                self.folder(),
-                nanos);
+                new ReleasePreparation(services.content(), releases, self.homes()),
+                new InstallOrders(releases, timing, files, probe, state),
+                new InstallMonitor(files, probe, audit, nanos, state),
+                reporter,
+                state);
         RolloutReconciler leader = new RolloutReconciler(group, slice, presence, timing, nanos, millis);
         hostRounds = new ReconcileLoop("bowline-update", host::round);
         leadRounds = new ReconcileLoop("bowline-update-lead", leader::round);
@@ -354,7 +358,7 @@ public final class GroupUpdates implements Updates, HealthCheck {
     /** Complains while this host cannot get the release that the group wants, or cannot read a publisher's key. */
     @Override
     public Optional<Complaint> complaint() {
-        Optional<Complaint> failed = host.report()
+        Optional<Complaint> failed = reporter.last()
                 .filter(said -> said.state() == HostRollout.State.RETURNED || said.state() == HostRollout.State.REFUSED)
                 .map(said -> new Complaint(
                         "It does not have the group's release: " + said.reason(),

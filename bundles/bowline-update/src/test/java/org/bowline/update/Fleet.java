@@ -32,6 +32,7 @@ import org.bowline.testkit.ScriptedChannel;
 import org.bowline.testkit.TestHost;
 import org.bowline.testkit.TestIdentity;
 import org.bowline.update.host.ActiveHome;
+import org.bowline.update.host.ThisHost;
 import org.bowline.update.inventory.Inventories;
 import org.bowline.update.plan.InstalledProduct;
 import org.bowline.update.plan.RolloutTiming;

@@ -18,7 +18,7 @@ import org.slf4j.LoggerFactory;
  * Follows the last order through the installer, tells the installer whether to keep it, and stores how it ended. Only
  * the thread of the module uses it.
  */
-final class InstallMonitor {
+public final class InstallMonitor {
     private static final Logger LOG = LoggerFactory.getLogger(InstallMonitor.class);
 
     /** The installer takes an order within this time, also if the agent has to restart for it. */
@@ -28,16 +28,12 @@ final class InstallMonitor {
     private final PeerProbe probe;
     private final Audit audit;
     private final LongSupplier nanos;
-    private final Storage storage;
+    private final UpdateStateStore storage;
     private String awaited = ""; // an order that the installer has not taken yet
     private long since;
 
-    /** Keeps what this host must know again; it is on the disk when this returns. */
-    interface Storage {
-        void keep(UpdateStateFile next) throws IOException;
-    }
-
-    InstallMonitor(InstallerFiles installer, PeerProbe probe, Audit audit, LongSupplier nanos, Storage storage) {
+    public InstallMonitor(
+            InstallerFiles installer, PeerProbe probe, Audit audit, LongSupplier nanos, UpdateStateStore storage) {
         this.installer = installer;
         this.probe = probe;
         this.audit = audit;
@@ -45,8 +41,16 @@ final class InstallMonitor {
         this.storage = storage;
     }
 
-    /** Follows it one step, and saves what is new. */
-    void follow(UpdateStateFile saved, InstallerState state) throws IOException {
+    /** Follows the order one step, and returns the installer's state; empty if the installer has never written one. */
+    Optional<InstallerState> poll() throws IOException {
+        Optional<InstallerState> state = installer.state();
+        if (state.isPresent()) {
+            follow(storage.get(), state.get());
+        }
+        return state;
+    }
+
+    private void follow(UpdateStateFile saved, InstallerState state) throws IOException {
         Optional<UpdateAttempt> tried =
                 saved.tried().filter(last -> !last.order().isEmpty());
         if (tried.isEmpty()) {
@@ -58,7 +62,7 @@ final class InstallMonitor {
             return;
         }
         if (last.outcome() == Outcome.OPEN && isLost(last, state)) {
-            storage.keep(saved.forgetting());
+            storage.save(saved.forgetting());
         } else if (state.order().equals(last.order())) {
             follow(saved, last, state);
         } else if (last.outcome() == Outcome.OPEN && isIgnored(last)) {
@@ -112,7 +116,7 @@ final class InstallMonitor {
 
     private void kept(UpdateStateFile saved, UpdateAttempt last) throws IOException {
         if (last.outcome() == Outcome.OPEN) {
-            storage.keep(saved.with(last.to(Outcome.KEPT, "")));
+            storage.save(saved.with(last.to(Outcome.KEPT, "")));
             audit.record(AuditEvent.done(
                     Actor.SYSTEM, "update.install", last.rollout(), last.want().text()));
             LOG.info("Installed, order {}", last.order());
@@ -120,7 +124,7 @@ final class InstallMonitor {
     }
 
     private void returned(UpdateStateFile saved, UpdateAttempt last, String why) throws IOException {
-        storage.keep(saved.with(last.to(Outcome.RETURNED, why)));
+        storage.save(saved.with(last.to(Outcome.RETURNED, why)));
         audit.record(new AuditEvent(
                 Actor.SYSTEM,
                 "update.install",

@@ -15,7 +15,7 @@ import org.bowline.api.peers.PresenceReport;
  * have reported since. Where the whole agent started again, its own REST must answer too. So must the Local UI, if it
  * did before. Only the thread of the module uses it.
  */
-final class PeerProbe {
+public final class PeerProbe {
     /** How long it waits for a report. */
     static final Duration PATIENCE = Duration.ofSeconds(15);
 
@@ -34,21 +34,11 @@ final class PeerProbe {
     private String order = "";
     private long since;
 
-    /**
-     * @param rest whether this host's own REST answers
-     * @param ui whether its Local UI does
-     * @param steady for how long all was well when the installer said so: reports of that time count
-     */
-    PeerProbe(
-            Presence presence,
-            BooleanSupplier rest,
-            BooleanSupplier ui,
-            HostId self,
-            LongSupplier nanos,
-            Duration steady) {
+    /** @param steady for how long all was well when the installer said so: reports of that time count */
+    public PeerProbe(Presence presence, ThisHost host, HostId self, LongSupplier nanos, Duration steady) {
         this.presence = presence;
-        this.rest = rest;
-        this.ui = ui;
+        this.rest = host.rest();
+        this.ui = host.ui();
         this.self = self;
         this.nanos = nanos;
         this.steady = steady;

@@ -24,12 +24,12 @@ import org.bowline.update.state.ReleaseSlice;
 import org.bowline.update.state.WantedReleases;
 
 /** Gets the releases of a target ready to be installed, and deletes others. Waits for the disk. */
-final class ReleasePreparation {
+public final class ReleasePreparation {
     private final ContentStore content;
     private final ReleaseStore releases;
     private final ActiveHome homes;
 
-    ReleasePreparation(ContentStore content, ReleaseStore releases, ActiveHome homes) {
+    public ReleasePreparation(ContentStore content, ReleaseStore releases, ActiveHome homes) {
         this.content = content;
         this.releases = releases;
         this.homes = homes;

@@ -2,12 +2,15 @@ package org.bowline.update.state;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.bowline.api.Actor;
 import org.bowline.api.group.Change;
+import org.bowline.api.group.Commit;
 import org.bowline.api.group.Entry;
 import org.bowline.api.group.Group;
 import org.bowline.api.group.GroupView;
@@ -118,6 +121,14 @@ public final class ReleaseSlice {
 
     public Change put(String key, Object value) {
         return slice.put(key, Json.MAPPER.valueToTree(value));
+    }
+
+    /** Commits what the group wants. Precondition: that entry is still as in the snapshot. */
+    public void adopt(WantedReleases want, Snapshot now) throws IOException {
+        group.commit(new Commit(
+                List.of(put(WantedReleases.KEY, want)),
+                List.of(still(WantedReleases.KEY, now.wanted())),
+                Actor.SYSTEM));
     }
 
     public Change remove(String key) {

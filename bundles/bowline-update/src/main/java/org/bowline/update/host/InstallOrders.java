@@ -18,28 +18,59 @@ import org.bowline.update.plan.InstalledProduct;
 import org.bowline.update.plan.RolloutTiming;
 import org.bowline.update.release.BundleIdentity;
 import org.bowline.update.release.ReleaseStore;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
-/** Makes the requests for the installer. */
-final class InstallRequestBuilder {
+/** Gives prepared releases to the installer. Only the thread {@code bowline-update} uses it. */
+public final class InstallOrders {
+    private static final Logger LOG = LoggerFactory.getLogger(InstallOrders.class);
+
     /** Bundles of a product that come with whatever features it has. */
     private static final Set<String> ALWAYS = Set.of("bowline-api", "bowline-installer");
 
     private final ReleaseStore releases;
     private final RolloutTiming timing;
+    private final InstallerFiles installer;
+    private final PeerProbe probe;
+    private final UpdateStateStore state;
 
-    InstallRequestBuilder(ReleaseStore releases, RolloutTiming timing) {
+    public InstallOrders(
+            ReleaseStore releases,
+            RolloutTiming timing,
+            InstallerFiles installer,
+            PeerProbe probe,
+            UpdateStateStore state) {
         this.releases = releases;
         this.timing = timing;
+        this.installer = installer;
+        this.probe = probe;
+        this.state = state;
     }
 
     /**
-     * Makes one.
+     * Records the attempt, and writes the order.
      *
      * @param home from which the agent has to start for it; empty if it stays where it is
-     * @param now the features that the host has
+     * @param title of that home; empty likewise
      */
-    InstallRequest of(String id, ReleasePreparation.Prepared prepared, String home, Map<String, String> now)
-            throws IOException {
+    void order(Round round, ReleasePreparation.Prepared prepared, String home, String title) throws IOException {
+        HostTarget target = round.target();
+        UpdateStateFile next = state.get();
+        String cause = target.rollout().isEmpty() ? "wanted" : target.rollout() + "." + target.attempt();
+        String id = cause + "." + (next.count() + 1);
+        InstallRequest order = request(id, prepared, home, round.features());
+        for (ReleaseManifest manifest : prepared.byDigest().values()) {
+            next = next.seen(manifest.name(), manifest.sequence());
+        }
+        // before the order itself: one that was never written is made again
+        state.save(next.trying(
+                round.attempt(id, UpdateAttempt.Outcome.OPEN, "", title, probe.reached(), probe.servesUi())));
+        installer.order(order);
+        LOG.info("Order {}: {}{}", id, home.isEmpty() ? "" : "from another home, " + title + ", ", order.features());
+    }
+
+    private InstallRequest request(
+            String id, ReleasePreparation.Prepared prepared, String home, Map<String, String> now) throws IOException {
         InstalledProduct product = prepared.product().orElseThrow();
         Map<String, String> wanted = FeatureSets.full(product, prepared.parts());
         Set<String> changed = new HashSet<>(wanted.keySet());

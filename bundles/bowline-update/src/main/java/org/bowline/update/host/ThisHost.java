@@ -1,4 +1,4 @@
-package org.bowline.update;
+package org.bowline.update.host;
 
 import java.io.IOException;
 import java.nio.file.Path;
@@ -7,8 +7,6 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.bowline.api.identity.Host;
-import org.bowline.update.host.ActiveHome;
-import org.bowline.update.host.HttpsProbe;
 import org.bowline.update.plan.InstalledProduct;
 import org.bowline.update.release.BundleIdentity;
 import org.bowline.update.release.ReleaseHomes;
@@ -27,7 +25,7 @@ import org.osgi.framework.BundleContext;
  * @param allowed those of them whom the group's settings name now; none: all
  * @param running the OSGi bundles of this agent
  */
-record ThisHost(
+public record ThisHost(
         InstalledProduct product,
         ActiveHome homes,
         ReleaseHomes releases,
@@ -37,7 +35,7 @@ record ThisHost(
         Path publishers,
         Supplier<List<String>> allowed,
         Supplier<List<BundleIdentity>> running) {
-    static ThisHost of(BundleContext context, Host host, Supplier<List<String>> allowed) throws IOException {
+    public static ThisHost of(BundleContext context, Host host, Supplier<List<String>> allowed) throws IOException {
         Path home = folder(context, "karaf.home");
         InstalledProduct product = InstalledProduct.read(home, folder(context, "karaf.etc"));
         ReleaseHomes releases = new ReleaseHomes(host.data().resolve("releases"));

@@ -1,0 +1,32 @@
+package org.bowline.update.host;
+
+import java.util.List;
+import java.util.Map;
+import org.bowline.api.identity.HostId;
+import org.bowline.base.installer.InstallerState;
+import org.bowline.update.release.Publishers;
+import org.bowline.update.state.ReleaseSlice;
+
+/** What one round of the {@link ReleaseReconciler} is based on. */
+record Round(ReleaseSlice.Snapshot group, HostTarget target, Publishers publishers, InstallerState installer) {
+    /** Version by name. */
+    Map<String, String> features() {
+        return installer.features().versions();
+    }
+
+    UpdateAttempt attempt(
+            String order, UpdateAttempt.Outcome outcome, String reason, String home, List<HostId> peers, boolean ui) {
+        return new UpdateAttempt(
+                order,
+                target.set(),
+                target.want(),
+                target.rollout(),
+                target.attempt(),
+                outcome,
+                reason,
+                publishers.fingerprint(),
+                home,
+                peers,
+                ui);
+    }
+}
