@@ -149,7 +149,6 @@
 
   <feature name="bowline-monitoring" version="${project.version}" description="Health checks, alerts, logs of all hosts and the support bundle">
     <feature version="${project.version}" dependency="true">bowline-spi</feature>
-    <bundle dependency="true">mvn:org.yaml/snakeyaml/${version.snakeyaml}</bundle>
     <bundle dependency="true">mvn:org.apache.felix/org.apache.felix.healthcheck.api/${version.felix.healthcheck}</bundle>
     <bundle>mvn:org.bowline/bowline-monitoring/${project.version}</bundle>
   </feature>

@@ -106,4 +106,9 @@ public final class TestHost implements Host {
     public String bootId() {
         return bootId;
     }
+
+    @Override
+    public String redactedConfig() {
+        return "name: " + facts().name() + "\n";
+    }
 }

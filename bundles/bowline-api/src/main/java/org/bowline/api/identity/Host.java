@@ -90,6 +90,14 @@ public interface Host {
      */
     default void joined() throws IOException {}
 
+    /**
+     * The current {@code bowline.yaml} as lines of the form {@code dotted.key: value}, with all values hidden that may
+     * be secret.
+     *
+     * @throws IOException if the file cannot be read or parsed
+     */
+    String redactedConfig() throws IOException;
+
     /** Random, other at every start of the agent. */
     String bootId();
 }

@@ -17,7 +17,10 @@ import org.bowline.api.identity.HostFacts;
 import org.bowline.api.identity.HostId;
 import org.bowline.api.identity.IpLiteral;
 import org.bowline.api.identity.JoinConfig;
+import org.bowline.base.yaml.YamlParser;
+import org.bowline.base.yaml.YamlSection;
 import org.bowline.identity.password.Argon2idPasswords;
+import org.yaml.snakeyaml.nodes.Node;
 
 /** Reads {@code etc/bowline.yaml}: every spelling that is in use, nothing silently skipped. */
 final class BowlineYaml {
@@ -31,18 +34,37 @@ final class BowlineYaml {
     private static final Set<String> ROLES = Set.of("metrics", "pull", "viewer", "operator", "deployer", "admin");
     private static final Map<String, Integer> SHIFTS = Map.of("", 0, "KiB", 10, "MiB", 20, "GiB", 30, "TiB", 40);
 
-    private final YamlFile file;
+    private static final Pattern HARMLESS =
+            Pattern.compile("(stylus\\.)?(enableMultiNode|installationMode|managementMode)"
+                    + "|name|deploymentMode|osRelease|workloadMarkers|addresses|hostNames|bind|transports?|discovery"
+                    + "|ports\\.(ui|registry|tls|ssh)|store\\.quota|system\\.(apply|root)");
+
+    private final YamlSection file;
     private final List<String> warnings = new ArrayList<>();
 
-    /**
-     * @param name what the file is called in messages
-     * @throws HostConfigException if it is not YAML
-     */
-    BowlineYaml(String name, String text) {
-        file = YamlFile.parse(name, text);
+    /** @throws YamlException if it is not YAML */
+    BowlineYaml(byte[] bytes) {
+        Node root = YamlParser.parse(bytes)
+                .or(() -> YamlParser.parse(new byte[] {'{', '}'}))
+                .orElseThrow();
+        file = YamlSection.dotted("the file", root);
     }
 
-    /** @throws HostConfigException if a value is wrong */
+    /** The keys of the file, one on each line. Only values that cannot be secret are shown. */
+    String redacted() {
+        StringBuilder text = new StringBuilder();
+        for (String key : file.keys()) {
+            String value = HARMLESS.matcher(key).matches() ? String.join(", ", texts(key)) : "(hidden)";
+            text.append(key).append(": ").append(value).append('\n');
+        }
+        return text.toString();
+    }
+
+    private List<String> texts(String key) {
+        return file.texts(key, any -> true, "");
+    }
+
+    /** @throws YamlException if a value is wrong */
     HostConfig read() {
         HostConfig description = new HostConfig(
                 file.text("name").map(this::name),
@@ -77,7 +99,7 @@ final class BowlineYaml {
             HostFacts.requireName(name);
             return name;
         } catch (IllegalArgumentException e) {
-            throw file.wrong("name", String.valueOf(e.getMessage()));
+            throw file.fault("name", String.valueOf(e.getMessage()));
         }
     }
 
@@ -85,7 +107,7 @@ final class BowlineYaml {
         return switch (file.text("deploymentMode").orElse("agent").toLowerCase(Locale.ROOT)) {
             case "agent" -> DeploymentMode.AGENT;
             case "appliance" -> DeploymentMode.APPLIANCE;
-            default -> throw file.wrong("deploymentMode", "expected appliance or agent");
+            default -> throw file.fault("deploymentMode", "expected appliance or agent");
         };
     }
 
@@ -100,7 +122,7 @@ final class BowlineYaml {
         return file.text(key).map(text -> switch (text.toLowerCase(Locale.ROOT)) {
             case "true" -> true;
             case "false" -> false;
-            default -> throw file.wrong(key, "expected true or false");
+            default -> throw file.fault(key, "expected true or false");
         });
     }
 
@@ -126,16 +148,16 @@ final class BowlineYaml {
 
     private <T> void refuseContradiction(String key, Optional<T> value, String otherKey, Optional<T> other) {
         if (value.isPresent() && other.isPresent() && !value.equals(other)) {
-            throw file.wrong(otherKey, "contradicts " + key + "; keep one of them");
+            throw file.fault(otherKey, "contradicts " + key + "; keep one of them");
         }
     }
 
     private List<String> addresses() {
         List<String> literals = new ArrayList<>();
-        for (String text : file.texts("addresses")) {
+        for (String text : texts("addresses")) {
             InetAddress address = ip("addresses", text);
             if (!IpLiteral.isUnicast(address)) {
-                throw file.wrong("addresses", text + " is no address of a host");
+                throw file.fault("addresses", text + " is no address of a host");
             }
             literals.add(address.getHostAddress());
         }
@@ -148,14 +170,14 @@ final class BowlineYaml {
 
     private InetAddress ip(String key, String text) {
         return IpLiteral.parse(text)
-                .orElseThrow(() -> file.wrong(key, "expected an IP address such as 192.0.2.10, not a name"));
+                .orElseThrow(() -> file.fault(key, "expected an IP address such as 192.0.2.10, not a name"));
     }
 
     private List<String> hostNames() {
-        List<String> names = file.texts("hostNames");
+        List<String> names = texts("hostNames");
         for (String name : names) {
             if (!HOST_NAME.matcher(name).matches() && IpLiteral.parse(name).isEmpty()) {
-                throw file.wrong("hostNames", "expected names such as edge-1.example");
+                throw file.fault("hostNames", "expected names such as edge-1.example");
             }
         }
         return names;
@@ -170,18 +192,17 @@ final class BowlineYaml {
         Set<Integer> seen = new HashSet<>();
         for (int port : List.of(ports.ui(), ports.registry(), ports.tls(), ports.ssh())) {
             if (!seen.add(port)) {
-                throw new HostConfigException(
-                        "ports", port + " is given to two listeners; each needs a port of its own");
+                throw file.fault("ports", port + " is given to two listeners; each needs a port of its own");
             }
         }
         return ports;
     }
 
-    private static int port(YamlFile file, String key, int usual) {
+    private static int port(YamlSection file, String key, int usual) {
         String text = file.text(key).orElse(String.valueOf(usual));
         int port = text.matches("\\d{1,5}") ? Integer.parseInt(text) : 0;
         if (port < 1 || port > 65535) {
-            throw file.wrong(key, "expected a port from 1 to 65535");
+            throw file.fault(key, "expected a port from 1 to 65535");
         }
         return port;
     }
@@ -190,12 +211,12 @@ final class BowlineYaml {
         if (!file.has("transports")) {
             return transport().equals(HostConfig.SSH) ? TRANSPORTS : List.of(HostConfig.TLS);
         }
-        List<String> transports = file.texts("transports").stream().distinct().toList();
+        List<String> transports = texts("transports").stream().distinct().toList();
         if (!TRANSPORTS.containsAll(transports) || !transports.contains(HostConfig.TLS)) {
-            throw file.wrong("transports", "expected [tls] or [tls, ssh]");
+            throw file.fault("transports", "expected [tls] or [tls, ssh]");
         }
         if (!transports.contains(transport())) {
-            throw file.wrong("transport", transport() + " is not listed under transports");
+            throw file.fault("transport", transport() + " is not listed under transports");
         }
         return transports;
     }
@@ -203,7 +224,7 @@ final class BowlineYaml {
     private String transport() {
         String transport = file.text("transport").orElse(HostConfig.TLS);
         if (!TRANSPORTS.contains(transport)) {
-            throw file.wrong("transport", "expected tls or ssh");
+            throw file.fault("transport", "expected tls or ssh");
         }
         return transport;
     }
@@ -215,7 +236,7 @@ final class BowlineYaml {
         String name = label(file, "admin.name");
         String hash = file.text("admin.passwordHash").orElse("");
         if (!Argon2idPasswords.reads(hash)) {
-            throw file.wrong(
+            throw file.fault(
                     "admin.passwordHash",
                     "expected a whole Argon2id hash in quotes (\"$argon2id$v=19$…\"),"
                             + " with m up to 65536, t up to 10 and p up to 4");
@@ -225,14 +246,15 @@ final class BowlineYaml {
 
     private List<HostConfig.ApiToken> tokens() {
         List<HostConfig.ApiToken> tokens = new ArrayList<>();
-        for (YamlFile part : file.parts("apiTokens")) {
+        for (Node item : file.items("apiTokens")) {
+            YamlSection part = YamlSection.dotted("apiTokens", item);
             String role = part.text("role").orElse("");
             if (!ROLES.contains(role)) {
-                throw part.wrong("role", "expected metrics, pull, viewer, operator, deployer or admin");
+                throw part.fault("role", "expected metrics, pull, viewer, operator, deployer or admin");
             }
             String sha256 = part.text("sha256").orElse("");
             if (!SHA256.matcher(sha256).matches()) {
-                throw part.wrong("sha256", "expected the token's SHA-256 as 64 hex digits");
+                throw part.fault("sha256", "expected the token's SHA-256 as 64 hex digits");
             }
             String name = label(part, "name");
             tokens.add(new HostConfig.ApiToken(name, role, sha256.toLowerCase(Locale.ROOT)));
@@ -247,35 +269,36 @@ final class BowlineYaml {
         }
         Matcher token = JOIN_TOKEN.matcher(file.text("join.token").orElse(""));
         if (!token.matches()) {
-            throw file.wrong("join.token", "expected the whole token, as link:join-token-create prints it");
+            throw file.fault("join.token", "expected the whole token, as link:join-token-create prints it");
         }
         List<JoinConfig.Leader> leaders = new ArrayList<>();
-        for (YamlFile part : file.parts("join.leaders")) {
+        for (Node item : file.items("join.leaders")) {
+            YamlSection part = YamlSection.dotted("join.leaders", item);
             leaders.add(leader(part));
             warnings.addAll(part.unknown());
         }
         if (leaders.isEmpty()) {
-            throw file.wrong("join.leaders", "expected at least one leader, with address and pin");
+            throw file.fault("join.leaders", "expected at least one leader, with address and pin");
         }
         return Optional.of(new JoinConfig(token.group(1), token.group(2), leaders));
     }
 
-    private static JoinConfig.Leader leader(YamlFile part) {
+    private static JoinConfig.Leader leader(YamlSection part) {
         InetAddress address = IpLiteral.parse(part.text("address").orElse(""))
                 .filter(IpLiteral::isUnicast)
-                .orElseThrow(() -> part.wrong("address", "expected the leader's IP address, not a name"));
+                .orElseThrow(() -> part.fault("address", "expected the leader's IP address, not a name"));
         Endpoint endpoint = new Endpoint(JoinConfig.TRANSPORT, address.getHostAddress(), port(part, "port", 5082));
         try {
             return new JoinConfig.Leader(endpoint, new HostId(part.text("pin").orElse("")));
         } catch (IllegalArgumentException e) {
-            throw part.wrong("pin", "expected the leader's host id: 26 letters and digits");
+            throw part.fault("pin", "expected the leader's host id: 26 letters and digits");
         }
     }
 
-    private static String label(YamlFile part, String key) {
+    private static String label(YamlSection part, String key) {
         String label = part.text(key).orElse("");
         if (!LABEL.matcher(label).matches()) {
-            throw part.wrong(key, "expected 1 to 64 letters, digits or . _ @ -");
+            throw part.fault(key, "expected 1 to 64 letters, digits or . _ @ -");
         }
         return label;
     }
@@ -285,9 +308,9 @@ final class BowlineYaml {
             return WorkloadDetector.USUAL_MARKERS;
         }
         List<Path> markers = new ArrayList<>();
-        for (String text : file.texts("workloadMarkers")) {
+        for (String text : texts("workloadMarkers")) {
             if (text.length() < 2 || text.charAt(0) != '/' || text.indexOf('\0') >= 0) {
-                throw file.wrong("workloadMarkers", "expected absolute paths such as /etc/my-cluster/node");
+                throw file.fault("workloadMarkers", "expected absolute paths such as /etc/my-cluster/node");
             }
             markers.add(Path.of(text).normalize());
         }
@@ -297,7 +320,7 @@ final class BowlineYaml {
     private HostConfig.OperatingSystem system() {
         String root = file.text("system.root").orElse("/");
         if (!root.startsWith("/") || root.indexOf('\0') >= 0) {
-            throw file.wrong("system.root", "expected an absolute path such as /");
+            throw file.fault("system.root", "expected an absolute path such as /");
         }
         return new HostConfig.OperatingSystem(bool("system.apply").orElse(false), root);
     }
@@ -311,7 +334,7 @@ final class BowlineYaml {
         long number = size.matches() ? Long.parseLong(size.group(1)) : 0;
         int shift = size.matches() ? SHIFTS.getOrDefault(size.group(2), 0) : 0;
         if (number < 1 || number > Long.MAX_VALUE >> shift) {
-            throw file.wrong("store.quota", "expected bytes, or a size such as 100GiB");
+            throw file.fault("store.quota", "expected bytes, or a size such as 100GiB");
         }
         return number << shift;
     }

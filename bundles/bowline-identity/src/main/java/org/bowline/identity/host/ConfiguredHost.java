@@ -1,9 +1,6 @@
 package org.bowline.identity.host;
 
 import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.nio.charset.CharacterCodingException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collection;
@@ -15,6 +12,7 @@ import org.bowline.api.identity.Host;
 import org.bowline.api.identity.HostFacts;
 import org.bowline.api.identity.IpLiteral;
 import org.bowline.api.identity.JoinConfig;
+import org.bowline.base.yaml.YamlException;
 import org.bowline.identity.AgentFolders;
 import org.osgi.framework.BundleContext;
 import org.osgi.framework.Version;
@@ -145,6 +143,15 @@ public final class ConfiguredHost implements Host {
     }
 
     @Override
+    public String redactedConfig() throws IOException {
+        try {
+            return parse(etc.resolve(FILE)).redacted();
+        } catch (YamlException e) { // its message may quote a part of a secret
+            throw new IOException("it is not valid YAML");
+        }
+    }
+
+    @Override
     public Path data() {
         return data;
     }
@@ -186,22 +193,18 @@ public final class ConfiguredHost implements Host {
     }
 
     private static HostConfig read(Path file) throws IOException {
-        String text = Files.exists(file) ? text(Files.readAllBytes(file)) : "";
-        BowlineYaml yaml = new BowlineYaml(SHOWN, text);
-        HostConfig description = yaml.read();
-        yaml.warnings().forEach(warning -> LOG.warn("{}; it is ignored", warning));
-        return description;
+        try {
+            BowlineYaml yaml = parse(file);
+            HostConfig description = yaml.read();
+            yaml.warnings().forEach(warning -> LOG.warn("{} {}; it is ignored", SHOWN, warning));
+            return description;
+        } catch (YamlException e) {
+            throw new HostConfigException(SHOWN + " " + e.getMessage());
+        }
     }
 
-    private static String text(byte[] bytes) {
-        ByteBuffer left = ByteBuffer.wrap(bytes);
-        try {
-            return StandardCharsets.UTF_8.newDecoder().decode(left).toString();
-        } catch (CharacterCodingException e) { // what is left begins with the wrong byte
-            String before = new String(bytes, 0, left.position(), StandardCharsets.UTF_8);
-            long line = 1 + before.chars().filter(c -> c == '\n').count();
-            throw new HostConfigException(SHOWN + " line " + line, "no text in UTF-8");
-        }
+    private static BowlineYaml parse(Path file) throws IOException {
+        return new BowlineYaml(Files.exists(file) ? Files.readAllBytes(file) : new byte[0]);
     }
 
     private static OsRelease osRelease(Path file) {

@@ -4,7 +4,7 @@ package org.bowline.identity.host;
 public final class HostConfigException extends IllegalArgumentException {
     private static final long serialVersionUID = 1L;
 
-    HostConfigException(String where, String wrong) {
-        super(where + ": " + wrong);
+    HostConfigException(String message) {
+        super(message);
     }
 }

@@ -3,9 +3,11 @@ package org.bowline.identity.host;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import org.bowline.api.identity.DeploymentMode;
+import org.bowline.base.yaml.YamlException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -16,7 +18,11 @@ class BowlineYamlTest {
             "$argon2id$v=19$m=19456,t=2,p=1$c29tZXNhbHQ" + "$nf65EOgLrQMR/uIPnA4rEsF5h7TKyQwu9U1bMCHGi/4";
 
     private static HostConfig read(String text) {
-        return new BowlineYaml("bowline.yaml", text).read();
+        return parse(text).read();
+    }
+
+    private static BowlineYaml parse(String text) {
+        return new BowlineYaml(text.getBytes(StandardCharsets.UTF_8));
     }
 
     @ParameterizedTest
@@ -179,7 +185,7 @@ class BowlineYamlTest {
                 "apiTokens: [{name: t, role: root, sha256: x}] | role",
                 "apiTokens: [{name: t, role: admin, sha256: hunter2}] | sha256",
                 "apiTokens: [t] | apiTokens",
-                "name: a\\nname: b | name is in the file a second time",
+                "name: a\\nname: b | name is there a second time",
                 "stylus: {managementMode: local, installationMode: x} | contradicts",
                 "just text | expected lines",
                 "a: {b: {c: {d: {e: {f: 1}}}}} | nested too deep",
@@ -187,7 +193,7 @@ class BowlineYamlTest {
             })
     void aWrongValueIsNamedWithItsLineAndNeverShown(String text, String named) {
         assertThatThrownBy(() -> read(text.replace("\\n", "\n")))
-                .isInstanceOf(HostConfigException.class)
+                .isInstanceOf(YamlException.class)
                 .hasMessageContaining(named)
                 .hasMessageNotContaining("hunter2");
     }
@@ -199,39 +205,55 @@ class BowlineYamlTest {
 
         for (String hash : List.of(HASH, tooLarge)) { // without quotes it ends at the first comma
             assertThatThrownBy(() -> read(admin.formatted(hash)))
-                    .isInstanceOf(HostConfigException.class)
-                    .hasMessageStartingWith("bowline.yaml line 1: admin.passwordHash")
+                    .isInstanceOf(YamlException.class)
+                    .hasMessageStartingWith("line 1: admin.passwordHash")
                     .hasMessageNotContaining("nf65");
         }
     }
 
     @Test
     void whatLooksLikeNoKeyIsNotShown() {
-        BowlineYaml yaml = new BowlineYaml("bowline.yaml", "{hash: " + HASH + "}");
+        BowlineYaml yaml = parse("{hash: " + HASH + "}");
 
         yaml.read();
 
         assertThat(yaml.warnings())
-                .containsExactly(
-                        "bowline.yaml line 1: unknown key hash",
-                        "bowline.yaml line 1: unknown key",
-                        "bowline.yaml line 1: unknown key");
+                .containsExactly("line 1: unknown key hash", "line 1: unknown key", "line 1: unknown key");
     }
 
     @Test
     void aCircleOfAliasesIsRefused() {
-        assertThatThrownBy(() -> read("stylus: &a {b: *a}")).isInstanceOf(HostConfigException.class);
+        assertThatThrownBy(() -> read("stylus: &a {b: *a}")).isInstanceOf(YamlException.class);
     }
 
     @Test
     void unknownKeysAreToldWithTheirLine() {
-        BowlineYaml yaml = new BowlineYaml("bowline.yaml", "name: edge-1\nport: 1\nstylus:\n  enableMultinode: true\n");
+        BowlineYaml yaml = parse("name: edge-1\nport: 1\nstylus:\n  enableMultinode: true\n");
 
         yaml.read();
 
         assertThat(yaml.warnings())
-                .isEqualTo(List.of(
-                        "bowline.yaml line 2: unknown key port",
-                        "bowline.yaml line 4: unknown key stylus.enableMultinode"));
+                .isEqualTo(List.of("line 2: unknown key port", "line 4: unknown key stylus.enableMultinode"));
+    }
+
+    @Test
+    void theRedactedFileShowsOnlyValuesThatCannotBeSecret() {
+        String text = """
+        ports: {ui: 5180} # hunter2
+        addresses: [192.0.2.1, 192.0.2.2]
+        later:
+          key: >
+            hunter2
+        admin: {passwordHash: $a,t=hunter2}
+        apiTokens: [{name: ci, sha256: hunter2}]
+        """;
+
+        assertThat(parse(text).redacted().lines())
+                .containsExactly(
+                        "ports.ui: 5180",
+                        "addresses: 192.0.2.1, 192.0.2.2",
+                        "later.key: (hidden)",
+                        "admin.passwordHash: (hidden)",
+                        "apiTokens: (hidden)");
     }
 }

@@ -40,7 +40,7 @@ class ConfiguredHostTest {
 
         assertThatThrownBy(() -> new ConfiguredHost(new AgentFolders(base, base, base.resolve("data")), "0.1.0"))
                 .isInstanceOf(HostConfigException.class)
-                .hasMessage("etc/bowline.yaml line 2: no text in UTF-8");
+                .hasMessage("etc/bowline.yaml line 2: not UTF-8");
     }
 
     @Test
@@ -154,7 +154,7 @@ class ConfiguredHostTest {
 
     @Test
     void givesEachModuleItsSettings() {
-        HostConfig description = new BowlineYaml("bowline.yaml", """
+        HostConfig description = new BowlineYaml("""
                                 bind: 127.0.0.1
                                 hostNames: [a.example]
                                 store: {quota: 1KiB}
@@ -162,7 +162,7 @@ class ConfiguredHostTest {
                                 transports: [tls, ssh]
                                 discovery: false
                                 apiTokens: [{name: demo, role: viewer, sha256: "%s"}]
-                                """.formatted("0".repeat(64))).read();
+                                """.formatted("0".repeat(64)).getBytes(StandardCharsets.UTF_8)).read();
 
         var pids = new ConfigurationPublisher(description, "/run/shell.sock").byPid();
 

@@ -57,7 +57,6 @@ public final class LocalDiagnostics {
     volatile Updates updates;
 
     private final AgentLog log;
-    private final Path hostFile;
     private final Host host;
     private final Group group;
     private final Audit audit;
@@ -82,13 +81,13 @@ public final class LocalDiagnostics {
     @Activate
     public LocalDiagnostics(
             BundleContext context, @Reference Host host, @Reference Group group, @Reference Audit audit) {
-        this(Path.of(context.getProperty("karaf.log")), host.etc(), host, group, audit);
+        this(Path.of(context.getProperty("karaf.log")), host, group, audit);
     }
 
-    LocalDiagnostics(Path logs, Path etc, Host host, Group group, Audit audit) {
+    LocalDiagnostics(Path logs, Host host, Group group, Audit audit) {
         boolean stockKaraf = Files.notExists(logs.resolve("bowline.log")) && Files.exists(logs.resolve("karaf.log"));
         this.log = new AgentLog(logs.resolve(stockKaraf ? "karaf.log" : "bowline.log"));
-        this.hostFile = etc.resolve("bowline.yaml");
+
         this.host = host;
         this.group = group;
         this.audit = audit;
@@ -113,7 +112,7 @@ public final class LocalDiagnostics {
         return switch (file) {
             case LOG -> log.tail(1_000_000);
             case HOST -> json(machine());
-            case CONFIGURATION -> HostFileExcerpt.read(hostFile);
+            case CONFIGURATION -> host.redactedConfig();
             case GROUP -> json(group.view());
             case HOSTS -> json(running(pairing).hosts());
             case SETTINGS ->

@@ -66,20 +66,13 @@ class GroupDiagnosticsTest {
         Machine(String name) throws IOException {
             Path base = Files.createDirectory(folder.resolve(id.value()));
             Files.writeString(base.resolve("bowline.log"), "hello from " + name + "\n");
-            Files.writeString(base.resolve("bowline.yaml"), """
-                    ports: {ui: 5180} # hunter2
-                    later:
-                      key: >
-                        hunter2
-                    apiTokens: [{name: ci, sha256: hunter2}]
-                    """);
             Endpoint endpoint = network.reserve();
             MemoryTrust trust = new MemoryTrust();
             TestHost host = TestHost.linkable(name, base, endpoint);
             Member member = new Member(id, identity.key(), host.facts(), 0);
             peers = new LoopbackPeers(network.join(endpoint, identity, trust), trust);
             group = new MemoryGroup(world, member, trust);
-            LocalDiagnostics local = new LocalDiagnostics(base, base, host, group, audit);
+            LocalDiagnostics local = new LocalDiagnostics(base, host, group, audit);
             peers.host(new DiagHandler(group, local));
             diagnostics = new GroupDiagnostics(group, peers, new MemoryPresence(board, id, "boot"), audit, local);
             if (!machines.isEmpty()) {
@@ -164,8 +157,7 @@ class GroupDiagnosticsTest {
 
         assertThat(files.get("beta/bowline.log")).isEqualTo("hello from beta\n");
         assertThat(files.get("alpha/group.json")).contains(beta.id.value());
-        assertThat(files.get("beta/bowline.yaml"))
-                .isEqualTo("ports.ui: 5180\nlater.key: (hidden)\napiTokens: (hidden)\n");
+        assertThat(files.get("beta/bowline.yaml")).isEqualTo("name: beta\n");
         assertThat(files.get("README.txt"))
                 .contains(
                         "away is unreachable",

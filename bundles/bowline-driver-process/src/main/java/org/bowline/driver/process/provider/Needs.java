@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.bowline.base.yaml.YamlSection;
 
 /**
  * What a host must have for a role. It is only data, so a plan can check it without running the provider.

@@ -1,9 +1,5 @@
 package org.bowline.driver.process.provider;
 
-import java.io.StringReader;
-import java.nio.ByteBuffer;
-import java.nio.charset.CharacterCodingException;
-import java.nio.charset.StandardCharsets;
 import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.Map;
@@ -14,14 +10,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.bowline.api.RefusedException;
 import org.bowline.api.cluster.NodeRole;
-import org.yaml.snakeyaml.LoaderOptions;
-import org.yaml.snakeyaml.Yaml;
-import org.yaml.snakeyaml.constructor.SafeConstructor;
-import org.yaml.snakeyaml.error.MarkedYAMLException;
-import org.yaml.snakeyaml.error.YAMLException;
-import org.yaml.snakeyaml.events.AliasEvent;
-import org.yaml.snakeyaml.events.Event;
-import org.yaml.snakeyaml.events.ScalarEvent;
+import org.bowline.base.yaml.YamlException;
+import org.bowline.base.yaml.YamlParser;
+import org.bowline.base.yaml.YamlSection;
 import org.yaml.snakeyaml.nodes.Node;
 import org.yaml.snakeyaml.nodes.ScalarNode;
 
@@ -30,8 +21,6 @@ final class ProviderYaml {
     /** Bytes that it may have. */
     static final int LONGEST = 256 << 10;
 
-    private static final int MAX_EVENTS = 5000; // of the YAML parser; the largest example has a few hundred
-    private static final int MAX_EXPANDED = 1 << 20; // characters, with aliases replaced by their values
     private static final int MAX_LIST_TEXT = 1024; // characters; a list repeats them for each node
 
     static final Pattern VERSION = Pattern.compile("[A-Za-z0-9][A-Za-z0-9.+_-]{0,31}");
@@ -52,60 +41,13 @@ final class ProviderYaml {
      * @throws RefusedException {@code PROVIDER_INVALID}
      */
     static Provider parse(byte[] bytes) throws RefusedException {
-        LoaderOptions options = new LoaderOptions();
-        options.setMaxAliasesForCollections(0);
         try {
-            String text = StandardCharsets.UTF_8
-                    .newDecoder()
-                    .decode(ByteBuffer.wrap(bytes))
-                    .toString();
-            Yaml yaml = new Yaml(new SafeConstructor(options));
-            requireSmall(yaml.parse(new StringReader(text)));
-            Node root = yaml.compose(new StringReader(text));
-            if (root == null) {
-                throw ProviderStore.invalid("The archive has an empty provider.yaml");
-            }
+            Node root = YamlParser.parse(bytes)
+                    .orElseThrow(() -> ProviderStore.invalid("The archive has an empty provider.yaml"));
             return provider(new YamlSection("provider.yaml", root));
-        } catch (CharacterCodingException e) {
-            throw ProviderStore.invalid("The archive has a provider.yaml that is not UTF-8");
-        } catch (YamlFault e) {
-            throw ProviderStore.invalid(e.getMessage());
-        } catch (YAMLException e) {
-            throw ProviderStore.invalid(notYaml(e));
+        } catch (YamlException e) {
+            throw ProviderStore.invalid("provider.yaml " + e.getMessage());
         }
-    }
-
-    /** Checks the size before any of the document is kept in memory. */
-    private static void requireSmall(Iterable<Event> events) {
-        Map<String, Integer> anchors = new HashMap<>();
-        int count = 0;
-        int characters = 0;
-        for (Event event : events) {
-            if (event instanceof ScalarEvent scalar) {
-                characters += scalar.getValue().length();
-                anchors.put(scalar.getAnchor(), scalar.getValue().length());
-            } else if (event instanceof AliasEvent alias) {
-                characters += anchors.getOrDefault(alias.getAnchor(), 0);
-            }
-            if (++count > MAX_EVENTS) {
-                throw YamlFault.at(event.getStartMark(), "more than " + MAX_EVENTS + " keys and values");
-            }
-            if (characters > MAX_EXPANDED) {
-                throw YamlFault.at(event.getStartMark(), "more than 1 MiB after expanding aliases");
-            }
-        }
-    }
-
-    private static String notYaml(YAMLException e) {
-        if (!(e instanceof MarkedYAMLException marked) || marked.getProblemMark() == null) {
-            return "The archive has a provider.yaml that is not YAML: " + e.getMessage();
-        }
-        String hint = // the most frequent mistake
-                marked.getProblem().endsWith("got {")
-                        ? "; within [ ] and { }, a text with ${ in it has to be quoted"
-                        : "";
-        return YamlFault.at(marked.getProblemMark(), "not YAML: " + marked.getProblem() + hint)
-                .getMessage();
     }
 
     private static Provider provider(YamlSection top) {

@@ -7,8 +7,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.bowline.base.archive.TarReader;
+import org.bowline.base.yaml.YamlException;
+import org.bowline.base.yaml.YamlSection;
 import org.bowline.driver.process.provider.RoleCommands.Health;
 import org.bowline.driver.process.run.ProcessSpec.Stop;
 import org.yaml.snakeyaml.nodes.Node;
@@ -22,6 +25,7 @@ final class RoleYaml {
     private static final Duration HEALTH_PAUSE = Duration.ofSeconds(5);
     private static final Duration HEALTH_TIMEOUT = Duration.ofSeconds(10);
     private static final Stop STOP = new Stop("TERM", Duration.ofSeconds(10), false);
+    private static final Pattern DURATION = Pattern.compile("(\\d{1,4})(s|m)");
     private static final Pattern CHILDREN = Pattern.compile("end|stay");
     private static final Pattern SIGNAL = Pattern.compile("TERM|INT|QUIT|HUP|USR1|USR2");
     private static final Pattern FACT = Pattern.compile("[a-z][a-z0-9-]{0,31}");
@@ -69,8 +73,8 @@ final class RoleYaml {
         return role.section("health", "run")
                 .map(section -> section.end(new Health(
                         command(section, variables, HEALTH_TIMEOUT, MINUTE),
-                        section.duration("every", HEALTH_PAUSE, HOUR),
-                        section.duration("patience", Duration.ZERO, HOUR))));
+                        duration(section, "every", HEALTH_PAUSE, HOUR),
+                        duration(section, "patience", Duration.ZERO, HOUR))));
     }
 
     private Stop stop() {
@@ -81,7 +85,7 @@ final class RoleYaml {
         boolean named = section.find("signal").isPresent();
         return section.end(new Stop(
                 named ? section.text("signal", SIGNAL, "one of " + SIGNAL) : STOP.signal(),
-                section.duration("within", STOP.within(), Stop.LONGEST),
+                duration(section, "within", STOP.within(), Stop.LONGEST),
                 section.find("children").isPresent()
                         && section.text("children", CHILDREN, "end or stay").equals("stay")));
     }
@@ -92,7 +96,7 @@ final class RoleYaml {
         open.remove(TemplateVariables.SECRET);
         Map<String, Template> facts = templates(role, "facts", FACT, open);
         if (facts.size() > MOST_FACTS) {
-            throw YamlFault.at(role.require("facts"), "facts: at most " + MOST_FACTS);
+            throw role.fault("facts", "at most " + MOST_FACTS);
         }
         return facts;
     }
@@ -131,11 +135,11 @@ final class RoleYaml {
         Node run = section.require("run");
         Map<String, Template> all = new HashMap<>(environment);
         all.putAll(templates(section, "env", VARIABLE, names));
-        Duration within = longest.isZero() ? longest : section.duration("within", usual, longest);
+        Duration within = longest.isZero() ? longest : duration(section, "within", usual, longest);
         boolean shell = run instanceof ScalarNode;
         List<Node> words = run instanceof SequenceNode list ? list.getValue() : shell ? List.of(run) : List.of();
         if (words.isEmpty()) {
-            throw YamlFault.at(run, section.name() + ": expected a line for the shell, or a list of words");
+            throw new YamlException(run, section.name() + ": expected a line for the shell, or a list of words");
         }
         return new CommandTemplate(
                 words.stream().map(word -> word(section, word, names)).toList(), shell, all, within);
@@ -144,9 +148,25 @@ final class RoleYaml {
     private static Template word(YamlSection section, Node node, Set<String> names) {
         Template word = Template.of(YamlSection.scalar(section.name(), node), names);
         if (word.variables().contains(TemplateVariables.SECRET)) {
-            throw YamlFault.at(
+            throw new YamlException(
                     node, "every user of the host sees the words of a command; give the secret in env or files");
         }
         return word;
+    }
+
+    private static Duration duration(YamlSection section, String key, Duration usual, Duration longest) {
+        Optional<String> text = section.text(key);
+        if (text.isEmpty()) {
+            return usual;
+        }
+        Matcher found = DURATION.matcher(text.get());
+        if (found.matches()) {
+            long number = Long.parseLong(found.group(1));
+            Duration time = Duration.ofSeconds(found.group(2).equals("s") ? number : number * 60);
+            if (!time.isZero() && time.compareTo(longest) <= 0) {
+                return time;
+            }
+        }
+        throw section.fault(key, "expected a time such as 10s or 2m, up to " + longest.toSeconds() + "s");
     }
 }

@@ -8,6 +8,7 @@ import java.util.TreeSet;
 import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.bowline.base.yaml.YamlException;
 import org.yaml.snakeyaml.nodes.ScalarNode;
 
 /**
@@ -27,7 +28,7 @@ public final class Template {
      * Reads a text.
      *
      * @param known names of the variables that mean something there
-     * @throws YamlFault at another one
+     * @throws YamlException at another one
      */
     static Template of(ScalarNode node, Set<String> known) {
         String text = node.getValue();
@@ -44,7 +45,7 @@ public final class Template {
                 continue;
             }
             if (found.group(2).isEmpty() || !known.contains(name)) {
-                throw YamlFault.at(node, found.start(), wrong(name, found.group(2), known));
+                throw YamlException.at(node, found.start(), wrong(name, found.group(2), known));
             }
             pieces.add(plain.toString());
             pieces.add(name);

@@ -3,6 +3,7 @@ package org.bowline.driver.process.provider;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import org.bowline.base.yaml.YamlSection;
 
 /**
  * What a provider says about the step between a lower version and its own.

@@ -187,7 +187,7 @@ class ProviderYamlTest {
                     lists: {process: {of: worker, each: x}} ~ line 3: lists: no name for that: process
                     lists: {a: {of: workers, each: x}} ~ line 3: of: expected one of every-node|control-plane|worker
                     lists: {a: {of: worker, each: "${node.name}"}} ~ line 3: no variable node.name here; there are each.address
-                    needs: {ports: 80} ~ line 3: ports: expected a list
+                    needs: {ports: {tcp: 80}} ~ line 3: ports: expected one value
                     needs:\\n  ports:\\n  - 80\\n  - 65536 ~ line 6: ports: expected a port such as 80 or 53/udp
                     needs: {programs: [../sh]} ~ line 3: programs: expected the name of a program
                     every-node: {start: x, needs: {host: [gpu]}} ~ line 3: host: expected root, default-route

@@ -1,0 +1,89 @@
+package org.bowline.base.yaml;
+
+import java.io.StringReader;
+import java.nio.ByteBuffer;
+import java.nio.CharBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import org.yaml.snakeyaml.LoaderOptions;
+import org.yaml.snakeyaml.Yaml;
+import org.yaml.snakeyaml.constructor.SafeConstructor;
+import org.yaml.snakeyaml.error.MarkedYAMLException;
+import org.yaml.snakeyaml.error.YAMLException;
+import org.yaml.snakeyaml.events.AliasEvent;
+import org.yaml.snakeyaml.events.Event;
+import org.yaml.snakeyaml.events.ScalarEvent;
+import org.yaml.snakeyaml.nodes.Node;
+import org.yaml.snakeyaml.nodes.Tag;
+
+/** Parses untrusted YAML into SnakeYAML's nodes, which know their lines. Memory is bounded whatever the input is. */
+public final class YamlParser {
+    private static final int MAX_EVENTS = 5000; // of the YAML parser; the largest example provider has a few hundred
+    private static final int MAX_EXPANDED = 1 << 20; // characters, with aliases replaced by their values
+
+    private YamlParser() {}
+
+    /**
+     * Parses one document in UTF-8; empty if it has no content.
+     *
+     * @throws YamlException if it is not YAML, is too large, or has an alias of a list or mapping
+     */
+    public static Optional<Node> parse(byte[] bytes) {
+        String text = decode(bytes);
+        LoaderOptions options = new LoaderOptions();
+        options.setMaxAliasesForCollections(0);
+        Yaml yaml = new Yaml(new SafeConstructor(options));
+        try {
+            requireSmall(yaml.parse(new StringReader(text)));
+            return Optional.ofNullable(yaml.compose(new StringReader(text))).filter(root -> !isNull(root));
+        } catch (MarkedYAMLException e) { // not the cause: its message quotes the file, which may hold secrets
+            String hint = e.getProblem().endsWith("got {")
+                    ? "; within [ ] and { }, a text with ${ in it has to be quoted"
+                    : "";
+            int line = e.getProblemMark() == null ? 0 : e.getProblemMark().getLine();
+            throw new YamlException(line, "not YAML: " + e.getProblem() + hint);
+        } catch (YAMLException e) {
+            throw new YamlException(0, "not YAML: " + e.getMessage());
+        }
+    }
+
+    static boolean isNull(Node node) {
+        return Tag.NULL.equals(node.getTag());
+    }
+
+    private static String decode(byte[] bytes) {
+        CharBuffer text = CharBuffer.allocate(bytes.length);
+        boolean failed = StandardCharsets.UTF_8
+                .newDecoder()
+                .decode(ByteBuffer.wrap(bytes), text, true)
+                .isError();
+        text.flip();
+        if (failed) {
+            throw new YamlException(YamlException.lineAt(text, text.length()), "not UTF-8");
+        }
+        return text.toString();
+    }
+
+    /** Checks the size before any of the document is kept in memory. */
+    private static void requireSmall(Iterable<Event> events) {
+        Map<String, Integer> anchors = new HashMap<>();
+        int count = 0;
+        int characters = 0;
+        for (Event event : events) {
+            if (event instanceof ScalarEvent scalar) {
+                characters += scalar.getValue().length();
+                anchors.put(scalar.getAnchor(), scalar.getValue().length());
+            } else if (event instanceof AliasEvent alias) {
+                characters += anchors.getOrDefault(alias.getAnchor(), 0);
+            }
+            if (++count > MAX_EVENTS) {
+                throw new YamlException(event.getStartMark().getLine(), "more than " + MAX_EVENTS + " keys and values");
+            }
+            if (characters > MAX_EXPANDED) {
+                throw new YamlException(event.getStartMark().getLine(), "more than 1 MiB after expanding aliases");
+            }
+        }
+    }
+}
