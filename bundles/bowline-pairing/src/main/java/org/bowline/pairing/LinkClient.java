@@ -28,6 +28,7 @@ import org.bowline.api.identity.HostId;
 import org.bowline.api.pairing.LinkParticipant;
 import org.bowline.api.pairing.LinkPreview;
 import org.bowline.api.pairing.LinkPreview.Check;
+import org.bowline.api.pairing.LinkView;
 import org.bowline.api.pairing.LinkView.Operation;
 import org.bowline.base.thread.ReconcileLoop;
 import org.bowline.pairing.LinkProgress.Stage;
@@ -77,6 +78,25 @@ final class LinkClient implements Closeable {
 
     boolean isRunning() {
         return runs().stream().anyMatch(run -> !run.isOver());
+    }
+
+    /** The refusal for an action that must wait until the running link has ended; empty if none runs. */
+    Optional<Reason> running() {
+        return isRunning()
+                ? Optional.of(new Reason(Refusal.LINK_IN_PROGRESS, "This host is being linked just now"))
+                : Optional.empty();
+    }
+
+    LinkView view() {
+        List<Operation> operations = runs().stream().map(LinkProgress::view).toList();
+        return new LinkView(
+                eligibility.follows(),
+                eligibility.leader(),
+                running().or(eligibility::cannotLink),
+                eligibility.cannotUnlink(),
+                eligibility.group().leaderLost().map(Duration::toSeconds),
+                operations.stream().findFirst(),
+                operations);
     }
 
     /** The links since the start, the newest first. */
@@ -272,7 +292,7 @@ final class LinkClient implements Closeable {
         Optional<Member> self = invitation.members().stream()
                 .filter(member -> member.id().equals(services.self()))
                 .findFirst();
-        boolean fits = (token.isJoinToken() || invitation.groupId().equals(token.group()))
+        boolean fits = (token.isReusable() || invitation.groupId().equals(token.group()))
                 && invitation.voters().contains(token.issuer())
                 && !invitation.voters().contains(services.self())
                 && self.filter(member -> member.link() == invitation.link()).isPresent()

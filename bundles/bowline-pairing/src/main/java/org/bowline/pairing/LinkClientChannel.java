@@ -64,7 +64,7 @@ final class LinkClientChannel implements Closeable {
                 nonce,
                 services.host().facts(),
                 looking,
-                token.isJoinToken() ? token.otp() : null);
+                token.isReusable() ? token.otp() : null);
         stream.send("hello", hello, mac);
         PairingMessages.Welcome welcome = proven("welcome", PairingMessages.Welcome.class);
         if (welcome.facts() == null || welcome.group() == null) {

@@ -34,6 +34,11 @@ final class LinkEligibility {
         return !group().voter();
     }
 
+    boolean isConfirmed() {
+        return group().known()
+                && facts.get(PairingSliceValue.joining(services.self())).isEmpty();
+    }
+
     ClusterUsage usage() {
         return usage;
     }

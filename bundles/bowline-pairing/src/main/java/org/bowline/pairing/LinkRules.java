@@ -7,7 +7,6 @@ import java.util.Optional;
 import org.bowline.api.Reason;
 import org.bowline.api.Refusal;
 import org.bowline.api.identity.DeploymentMode;
-import org.bowline.api.identity.Endpoint;
 import org.bowline.api.identity.HostFacts;
 import org.bowline.api.pairing.LinkPreview.Check;
 import org.jspecify.annotations.Nullable;
@@ -72,22 +71,6 @@ final class LinkRules {
                     "stylus.installationMode is \"" + facts.installationMode() + "\" on " + facts.name()));
         }
         return Optional.empty();
-    }
-
-    /**
-     * Who made a token that is of this host's key: another host, if its disk was copied.
-     *
-     * @param known whether this host remembers that it made it: its address may have changed since
-     */
-    static String whoMade(PairingToken token, HostFacts self, boolean known) {
-        boolean here = known || self.endpoints().stream().map(Endpoint::ip).anyMatch(token.addresses()::contains);
-        return here
-                ? self.name() + " made this token itself"
-                : "It was made at "
-                        + token.addresses().get(0)
-                        + ". If that is another host, it has the same key: the disk of one was"
-                        + " copied to the other. On the copy, never on the original, run"
-                        + " bin/bowline link:new-identity";
     }
 
     /**

@@ -8,6 +8,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.bowline.api.Reason;
 import org.bowline.api.Refusal;
 import org.bowline.api.RefusedException;
@@ -18,10 +19,12 @@ import org.bowline.api.group.Group;
 import org.bowline.api.group.GroupView;
 import org.bowline.api.group.Invitation;
 import org.bowline.api.group.Member;
+import org.bowline.api.group.Slice;
 import org.bowline.api.identity.Endpoint;
 import org.bowline.api.identity.HostFacts;
 import org.bowline.api.identity.HostId;
 import org.bowline.api.pairing.LinkPreview.Check;
+import org.bowline.api.pairing.TokenAuthority;
 import org.bowline.api.transport.Channel;
 import org.bowline.pairing.TokenIssuer.IssuedToken;
 import org.jspecify.annotations.Nullable;
@@ -45,7 +48,8 @@ final class LinkServer {
     private final PairingServices services;
     private final LinkEligibility eligibility;
     private final TokenIssuer tokens;
-    private final JoinTokenStore joinTokens;
+    private final Supplier<@Nullable TokenAuthority> authority;
+    private final Slice<PairingSliceValue> facts;
     private final ProofRateLimiter throttle;
     private final MemberAdmission admission;
     private final IncomingLinks incoming;
@@ -59,11 +63,13 @@ final class LinkServer {
             LinkEligibility eligibility,
             TokenIssuer tokens,
             MemberAdmission admission,
-            IncomingLinks incoming) {
+            IncomingLinks incoming,
+            Supplier<@Nullable TokenAuthority> authority) {
         this.services = services;
         this.eligibility = eligibility;
         this.tokens = tokens;
-        this.joinTokens = new JoinTokenStore(services);
+        this.authority = authority;
+        this.facts = services.group().slice(PairingSliceValue.SLICE, PairingSliceValue.class);
         this.throttle = new ProofRateLimiter(services.nanos());
         this.admission = admission;
         this.incoming = incoming;
@@ -89,7 +95,7 @@ final class LinkServer {
     private final class Exchange {
         private final PairingChannel stream;
         private final PairingMessages.Hello hello;
-        private final byte @Nullable [] secret; // of a join token
+        private final byte @Nullable [] secret; // of a reusable token
         private final String source;
         private final HostId peer;
 
@@ -108,7 +114,9 @@ final class LinkServer {
             PasswordProof mac = proof();
             requireProof(first, mac);
             requireAdmitting();
-            Duration left = secret == null ? requireUsable() : joinTokens.left(hello.token(), secret, peer);
+            Duration left = secret == null
+                    ? requireUsable()
+                    : reusable(secret).use(peer).left();
             String name = hello.facts().name();
             if (hello.looking()) {
                 incoming.previewed(peer, name, source, welcome(left, mac));
@@ -132,7 +140,7 @@ final class LinkServer {
             byte[] peerKey = stream.channel().peerKey();
             try {
                 if (secret != null) {
-                    joinTokens.find(hello.token(), secret);
+                    reusable(secret);
                     return new PasswordProof(PairingToken.ANY_GROUP, secret, peerKey, services.ownKey());
                 }
                 PairingToken token = issued().token();
@@ -141,6 +149,10 @@ final class LinkServer {
                 throttle.failed(source, peer); // whoever invents tokens is no better than a guesser
                 throw e;
             }
+        }
+
+        private ReusableToken reusable(byte[] secret) throws RefusedException {
+            return ReusableToken.find(authority.get(), facts, hello.token(), secret);
         }
 
         private IssuedToken issued() throws RefusedException {
@@ -261,7 +273,8 @@ final class LinkServer {
         private Invitation membership(PairingMessages.Prove prove) throws IOException {
             byte[] key = stream.channel().peerKey();
             if (secret != null) {
-                Attempt<Optional<Commit>> use = () -> Optional.of(joinTokens.use(hello.token(), secret, peer));
+                Attempt<Optional<Commit>> use =
+                        () -> Optional.of(reusable(secret).use(peer).commit());
                 return admission.admit(peer, key, hello.facts(), prove.offers(), use);
             }
             if (tokens.use(hello.token(), peer)) {
@@ -270,9 +283,7 @@ final class LinkServer {
             requireUsable();
             Group group = services.group();
             boolean waits = group.view().member(peer).isPresent()
-                    && group.slice(PairingSliceValue.SLICE, PairingSliceValue.class)
-                            .get(PairingSliceValue.joining(peer))
-                            .isPresent();
+                    && facts.get(PairingSliceValue.joining(peer)).isPresent();
             if (!waits) {
                 throw new RefusedException(Refusal.TOKEN_USED, "It was used by this host, in a link that failed");
             }

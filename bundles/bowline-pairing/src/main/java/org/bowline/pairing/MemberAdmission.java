@@ -138,7 +138,7 @@ final class MemberAdmission {
         return true;
     }
 
-    /** That host's next link by a join token costs a use again. */
+    /** That host's next link by a reusable token costs a use again. */
     private List<Change> endRetries(HostId host) {
         return facts.all().keySet().stream()
                 .filter(key -> key.startsWith(PairingSliceValue.USE) && key.endsWith("/" + host))

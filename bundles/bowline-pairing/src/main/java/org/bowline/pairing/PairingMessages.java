@@ -31,8 +31,8 @@ final class PairingMessages {
     /**
      * The joining host names a token and itself.
      *
-     * @param secret of a join token; null for a pairing token. The leader needs it, because it has only the hash. Every
-     *     member knows that hash, so it cannot serve as the password.
+     * @param secret of a reusable token; null for a pairing token. The leader needs it, because it has only the hash.
+     *     Every member knows that hash, so it cannot serve as the password.
      */
     record Hello(String token, String group, byte[] nonce, HostFacts facts, boolean looking, byte @Nullable [] secret) {
         /** The same, of a host with no more endpoints than a member may have. */

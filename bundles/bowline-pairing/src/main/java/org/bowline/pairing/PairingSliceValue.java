@@ -5,7 +5,8 @@ import org.bowline.api.identity.HostId;
 /**
  * A value of the slice {@code pairing}. Key {@code leader/<host>}: that host generates tokens; every admission writes
  * it anew, so that "stop" and "link" cannot both succeed. Key {@code joining/<host>}: admitted, not confirmed yet. Key
- * {@code use/<join token>/<host>}: that host has had a use of the token and has not confirmed, so it may try again.
+ * {@code use/<hash>/<token>/<host>}: that host has had a use of the reusable token and has not confirmed, so it may try
+ * again.
  */
 record PairingSliceValue(HostId host) {
     static final String SLICE = "pairing";
@@ -15,11 +16,6 @@ record PairingSliceValue(HostId host) {
 
     static String leader(HostId host) {
         return LEADER + host;
-    }
-
-    /** How the keys of all unconfirmed uses of a join token begin. */
-    static String uses(String token) {
-        return USE + token + "/";
     }
 
     static String joining(HostId host) {

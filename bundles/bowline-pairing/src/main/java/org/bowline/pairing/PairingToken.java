@@ -1,17 +1,16 @@
 package org.bowline.pairing;
 
-import java.nio.charset.StandardCharsets;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import org.bowline.api.identity.Endpoint;
+import org.bowline.api.identity.HostFacts;
 import org.bowline.api.identity.HostId;
-import org.bowline.api.identity.JoinConfig;
 
 /**
  * What a leader hands to an operator, version 1. The one-time password is a secret: it never crosses the wire, and
- * {@link #toString} hides it. A {@link #isJoinToken join token} has its secret in that place.
+ * {@link #toString} hides it. A {@link #isReusable reusable token} has its secret in that place.
  *
  * @param addresses 1 to 4 IP literals of the issuer
  * @param ports its port by transport, the preferred one first
@@ -28,7 +27,7 @@ record PairingToken(
     /** Seconds a token lives. */
     static final int LIFE = 120;
 
-    /** What a join token has in place of a group id. No pasted token can have it. */
+    /** What a reusable token has in place of a group id. No pasted token can have it. */
     static final String ANY_GROUP = "any";
 
     PairingToken {
@@ -36,15 +35,12 @@ record PairingToken(
         ports = Collections.unmodifiableMap(new LinkedHashMap<>(ports));
     }
 
-    /** A join token, for one of its leaders. It is not bound to a group id, because a takeover changes that. */
-    static PairingToken of(JoinConfig join, JoinConfig.Leader leader) {
-        Endpoint at = leader.endpoint();
-        byte[] secret = join.secret().getBytes(StandardCharsets.US_ASCII);
-        return new PairingToken(
-                List.of(at.ip()), Map.of(at.transport(), at.port()), ANY_GROUP, join.name(), leader.pin(), secret);
+    /** A reusable token, for one of its leaders. It is not bound to a group id, because a takeover changes that. */
+    static PairingToken reusable(String name, byte[] secret, Endpoint at, HostId pin) {
+        return new PairingToken(List.of(at.ip()), Map.of(at.transport(), at.port()), ANY_GROUP, name, pin, secret);
     }
 
-    boolean isJoinToken() {
+    boolean isReusable() {
         return group.equals(ANY_GROUP);
     }
 
@@ -57,6 +53,22 @@ record PairingToken(
         return addresses.stream()
                 .flatMap(ip -> ports.entrySet().stream().map(port -> new Endpoint(port.getKey(), ip, port.getValue())))
                 .toList();
+    }
+
+    /**
+     * Who made a token that is of this host's key: another host, if its disk was copied.
+     *
+     * @param known whether this host remembers that it made it: its address may have changed since
+     */
+    String whoMade(HostFacts self, boolean known) {
+        boolean here = known || self.endpoints().stream().map(Endpoint::ip).anyMatch(addresses::contains);
+        return here
+                ? self.name() + " made this token itself"
+                : "It was made at "
+                        + addresses.get(0)
+                        + ". If that is another host, it has the same key: the disk of one was"
+                        + " copied to the other. On the copy, never on the original, run"
+                        + " bin/bowline link:new-identity";
     }
 
     @Override

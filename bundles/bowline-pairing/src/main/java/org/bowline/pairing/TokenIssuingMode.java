@@ -98,6 +98,17 @@ final class TokenIssuingMode {
         return shown(tokens.toPaste(this::template), reachedAt);
     }
 
+    /** Reads a pasted token, and refuses one that has this host's key. */
+    PairingToken read(String text) throws RefusedException {
+        PairingToken token = new TokenCodec().read(text);
+        if (token.issuer().equals(services.self())) {
+            boolean known = tokens.find(token.id()).isPresent();
+            throw new RefusedException(
+                    Refusal.TOKEN_OWN, token.whoMade(services.host().facts(), known));
+        }
+        return token;
+    }
+
     private LeaderView.Challenge challenge(Takeover claim, int following) {
         GroupView view = eligibility.group();
         String address = view.member(claim.by())

@@ -20,6 +20,7 @@ import org.bowline.api.group.Group;
 import org.bowline.api.group.GroupView;
 import org.bowline.api.group.Member;
 import org.bowline.api.group.Takeover;
+import org.bowline.api.identity.Endpoint;
 import org.bowline.api.identity.Host;
 import org.bowline.api.identity.HostId;
 import org.bowline.api.identity.Identity;
@@ -31,6 +32,7 @@ import org.bowline.api.pairing.LinkPreview;
 import org.bowline.api.pairing.LinkView;
 import org.bowline.api.pairing.Pairing;
 import org.bowline.api.pairing.ReachabilityCheck;
+import org.bowline.api.pairing.TokenAuthority;
 import org.bowline.api.pairing.TokenView;
 import org.bowline.api.peers.Peers;
 import org.bowline.api.peers.Presence;
@@ -38,10 +40,12 @@ import org.bowline.api.peers.ProtocolHandler;
 import org.bowline.api.transport.Channel;
 import org.bowline.base.thread.NamedThreads;
 import org.bowline.base.thread.ReconcileLoop;
+import org.jspecify.annotations.Nullable;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Deactivate;
 import org.osgi.service.component.annotations.Reference;
+import org.osgi.service.component.annotations.ReferenceCardinality;
 import org.osgi.service.component.annotations.ReferencePolicy;
 import org.osgi.service.component.annotations.ReferencePolicyOption;
 
@@ -55,8 +59,6 @@ import org.osgi.service.component.annotations.ReferencePolicyOption;
 public final class TokenPairing implements Pairing, ProtocolHandler {
     private final PairingServices services;
     private final ChangeListeners listeners = new ChangeListeners();
-    private final TokenCodec codec = new TokenCodec();
-    private final TokenIssuer tokens;
     private final IncomingLinks incoming;
     private final LinkEligibility eligibility;
     private final MemberAdmission admission;
@@ -76,6 +78,12 @@ public final class TokenPairing implements Pairing, ProtocolHandler {
 
     @Reference(policy = ReferencePolicy.DYNAMIC, policyOption = ReferencePolicyOption.GREEDY)
     volatile List<LinkParticipant> participants = List.of();
+
+    @Reference(
+            cardinality = ReferenceCardinality.OPTIONAL,
+            policy = ReferencePolicy.DYNAMIC,
+            policyOption = ReferencePolicyOption.GREEDY)
+    public volatile @Nullable TokenAuthority authority;
 
     private volatile List<Subscription> watches = List.of();
 
@@ -101,7 +109,7 @@ public final class TokenPairing implements Pairing, ProtocolHandler {
 
     TokenPairing(PairingServices services) {
         this.services = services;
-        tokens = new TokenIssuer(codec, services.clock(), services.nanos());
+        TokenIssuer tokens = new TokenIssuer(new TokenCodec(), services.clock(), services.nanos());
         incoming = new IncomingLinks(services.nanos(), this::changed);
         eligibility = new LinkEligibility(services);
         admission = new MemberAdmission(services.group(), eligibility.usage(), () -> participants);
@@ -114,7 +122,7 @@ public final class TokenPairing implements Pairing, ProtocolHandler {
         membershipQuery = new MembershipQuery(services, groupLeave, takeovers);
         factsUpdater = new HostFactsUpdater(services);
         table = new HostTable(services, eligibility);
-        LinkServer linkServer = new LinkServer(services, eligibility, tokens, admission, incoming);
+        LinkServer linkServer = new LinkServer(services, eligibility, tokens, admission, incoming, () -> authority);
         handler = new PairingHandler(services, linkServer, admission, incoming, takeovers);
         leaderRounds = new ReconcileLoop("bowline-pairing", this::leaderRound);
         followerRounds = new ReconcileLoop("bowline-unlink", this::followerRound);
@@ -173,7 +181,7 @@ public final class TokenPairing implements Pairing, ProtocolHandler {
 
     @Override
     public LeaderView leader(String reachedAt) {
-        Optional<Reason> cannotStart = eligibility.cannotLead().or(this::linkRunning);
+        Optional<Reason> cannotStart = eligibility.cannotLead().or(linkClient::running);
         return leaderRole.view(cannotStart, takeovers.following(), reachedAt);
     }
 
@@ -189,7 +197,7 @@ public final class TokenPairing implements Pairing, ProtocolHandler {
         synchronized (roleLock) {
             if (!eligibility.leads() || eligibility.cannotLead().isPresent() || linkClient.isRunning()) {
                 audited(actor, "leader.start", services.self(), () -> {
-                    RefusedException.throwIf(linkRunning().or(eligibility::cannotLead));
+                    RefusedException.throwIf(linkClient.running().or(eligibility::cannotLead));
                     leaderRole.start(actor);
                 });
             }
@@ -209,7 +217,7 @@ public final class TokenPairing implements Pairing, ProtocolHandler {
     public LeaderView takeOver(Actor actor) throws IOException {
         synchronized (roleLock) {
             audited(actor, "leader.takeover", services.self(), () -> {
-                RefusedException.throwIf(linkRunning().or(eligibility::cannotTakeOver));
+                RefusedException.throwIf(linkClient.running().or(eligibility::cannotTakeOver));
                 services.group().takeOver(actor);
             });
             leaderRole.replaceLostLeaders(actor);
@@ -244,20 +252,7 @@ public final class TokenPairing implements Pairing, ProtocolHandler {
 
     @Override
     public LinkView link() {
-        List<LinkView.Operation> operations =
-                links().stream().map(LinkProgress::view).toList();
-        return new LinkView(
-                eligibility.follows(),
-                eligibility.leader(),
-                linkRunning().or(eligibility::cannotLink),
-                eligibility.cannotUnlink(),
-                eligibility.group().leaderLost().map(Duration::toSeconds),
-                operations.stream().findFirst(),
-                operations);
-    }
-
-    PairingServices services() {
-        return services;
+        return linkClient.view();
     }
 
     /** The links since the start, the newest first. */
@@ -267,26 +262,36 @@ public final class TokenPairing implements Pairing, ProtocolHandler {
 
     @Override
     public LinkPreview preview(String text) throws IOException {
-        PairingToken token = read(text);
-        RefusedException.throwIf(linkRunning().or(() -> linkClient.cannotTake(token)));
+        PairingToken token = leaderRole.read(text);
+        RefusedException.throwIf(linkClient.running().or(() -> linkClient.cannotTake(token)));
         return linkClient.preview(token);
     }
 
     @Override
     public LinkView.Operation link(String text, Actor actor) throws IOException {
         try {
-            return link(read(text), actor);
+            return link(leaderRole.read(text), actor);
         } catch (RefusedException e) {
             services.audit().record(AuditEvent.failed(actor, "link.join", "", e));
             throw e;
         }
     }
 
-    /** Starts a link; a refusal is not audited. */
-    LinkView.Operation link(PairingToken token, Actor actor) throws RefusedException {
+    @Override
+    public LinkView.Operation link(String name, byte[] secret, Endpoint leader, HostId pin, Actor actor)
+            throws RefusedException {
+        return link(PairingToken.reusable(name, secret, leader, pin), actor);
+    }
+
+    @Override
+    public boolean isConfirmed() {
+        return eligibility.isConfirmed();
+    }
+
+    private LinkView.Operation link(PairingToken token, Actor actor) throws RefusedException {
         LinkView.Operation operation;
         synchronized (roleLock) {
-            RefusedException.throwIf(linkRunning().or(() -> linkClient.cannotTake(token)));
+            RefusedException.throwIf(linkClient.running().or(() -> linkClient.cannotTake(token)));
             factsUpdater.say(); // what it says must not be older than what it links with
             operation = linkClient.start(token, actor);
         }
@@ -294,27 +299,11 @@ public final class TokenPairing implements Pairing, ProtocolHandler {
         return operation;
     }
 
-    private PairingToken read(String text) throws RefusedException {
-        PairingToken token = codec.read(text);
-        if (token.issuer().equals(services.self())) {
-            boolean known = tokens.find(token.id()).isPresent();
-            String who = LinkRules.whoMade(token, services.host().facts(), known);
-            throw new RefusedException(Refusal.TOKEN_OWN, who);
-        }
-        return token;
-    }
-
-    private Optional<Reason> linkRunning() {
-        return linkClient.isRunning()
-                ? Optional.of(new Reason(Refusal.LINK_IN_PROGRESS, "This host is being linked just now"))
-                : Optional.empty();
-    }
-
     @Override
     public void unlink(Actor actor) throws IOException {
         synchronized (roleLock) {
             audited(actor, "link.unlink", services.self(), () -> {
-                RefusedException.throwIf(linkRunning().or(eligibility::cannotUnlink));
+                RefusedException.throwIf(linkClient.running().or(eligibility::cannotUnlink));
                 groupLeave.unlink(actor);
             });
         }
@@ -359,16 +348,8 @@ public final class TokenPairing implements Pairing, ProtocolHandler {
         });
     }
 
-    private interface Work {
-        void run() throws IOException;
-    }
-
-    private void audited(Actor actor, String action, HostId subject, Work work) throws IOException {
-        Audit.Action<HostId> audited = () -> {
-            work.run();
-            return subject;
-        };
-        services.audit().during(actor, action, subject.value(), audited, done -> "");
+    private void audited(Actor actor, String action, HostId subject, Audit.Work work) throws IOException {
+        services.audit().run(actor, action, subject.value(), work);
         changed();
     }
 

@@ -10,6 +10,7 @@ import org.bowline.api.Reason;
 import org.bowline.api.Refusal;
 import org.bowline.api.RefusedException;
 import org.bowline.api.Subscription;
+import org.bowline.api.identity.Endpoint;
 import org.bowline.api.identity.HostId;
 import org.bowline.api.operation.Operation.Status;
 import org.bowline.api.pairing.ActionPlan;
@@ -273,5 +274,15 @@ public final class FakePairing implements Pairing {
     @Override
     public Subscription watch(Runnable changed) {
         return () -> {};
+    }
+
+    @Override
+    public LinkView.Operation link(String name, byte[] secret, Endpoint leader, HostId pin, Actor actor) {
+        throw new UnsupportedOperationException();
+    }
+
+    @Override
+    public boolean isConfirmed() {
+        return true;
     }
 }

@@ -66,4 +66,19 @@ public interface Audit {
      * @throws IOException if it cannot be read, or the other host cannot be reached
      */
     AuditVerdict verify(HostId host) throws IOException;
+
+    /** As {@link #during}, for work that has no result and needs no detail. */
+    default void run(Actor actor, String action, String subject, Work work) throws IOException {
+        Action<String> withResult = () -> {
+            work.run();
+            return "";
+        };
+        during(actor, action, subject, withResult, detail -> detail);
+    }
+
+    /** Work without a result. */
+    @FunctionalInterface
+    interface Work {
+        void run() throws IOException;
+    }
 }

@@ -7,6 +7,7 @@ import org.bowline.api.Actor;
 import org.bowline.api.Refusal;
 import org.bowline.api.RefusedException;
 import org.bowline.api.Subscription;
+import org.bowline.api.identity.Endpoint;
 import org.bowline.api.identity.HostId;
 import org.osgi.annotation.versioning.ProviderType;
 
@@ -72,6 +73,21 @@ public interface Pairing {
      * else goes on in the background and ends as Completed or Failed in {@link #link()}.
      */
     LinkView.Operation link(String token, Actor actor) throws IOException;
+
+    /**
+     * Starts a link by a reusable token, which the leader checks with its {@link TokenAuthority}. The link ends as
+     * Completed or Failed in {@link #link()}.
+     *
+     * @param pin the leader's id; the secret is sent only to the host that has this key
+     * @throws RefusedException if this host cannot be linked now; that refusal is not audited
+     */
+    LinkView.Operation link(String name, byte[] secret, Endpoint leader, HostId pin, Actor actor)
+            throws RefusedException;
+
+    /**
+     * Whether the group has recorded this host's link as confirmed. Until then the leader may remove the host again.
+     */
+    boolean isConfirmed();
 
     /** Unlinks this host from its leader; goes on alone even if the leader does not answer. */
     void unlink(Actor actor) throws IOException;

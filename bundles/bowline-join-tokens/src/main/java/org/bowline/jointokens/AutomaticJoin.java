@@ -1,22 +1,27 @@
-package org.bowline.pairing;
+package org.bowline.jointokens;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.LongSupplier;
 import org.bowline.api.Actor;
 import org.bowline.api.RefusedException;
 import org.bowline.api.Subscription;
-import org.bowline.api.group.GroupView;
-import org.bowline.api.group.Slice;
+import org.bowline.api.group.Group;
+import org.bowline.api.identity.Host;
 import org.bowline.api.identity.JoinConfig;
 import org.bowline.api.pairing.LinkParticipant;
+import org.bowline.api.pairing.Pairing;
 import org.bowline.base.thread.Backoff;
 import org.bowline.base.thread.ReconcileLoop;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Deactivate;
 import org.osgi.service.component.annotations.Reference;
+import org.osgi.service.component.annotations.ReferencePolicy;
+import org.osgi.service.component.annotations.ReferencePolicyOption;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -34,9 +39,13 @@ public final class AutomaticJoin {
     private static final Duration WHILE_STARTING = Duration.ofMillis(500);
     private static final List<String> BRINGING = List.of("content", "settings");
 
-    private final TokenPairing pairing;
-    private final PairingServices services;
-    private final Slice<PairingSliceValue> facts;
+    @Reference(policy = ReferencePolicy.DYNAMIC, policyOption = ReferencePolicyOption.GREEDY)
+    volatile List<LinkParticipant> participants = List.of();
+
+    private final Pairing pairing;
+    private final Host host;
+    private final Group group;
+    private final LongSupplier nanos;
     private final ReconcileLoop rounds = new ReconcileLoop("bowline-join", this::round);
     private volatile List<Subscription> watches = List.of();
 
@@ -46,17 +55,22 @@ public final class AutomaticJoin {
     private int next; // index of the leader
 
     @Activate
-    public AutomaticJoin(@Reference TokenPairing pairing) {
+    public AutomaticJoin(@Reference Pairing pairing, @Reference Host host, @Reference Group group) {
+        this(pairing, host, group, System::nanoTime);
+    }
+
+    AutomaticJoin(Pairing pairing, Host host, Group group, LongSupplier nanos) {
         this.pairing = pairing;
-        this.services = pairing.services();
-        this.facts = services.group().slice(PairingSliceValue.SLICE, PairingSliceValue.class);
-        this.began = services.nanos().getAsLong();
-        this.backoff = new Backoff(services.nanos(), FIRST_PAUSE, LONGEST_PAUSE);
+        this.host = host;
+        this.group = group;
+        this.nanos = nanos;
+        this.began = nanos.getAsLong();
+        this.backoff = new Backoff(nanos, FIRST_PAUSE, LONGEST_PAUSE);
     }
 
     @Activate
     void start() {
-        if (services.host().join().isPresent()) {
+        if (host.join().isPresent()) {
             rounds.start();
             watches = List.of(pairing.watch(rounds::wake));
         }
@@ -70,20 +84,16 @@ public final class AutomaticJoin {
 
     /** Returns the time until the next round is due. */
     Duration round() {
-        Optional<JoinConfig> join = services.host().join();
+        Optional<JoinConfig> join = host.join();
         if (join.isEmpty()) {
             watches.forEach(Subscription::close);
             return ReconcileLoop.IDLE;
         }
-        if (pairing.links().stream().anyMatch(link -> !link.isOver())) {
+        if (pairing.link().operations().stream().anyMatch(link -> !link.status().over())) {
             return ReconcileLoop.IDLE;
         }
-        GroupView view = services.group().view();
-        if (!view.alone() || pairing.leader().leading()) {
-            // Until its link is confirmed, the leader may take this host out again.
-            boolean confirmed = view.known()
-                    && facts.get(PairingSliceValue.joining(view.self())).isEmpty();
-            return confirmed ? finish() : ReconcileLoop.IDLE;
+        if (!group.view().alone() || pairing.leader().leading()) {
+            return pairing.isConfirmed() ? finish() : ReconcileLoop.IDLE;
         }
         if (!mayBegin()) {
             return WHILE_STARTING;
@@ -97,14 +107,14 @@ public final class AutomaticJoin {
     /** A link brings this host's content and settings only if their modules run. One may be missing for good. */
     private boolean mayBegin() {
         List<String> running =
-                pairing.participants.stream().map(LinkParticipant::module).toList();
-        return running.containsAll(BRINGING) || services.nanos().getAsLong() - began > FOR_MODULES.toNanos();
+                participants.stream().map(LinkParticipant::module).toList();
+        return running.containsAll(BRINGING) || nanos.getAsLong() - began > FOR_MODULES.toNanos();
     }
 
     /** Also where a person was faster, and has linked this host or made it a leader. */
     private Duration finish() {
         try {
-            services.host().joined();
+            host.joined();
             return Duration.ZERO;
         } catch (IOException e) {
             LOG.warn("This host could not record that its join token is used, and tries again", e);
@@ -119,7 +129,13 @@ public final class AutomaticJoin {
             backoff.failed(); // counts only if the host is still alone afterwards
         }
         try {
-            pairing.link(PairingToken.of(join, leader), new Actor("bowline.yaml", Actor.SYSTEM.via()));
+            byte[] secret = join.secret().getBytes(StandardCharsets.US_ASCII);
+            pairing.link(
+                    join.name(),
+                    secret,
+                    leader.endpoint(),
+                    leader.pin(),
+                    new Actor("bowline.yaml", Actor.SYSTEM.via()));
         } catch (RefusedException e) {
             LOG.warn(
                     "This host cannot link itself by the {}: {}. {}",

@@ -1,0 +1,232 @@
+package org.bowline.jointokens;
+
+import org.openjdk.jmh.annotations.State;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.security.SecureRandom;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.time.temporal.ChronoUnit;
+import java.util.Base64;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.bowline.api.Actor;
+import org.bowline.api.Refusal;
+import org.bowline.api.RefusedException;
+import org.bowline.api.audit.Audit;
+import org.bowline.api.group.Attempt;
+import org.bowline.api.group.Change;
+import org.bowline.api.group.Commit;
+import org.bowline.api.group.Entry;
+import org.bowline.api.group.Group;
+import org.bowline.api.group.GroupView;
+import org.bowline.api.group.Slice;
+import org.bowline.api.identity.Host;
+import org.bowline.api.identity.HostFacts;
+import org.bowline.api.identity.HostId;
+import org.bowline.api.identity.JoinConfig;
+import org.bowline.api.pairing.HostRow;
+import org.bowline.api.pairing.JoinTokens;
+import org.bowline.api.pairing.Pairing;
+import org.bowline.api.pairing.TokenAuthority;
+import org.bowline.base.hash.Sha256;
+import org.osgi.service.component.annotations.Activate;
+import org.osgi.service.component.annotations.Component;
+import org.osgi.service.component.annotations.Reference;
+
+/**
+ * The join tokens in the group's log. A token ends by the wall clock, since no other clock is common to all leaders and
+ * outlives a restart. It is valid only from its creation on, so a clock that is years behind does not make it last.
+ *
+ * <p>Safe for use by any thread. Only {@link #create} and {@link #revoke} wait, for the commit.
+ */
+@Component
+public final class GroupJoinTokens implements JoinTokens, TokenAuthority {
+    private static final String SLICE = "join-tokens";
+    private static final int MAX_TOKENS = 100;
+    private static final int SECRET_BYTES = 16;
+    private static final int MAX_ADDRESSES = 4; // of each leader
+
+    /** How far a leader's clock may be behind that of the leader that created a token. */
+    private static final Duration CLOCK_TOLERANCE = Duration.ofMinutes(10);
+
+    /**
+     * A token, by its name.
+     *
+     * @param sha256 of the secret
+     * @param createdAt seconds since 1970, like {@code expiresAt}
+     */
+    record StoredJoinToken(String sha256, String createdBy, long createdAt, long expiresAt, int uses, int usesLeft) {
+        StoredJoinToken used() {
+            return new StoredJoinToken(sha256, createdBy, createdAt, expiresAt, uses, usesLeft - 1);
+        }
+    }
+
+    private final SecureRandom random = new SecureRandom();
+    private final Pairing pairing;
+    private final Host host;
+    private final Group group;
+    private final Audit audit;
+    private final InstantSource clock;
+    private final Slice<StoredJoinToken> tokens;
+
+    @Activate
+    public GroupJoinTokens(
+            @Reference Pairing pairing, @Reference Host host, @Reference Group group, @Reference Audit audit) {
+        this(pairing, host, group, audit, InstantSource.system());
+    }
+
+    GroupJoinTokens(Pairing pairing, Host host, Group group, Audit audit, InstantSource clock) {
+        this.pairing = pairing;
+        this.host = host;
+        this.group = group;
+        this.audit = audit;
+        this.clock = clock;
+        this.tokens = group.slice(SLICE, StoredJoinToken.class);
+    }
+
+    @Override
+    public List<Row> list() {
+        return tokens.all().entrySet().stream()
+                .map(entry -> row(entry.getKey(), entry.getValue().value()))
+                .toList();
+    }
+
+    private Row row(String name, StoredJoinToken token) {
+        Instant end = Instant.ofEpochSecond(token.expiresAt());
+        return new Row(name, token.createdBy(), end, token.uses(), token.usesLeft(), state(token));
+    }
+
+    private State state(StoredJoinToken token) {
+        long now = clock.instant().getEpochSecond();
+        if (now >= token.expiresAt()) {
+            return State.EXPIRED;
+        }
+        if (now < token.createdAt() - CLOCK_TOLERANCE.toSeconds()) {
+            return State.NOT_YET_VALID;
+        }
+        return token.usesLeft() > 0 ? State.VALID : State.USED_UP;
+    }
+
+    @Override
+    public Created create(String name, int hours, int uses, Actor actor) throws IOException {
+        Audit.Action<Created> create = () -> {
+            requireCreatable(name, hours, uses); // first: a refusal must not leave a new leader behind
+            pairing.startLeading(actor);
+            return store(name, hours, uses, actor);
+        };
+        return audit.during(
+                actor,
+                "link.join-token-create",
+                name,
+                create,
+                token -> "Uses: " + uses + "; expires at " + token.expiresAt());
+    }
+
+    private void requireCreatable(String name, int hours, int uses) throws RefusedException {
+        require(
+                name.matches(JoinConfig.NAME),
+                "A name has 1 to 32 lower-case letters, digits and dashes, and does not begin with a dash");
+        require(hours >= 1 && hours <= MAX_HOURS, "Hours are 1 to " + MAX_HOURS + ", not " + hours);
+        require(uses >= 1 && uses <= MAX_USES, "Uses are 1 to " + MAX_USES + ", not " + uses);
+        RefusedException.throwIf(group.view().cannotChange(clock.instant()));
+        if (tokens.get(name).isPresent()) {
+            throw new RefusedException(Refusal.JOIN_TOKEN_EXISTS, "The name " + name + " is taken");
+        }
+        require(tokens.all().size() < MAX_TOKENS, "The group has " + MAX_TOKENS + " join tokens; revoke one first");
+    }
+
+    private static void require(boolean holds, String otherwise) throws RefusedException {
+        if (!holds) {
+            throw new RefusedException(Refusal.JOIN_TOKEN_INVALID, otherwise);
+        }
+    }
+
+    /** Precondition: no token has that name. */
+    private Created store(String name, int hours, int uses, Actor actor) throws IOException {
+        byte[] bytes = new byte[SECRET_BYTES];
+        random.nextBytes(bytes);
+        byte[] secret = Base64.getUrlEncoder().withoutPadding().encode(bytes);
+        long now = clock.instant().getEpochSecond();
+        long end = now + Duration.ofHours(hours).toSeconds();
+        var token = new StoredJoinToken(Sha256.hex(secret), actor.name(), now, end, uses, uses);
+        Attempt.untilFresh(() -> {
+            requireCreatable(name, hours, uses);
+            return group.commit(new Commit(List.of(tokens.put(name, token)), List.of(tokens.absent(name)), actor));
+        });
+        JoinConfig join = new JoinConfig(name, new String(secret, StandardCharsets.US_ASCII), leaders());
+        return new Created(name, Instant.ofEpochSecond(end), uses, join.yaml());
+    }
+
+    /** The addresses of this host, and then those of the other leaders. */
+    private List<JoinConfig.Leader> leaders() {
+        Map<HostId, HostFacts> hosts = new LinkedHashMap<>();
+        GroupView view = group.view();
+        hosts.put(view.self(), host.facts());
+        List<HostId> leaders = pairing.hosts().stream()
+                .filter(HostRow::leader)
+                .map(HostRow::id)
+                .toList();
+        view.members().stream()
+                .filter(member -> leaders.contains(member.id()))
+                .forEach(member -> hosts.putIfAbsent(member.id(), member.facts()));
+        return hosts.entrySet().stream()
+                .flatMap(leader -> leader.getValue().endpoints().stream()
+                        .filter(endpoint -> endpoint.transport().equals(JoinConfig.TRANSPORT))
+                        .limit(MAX_ADDRESSES)
+                        .map(endpoint -> new JoinConfig.Leader(endpoint, leader.getKey())))
+                .toList();
+    }
+
+    /** Precondition: the token is as it was read. */
+    @Override
+    public void revoke(String name, Actor actor) throws IOException {
+        Attempt<Long> remove = () -> {
+            RefusedException.throwIf(group.view().cannotChange(clock.instant()));
+            Entry<StoredJoinToken> token = tokens.get(name)
+                    .orElseThrow(() -> new RefusedException(Refusal.JOIN_TOKEN_UNKNOWN, "None is called " + name));
+            return group.commit(
+                    new Commit(List.of(tokens.remove(name)), List.of(tokens.unchanged(name, token)), actor));
+        };
+        audit.run(actor, "link.join-token-revoke", name, () -> Attempt.untilFresh(remove));
+    }
+
+    @Override
+    public boolean knows(String name, String secretHash) {
+        return find(name, secretHash).isPresent();
+    }
+
+    private Optional<Entry<StoredJoinToken>> find(String name, String secretHash) {
+        return tokens.get(name).filter(token -> secretHash.equals(token.value().sha256()));
+    }
+
+    /** Precondition: the token is as it was read, so two hosts cannot share its last use. */
+    @Override
+    public Use use(String name, String secretHash, boolean retry) throws RefusedException {
+        Entry<StoredJoinToken> entry = find(name, secretHash).orElseThrow(() -> refused("It was revoked"));
+        StoredJoinToken token = entry.value();
+        Instant end = Instant.ofEpochSecond(token.expiresAt());
+        String now = "; the leader's clock shows " + clock.instant().truncatedTo(ChronoUnit.SECONDS);
+        switch (state(token)) {
+            case VALID -> {}
+            case EXPIRED -> throw refused("It expired at " + end + now);
+            case NOT_YET_VALID -> throw refused("It was created at " + Instant.ofEpochSecond(token.createdAt()) + now);
+            case USED_UP -> {
+                if (!retry) {
+                    throw refused("It has no uses left");
+                }
+            }
+        }
+        Change count = tokens.put(name, retry ? token : token.used());
+        return new Use(
+                Duration.between(clock.instant(), end),
+                new Commit(List.of(count), List.of(tokens.unchanged(name, entry)), Actor.SYSTEM));
+    }
+
+    private static RefusedException refused(String why) {
+        return new RefusedException(Refusal.JOIN_TOKEN_REFUSED, why);
+    }
+}
