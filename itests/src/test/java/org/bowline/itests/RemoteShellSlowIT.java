@@ -149,7 +149,7 @@ class RemoteShellSlowIT {
     @Test
     @Order(6)
     void aClusterIsCreatedChangedAndDeleted() throws Exception {
-        ProviderFile.write(files.resolve("web.tar"), Path.of("../providers/web"));
+        ProviderFile.write(files.resolve("web.tar"), Path.of("../examples/providers/web"));
         laptop.json(0, "alpha", "content:add web.tar");
         laptop.json(0, "alpha", "content:sync --wait 300");
         laptop.json(5, "alpha", "cluster:plan tour --provider web.tar --control-plane alpha,beta");

@@ -57,7 +57,7 @@ class WorkloadLongIT {
         site.awaitReady();
         site.link(worker);
         rollouts = new Rollouts(control, Duration.ofMinutes(5));
-        Path provider = ProviderFile.write(files.resolve("web"), Path.of("../providers/web"));
+        Path provider = ProviderFile.write(files.resolve("web"), Path.of("../examples/providers/web"));
         String digest = control.rest().upload(provider, "web").path("digest").asText();
         site.awaitSynced(control);
 

@@ -57,7 +57,7 @@ class EtcdClusterLongIT {
         control = new ArrayList<>(all.subList(0, 3));
         workers = all.subList(3, 5);
         free = all.subList(5, 7);
-        Path provider = ProviderFile.write(files.resolve("etcd"), Path.of("../providers/etcd"));
+        Path provider = ProviderFile.write(files.resolve("etcd"), Path.of("../examples/providers/etcd"));
         String digest = first.rest().upload(provider, "etcd").path("digest").asText();
         Site.awaitHosts(first, all.size(), Site::synced, "Synced hosts", Site.SOON);
 

@@ -50,7 +50,7 @@ final class RoleHosts implements AutoCloseable {
     /** @param name of a folder in {@code providers} */
     RoleHosts(String name, Path folder) throws IOException {
         this.folder = folder;
-        Path file = ProviderFile.write(folder.resolve(name), Path.of("../providers", name));
+        Path file = ProviderFile.write(folder.resolve(name), Path.of("../examples/providers", name));
         provider = store.put(Files.readAllBytes(file));
     }
 

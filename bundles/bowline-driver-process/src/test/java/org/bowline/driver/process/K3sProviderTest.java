@@ -26,7 +26,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** {@code providers/k3s}, packed by its own script, with a stand-in for k3s. */
+/** {@code examples/providers/k3s}, packed by its own script, with a stand-in for k3s. */
 class K3sProviderTest {
     private static final String PAUSE = "docker.io/rancher/mirrored-pause:3.6";
     private static final List<Peer> PEERS = List.of(
@@ -67,7 +67,7 @@ class K3sProviderTest {
         Files.writeString(
                 folder.resolve("k3s"), standIn.replace("@VERSION@", version).replace("@SHARED@", shared.toString()));
         Process pack = new ProcessBuilder(
-                        Path.of("../../providers/k3s/pack.sh").toAbsolutePath().toString(), "k3s", images)
+                        Path.of("../../examples/providers/k3s/pack.sh").toAbsolutePath().toString(), "k3s", images)
                 .directory(folder.toFile())
                 .redirectErrorStream(true)
                 .start();

@@ -227,7 +227,7 @@ class KubernetesManifestTest {
 
     @Test
     void amplifiedManifestsStayWithinTheMemoryBudget() throws IOException {
-        String example = Files.readString(Path.of("../../providers/containers/hello.yaml"));
+        String example = Files.readString(Path.of("../../examples/providers/containers/hello.yaml"));
 
         Fuzz.amplify(
                 yaml -> KubernetesManifest.read(yaml, "a", "192.0.2.1", Map.of())
@@ -239,7 +239,7 @@ class KubernetesManifestTest {
 
     @Test
     void anyBytesAreReadOrRefused() throws IOException {
-        byte[] example = Files.readAllBytes(Path.of("../../providers/containers/hello.yaml"));
+        byte[] example = Files.readAllBytes(Path.of("../../examples/providers/containers/hello.yaml"));
 
         int refused = 0;
 
