@@ -5,7 +5,7 @@
   <modelVersion>4.0.0</modelVersion>
 
   <!-- The one home of every version and every build rule. A bundle's pom holds its dependencies, no more.
-    Only itests/plugin, which others copy, repeats versions; ArchitectureTest compares them. -->
+    Only examples/hello, which others copy, repeats versions; ArchitectureTest compares them. -->
   <groupId>org.bowline</groupId>
   <artifactId>bowline</artifactId>
   <version>0.1.0</version>
@@ -25,7 +25,7 @@
     <module>cli</module>
     <module>features</module>
     <module>karaf-assembly</module>
-    <module>itests/plugin</module>
+    <module>examples/hello</module>
     <module>itests/transport</module>
     <module>itests/ui-check</module>
     <module>itests</module>

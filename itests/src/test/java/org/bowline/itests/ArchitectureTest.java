@@ -211,16 +211,19 @@ class ArchitectureTest {
 
     @Test
     void theDocumentsShowThePluginThatIsTested() throws IOException {
-        String plugin = Files.readString(ROOT.resolve("itests/plugin/src/main/java/com/example/hello/Hello.java"));
+        StringBuilder plugin = new StringBuilder();
+        for (Path file : files("examples/hello/src", ".java", ".js")) {
+            plugin.append(Files.readString(file).replaceAll("\\s+", " "));
+        }
+        Matcher excerpts = Pattern.compile("(?s)```(?:java|js)(.*?)```").matcher(Files.readString(ROOT.resolve("docs/plugins.md")));
 
-        assertThat(Files.readString(ROOT.resolve("docs/plugins.md")))
-                .contains(plugin.substring(plugin.indexOf("/** Says hello")));
+        assertThat(plugin).contains(excerpts.results().map(excerpt -> excerpt.group(1).replaceAll("\\s+", " ")).toList());
     }
 
     /** The plug-in is copied by others, so it has no parent and must repeat versions. */
     @Test
     void thePluginNamesTheVersionsOfTheParent() throws IOException {
-        String plugin = Files.readString(ROOT.resolve("itests/plugin/pom.xml"));
+        String plugin = Files.readString(ROOT.resolve("examples/hello/pom.xml"));
         Map<String, String> own = versions(plugin);
         own.remove("hello");
         Map<String, String> parent = versions(Files.readString(ROOT.resolve("pom.xml")));
@@ -228,7 +231,7 @@ class ArchitectureTest {
         assertThat(plugin).doesNotContain("<parent>");
         assertThat(own).containsKey("bowline-spi");
         assertThat(parent).containsAllEntriesOf(own);
-        assertThat(ROOT.resolve("itests/plugin/README.md")).content().contains("-Dversion=" + parent.get("bowline"));
+        assertThat(ROOT.resolve("docs/plugins.md")).content().contains("-Dversion=" + parent.get("bowline"));
     }
 
     /** The versions in a pom by artifact or formatter, with the values of properties in their place. */

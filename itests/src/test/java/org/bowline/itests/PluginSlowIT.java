@@ -31,7 +31,7 @@ class PluginSlowIT {
     private static final String NAME = "com.example.hello";
     private static final String TRANSPORT = "com.example.tls";
     private static final String REPLACED = "org.bowline.transport.tls";
-    private static final String PATH = "/hello";
+    private static final String PATH = "/hello/";
     private static final Duration ROLLOUT = Duration.ofMinutes(5);
     private static final List<String> MAY_SEE = List.of(
             "java.",
@@ -39,6 +39,7 @@ class PluginSlowIT {
             "org.bowline.spi.",
             "org.bowline.api",
             "org.apache.felix.hc.api",
+"org.apache.karaf.shell.api.action",
             "org.jspecify.");
 
     @TempDir
@@ -90,8 +91,8 @@ class PluginSlowIT {
         assertThat(release.path("sequence").asInt()).isEqualTo(5);
         assertThat(release.path("version").asText()).matches("1\\.0\\.0\\.\\d{14}");
         assertThat(site.notEverywhere(NAME, release.path("version").asText())).isEmpty();
-        awaitHello(a, "hello from beta");
-        awaitHello(b, "hello from alpha");
+        awaitHello(a, "beta");
+        awaitHello(b, "alpha");
         assertItsHealthCheckCounts();
     }
 
@@ -132,7 +133,7 @@ class PluginSlowIT {
     void thePluginRequiresASignIn() throws Exception {
         Rest stranger = new Rest("https://127.0.0.1:" + a.files().ui(), "");
 
-        assertThat(stranger.send("GET", PATH, BodyPublishers.noBody()).refusal())
+        assertThat(stranger.send("POST", PATH + "beta", BodyPublishers.noBody()).refusal())
                 .isEqualTo("sign-in-required");
     }
 
@@ -143,7 +144,7 @@ class PluginSlowIT {
 
         assertThat(Rollouts.versions(a, NAME)).isEmpty();
         assertThat(Rollouts.versions(b, NAME)).isEmpty();
-        assertThat(hello(a).refusal()).isEqualTo("not-found");
+        assertThat(hello(a, "beta").refusal()).isEqualTo("not-found");
         assertThat(a.rest().get("/health/checks?tags=*").findValuesAsText("name")).doesNotContain("hello");
     }
 
@@ -189,12 +190,12 @@ class PluginSlowIT {
     }
 
     /** It dials the other host once for each call, and not for long. */
-    private static void awaitHello(Agent agent, String text) {
+    private static void awaitHello(Agent agent, String host) {
         await().atMost(Site.SOON)
-                .until(() -> hello(agent).body().at("/items/0").asText().equals(text));
+                .until(() -> hello(agent, host).body().path("text").asText().equals("hello from " + host));
     }
 
-    private static Rest.Answer hello(Agent agent) throws IOException {
-        return agent.rest().send("GET", PATH, BodyPublishers.noBody());
+    private static Rest.Answer hello(Agent agent, String host) throws IOException {
+        return agent.rest().send("POST", PATH + host, BodyPublishers.noBody());
     }
 }

@@ -17,8 +17,20 @@
   <dependencies>
     <dependency>
       <groupId>org.bowline</groupId>
+      <artifactId>bowline-api</artifactId>
+      <version>0.1.0</version>
+      <scope>provided</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.bowline</groupId>
       <artifactId>bowline-spi</artifactId>
       <version>0.1.0</version>
+      <scope>provided</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.apache.karaf.shell</groupId>
+      <artifactId>org.apache.karaf.shell.core</artifactId>
+      <version>4.4.10</version>
       <scope>provided</scope>
     </dependency>
     <dependency>
@@ -43,6 +55,12 @@
       <groupId>org.osgi</groupId>
       <artifactId>org.osgi.service.component.annotations</artifactId>
       <version>1.5.1</version>
+      <scope>provided</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.osgi</groupId>
+      <artifactId>org.osgi.service.metatype.annotations</artifactId>
+      <version>1.4.1</version>
       <scope>provided</scope>
     </dependency>
   </dependencies>

@@ -1,0 +1,35 @@
+package com.example.hello;
+
+import org.bowline.spi.rest.Route;
+import org.osgi.service.component.annotations.Activate;
+import org.bowline.spi.rest.RoutePaths;
+import org.bowline.spi.rest.Role;
+import java.io.IOException;
+import org.osgi.service.component.annotations.Reference;
+import org.bowline.spi.rest.Routes;
+import org.bowline.spi.rest.Exchange;
+import org.osgi.service.component.annotations.Component;
+
+import java.util.List;
+
+/** Adds {@code POST /api/v1/hello/NAME}. */
+@Component
+@RoutePaths("/hello")
+public final class HelloRoutes implements Routes {
+    private final Greeter greeter;
+
+    @Activate
+    public HelloRoutes(@Reference Greeter greeter) {
+        this.greeter = greeter;
+    }
+
+    @Override
+    public List<Route> routes() {
+        return List.of(Route.of("POST", "/hello/{host}", Role.OPERATOR, "Greets another host.", this::greet)
+                .returns(Greeter.Greeting.class));
+    }
+
+    private void greet(Exchange exchange) throws IOException {
+        exchange.respond(greeter.greet(exchange.pathParameter("host")));
+    }
+}
