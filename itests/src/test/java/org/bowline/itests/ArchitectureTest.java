@@ -215,9 +215,13 @@ class ArchitectureTest {
         for (Path file : files("examples/hello/src", ".java", ".js")) {
             plugin.append(Files.readString(file).replaceAll("\\s+", " "));
         }
-        Matcher excerpts = Pattern.compile("(?s)```(?:java|js)(.*?)```").matcher(Files.readString(ROOT.resolve("docs/plugins.md")));
+        Matcher excerpts = Pattern.compile("(?s)```(?:java|js)(.*?)```")
+                .matcher(Files.readString(ROOT.resolve("docs/plugins.md")));
 
-        assertThat(plugin).contains(excerpts.results().map(excerpt -> excerpt.group(1).replaceAll("\\s+", " ")).toList());
+        assertThat(plugin)
+                .contains(excerpts.results()
+                        .map(excerpt -> excerpt.group(1).replaceAll("\\s+", " "))
+                        .toList());
     }
 
     /** The plug-in is copied by others, so it has no parent and must repeat versions. */

@@ -15,13 +15,13 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /** A folder that has only the client, and runs it as a script would. Each call checks the exit code. */
-final class Laptop {
+public final class Laptop {
     private static final ObjectMapper JSON = new ObjectMapper().enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS);
 
     private final Set<String> validated = new HashSet<>();
     private final Path folder;
 
-    Laptop(Path folder) throws IOException {
+    public Laptop(Path folder) throws IOException {
         this.folder = folder;
         install("bin/bowline");
         install("lib/bowline/bowline-cli.jar");
@@ -39,7 +39,7 @@ final class Laptop {
     }
 
     /** Runs the client with that standard input. */
-    Shell.Outcome run(int exitCode, String input, String... words) throws Exception {
+    public Shell.Outcome run(int exitCode, String input, String... words) throws Exception {
         ProcessBuilder client = new ProcessBuilder(folder.resolve("bin/bowline").toString());
         client.command().addAll(List.of(words));
         return run(exitCode, input, client);
@@ -53,7 +53,7 @@ final class Laptop {
     }
 
     /** Runs a command on that host. */
-    Shell.Outcome on(int exitCode, String host, String... command) throws Exception {
+    public Shell.Outcome on(int exitCode, String host, String... command) throws Exception {
         return run(
                 exitCode,
                 "",

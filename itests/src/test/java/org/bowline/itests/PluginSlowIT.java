@@ -39,7 +39,7 @@ class PluginSlowIT {
             "org.bowline.spi.",
             "org.bowline.api",
             "org.apache.felix.hc.api",
-"org.apache.karaf.shell.api.action",
+            "org.apache.karaf.shell.api.action",
             "org.jspecify.");
 
     @TempDir
@@ -145,7 +145,8 @@ class PluginSlowIT {
         assertThat(Rollouts.versions(a, NAME)).isEmpty();
         assertThat(Rollouts.versions(b, NAME)).isEmpty();
         assertThat(hello(a, "beta").refusal()).isEqualTo("not-found");
-        assertThat(a.rest().get("/health/checks?tags=*").findValuesAsText("name")).doesNotContain("hello");
+        assertThat(a.rest().get("/health/checks?tags=*").findValuesAsText("name"))
+                .doesNotContain("hello");
     }
 
     @Test

@@ -1,30 +1,31 @@
 package com.example.hello;
 
-import org.osgi.service.component.annotations.Modified;
-import org.bowline.api.transport.Channel;
-import org.bowline.api.group.GroupView;
-import org.osgi.service.component.annotations.Reference;
-import org.bowline.api.Refusal;
-import org.bowline.api.RefusedException;
-import org.bowline.api.transport.DeadlineInput;
-import org.osgi.service.component.annotations.Component;
-import java.time.Duration;
-import org.bowline.spi.metrics.MetricSource;
-import org.bowline.api.group.Member;
-import java.util.concurrent.atomic.AtomicLong;
-import org.osgi.service.component.annotations.Activate;
-import java.io.IOException;
-import org.bowline.api.peers.Peers;
-import org.bowline.spi.metrics.Metrics;
-import org.bowline.api.group.Group;
-import org.bowline.api.RefusalType;
-
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import java.io.IOException;
+import java.time.Duration;
+import java.util.concurrent.atomic.AtomicLong;
+import org.bowline.api.Refusal;
+import org.bowline.api.RefusalType;
+import org.bowline.api.RefusedException;
+import org.bowline.api.group.Group;
+import org.bowline.api.group.GroupView;
+import org.bowline.api.group.Member;
+import org.bowline.api.peers.Peers;
 import org.bowline.api.peers.ProtocolHandler;
+import org.bowline.api.transport.Channel;
+import org.bowline.api.transport.DeadlineInput;
+import org.bowline.spi.metrics.MetricSource;
+import org.bowline.spi.metrics.Metrics;
+import org.osgi.service.component.annotations.Activate;
+import org.osgi.service.component.annotations.Component;
+import org.osgi.service.component.annotations.Modified;
+import org.osgi.service.component.annotations.Reference;
 
 /** Asks other hosts for their greeting, and replies to them. Thread-safe. */
-@Component(service = {Greeter.class, ProtocolHandler.class, MetricSource.class}, configurationPid = HelloForm.PID)
+@Component(
+        service = {Greeter.class, ProtocolHandler.class, MetricSource.class},
+        configurationPid = HelloForm.PID)
 public final class Greeter implements ProtocolHandler, MetricSource {
     static final RefusalType STRANGER =
             RefusalType.of("hello-stranger", 404, "Nobody to greet", "Name another host from link:hosts.");
@@ -53,7 +54,8 @@ public final class Greeter implements ProtocolHandler, MetricSource {
     public Greeting greet(String name) throws RefusedException {
         GroupView view = group.view();
         Member host = view.members().stream()
-                .filter(member -> member.facts().name().equals(name) && !member.id().equals(view.self()))
+                .filter(member ->
+                        member.facts().name().equals(name) && !member.id().equals(view.self()))
                 .findFirst()
                 .orElseThrow(() -> new RefusedException(STRANGER, "No other host is named " + name));
         try (Channel channel = peers.open(host.id(), protocol())) {

@@ -2,7 +2,6 @@ package com.example.hello;
 
 import org.bowline.api.settings.SettingsForm;
 import org.osgi.service.component.annotations.Component;
-
 import org.osgi.service.metatype.annotations.AttributeDefinition;
 import org.osgi.service.metatype.annotations.ObjectClassDefinition;
 

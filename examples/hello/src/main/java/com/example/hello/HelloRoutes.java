@@ -1,16 +1,15 @@
 package com.example.hello;
 
-import org.bowline.spi.rest.Route;
-import org.osgi.service.component.annotations.Activate;
-import org.bowline.spi.rest.RoutePaths;
-import org.bowline.spi.rest.Role;
 import java.io.IOException;
-import org.osgi.service.component.annotations.Reference;
-import org.bowline.spi.rest.Routes;
-import org.bowline.spi.rest.Exchange;
-import org.osgi.service.component.annotations.Component;
-
 import java.util.List;
+import org.bowline.spi.rest.Exchange;
+import org.bowline.spi.rest.Role;
+import org.bowline.spi.rest.Route;
+import org.bowline.spi.rest.RoutePaths;
+import org.bowline.spi.rest.Routes;
+import org.osgi.service.component.annotations.Activate;
+import org.osgi.service.component.annotations.Component;
+import org.osgi.service.component.annotations.Reference;
 
 /** Adds {@code POST /api/v1/hello/NAME}. */
 @Component

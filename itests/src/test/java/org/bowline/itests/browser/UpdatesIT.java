@@ -22,7 +22,6 @@ import org.bowline.itests.release.JarCopy;
 import org.bowline.itests.release.ProductFeatures;
 import org.bowline.itests.release.ReleaseSite;
 import org.bowline.itests.release.Releases;
-import org.bowline.itests.release.Rollouts;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
@@ -310,15 +309,5 @@ class UpdatesIT {
     void aRebootSaysWhatItCostsAndWhyItIsRefused() {
         a.press("Reboot");
         a.lookAndLeave("reboot-off", "the only leader", "Set system.apply: true");
-    }
-
-    @Test
-    @Order(15)
-    void theRemovalOfAPluginShowsItsPlan() throws Exception {
-        new Rollouts(alpha, ROLLOUT).all(releases.plugin("hello", Path.of(System.getProperty("bowline.plugin"))));
-
-        a.menu("Updates");
-        a.press("Remove hello");
-        a.lookAndLeave("updates-remove-plugin", "Remove hello?", "What stays");
     }
 }

@@ -57,11 +57,15 @@ public final class ContainerSite implements AutoCloseable {
         return site.agents();
     }
 
-    /** Writes a file of {@code examples/providers/containers} in that version; the ending is {@code tar} or {@code yaml}. */
+    /**
+     * Writes a file of {@code examples/providers/containers} in that version; the ending is {@code tar} or
+     * {@code yaml}.
+     */
     public Path example(int version, String ending) throws IOException {
         Path file = folder.resolve("hello-" + version + "." + ending);
         if (!Files.exists(file)) {
-            ExternalProgram.run("sh", "../examples/providers/containers/pack.sh", Integer.toString(version), folder.toString());
+            ExternalProgram.run(
+                    "sh", "../examples/providers/containers/pack.sh", Integer.toString(version), folder.toString());
         }
         return file;
     }

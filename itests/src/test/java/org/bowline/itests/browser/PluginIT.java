@@ -1,0 +1,133 @@
+package org.bowline.itests.browser;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import java.io.IOException;
+import java.net.http.HttpRequest.BodyPublishers;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.bowline.itests.Agent;
+import org.bowline.itests.AgentFiles;
+import org.bowline.itests.Laptop;
+import org.bowline.itests.Rest;
+import org.bowline.itests.Site;
+import org.bowline.itests.TestAgents;
+import org.bowline.itests.release.ReleaseSite;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The tutorial in docs/plugins.md, on three hosts and with a browser that stays open. */
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+class PluginIT {
+    private static final String PASSWORD = "correct horse battery";
+    private static final String NAME = "com.example.hello";
+    private static final Path JAR = Path.of(System.getProperty("bowline.plugin"));
+
+    @TempDir
+    private static Path folder;
+
+    @AutoClose
+    private static ReleaseSite site;
+
+    @AutoClose
+    private static Chromium chromium;
+
+    private static Agent alpha;
+    private static Laptop laptop;
+    private static LocalUi follower;
+    private static final Map<Agent, Long> PIDS = new HashMap<>();
+
+    @BeforeAll
+    static void start() throws Exception {
+        site = TestAgents.releaseSite("browser-plugin", folder);
+        for (String name : List.of("alpha", "beta", "gamma")) {
+            site.start(TestAgents.agent(name, AgentFiles.hash(PASSWORD)));
+        }
+        site.awaitReady();
+        site.linkAll();
+        alpha = site.agent("alpha");
+        laptop = new Laptop(folder);
+        laptop.run(0, "", "keygen", "acme");
+        laptop.run(0, alpha.token(), "login", "alpha", alpha.url());
+        for (Agent agent : site.agents()) {
+            Files.copy(folder.resolve("acme.pem"), agent.base().resolve("etc/publishers/acme.pem"));
+            PIDS.put(agent, agent.pid());
+        }
+        chromium = new Chromium();
+        follower = chromium.signedIn(site.agent("beta"), "/", PASSWORD);
+    }
+
+    @Test
+    @Order(1)
+    void itsPageAppearsInTheOpenBrowser() throws Exception {
+        laptop.on(0, "alpha", "deploy", "--key", "acme.key", "-y", JAR.toString());
+
+        follower.menu("Hello");
+        follower.type("Host", "nobody");
+        follower.press("Greet");
+        follower.see("Nobody to greet", "link:hosts");
+        follower.look("plugin-refused");
+        follower.type("Host", "gamma");
+        follower.press("Greet");
+        follower.see("hello from gamma");
+        follower.look("plugin");
+    }
+
+    @Test
+    @Order(2)
+    void itsCommandRouteFormAndMetricWork() throws Exception {
+        assertThat(laptop.on(0, "alpha", "hello:greet", "beta").output()).isEqualToIgnoringNewLines("hello from beta");
+        assertThat(laptop.on(4, "alpha", "hello:greet", "nobody").errors()).contains("Nobody to greet", "link:hosts");
+        assertThat(site.agent("beta").rest().get("/metrics").asText()).contains("hello_replies_total 1\n");
+        assertThat(greet(alpha, "nobody").refusal()).isEqualTo("hello-stranger");
+        assertThat(alpha.rest()
+                        .get("/openapi.json")
+                        .at("/paths/~1hello~1{host}/post/x-bowline-role")
+                        .asText())
+                .isEqualTo("operator");
+
+        laptop.on(0, "alpha", "site:config-set", NAME, "greeting=ahoy", "-y");
+
+        await().atMost(Site.SOON)
+                .until(() -> greet(alpha, "gamma").body().path("text").asText().equals("ahoy from gamma"));
+        follower.menu("Configuration");
+        follower.see("ahoy");
+    }
+
+    @Test
+    @Order(3)
+    void itIsRemovedFromAllHostsWithoutARestart() throws Exception {
+        follower.menu("Hello");
+        LocalUi leader = chromium.signedIn(alpha, "/updates", PASSWORD);
+        leader.press("Remove " + NAME);
+        leader.see("What stays");
+        leader.look("updates-remove-plugin");
+
+        leader.press("Confirm");
+
+        await().atMost(Site.SOON).until(() -> site.notEverywhere(NAME, "").isEmpty());
+        follower.seeNo("Hello");
+        for (Agent agent : site.agents()) {
+            await().atMost(Site.SOON).until(() -> greet(agent, "beta").status() == 404);
+            assertThat(greet(agent, "beta").refusal()).isEqualTo("not-found");
+            for (String path : List.of("/openapi.json", "/metrics", "/config", "/health/checks", "/cluster")) {
+                assertThat(agent.rest().get(path).toString()).as(path).doesNotContainIgnoringCase("hello");
+            }
+            assertThat(agent.pid()).isEqualTo(PIDS.get(agent));
+        }
+        assertThat(laptop.on(0, "alpha", "help").output()).doesNotContain("hello");
+    }
+
+    private static Rest.Answer greet(Agent from, String host) throws IOException {
+        return from.rest().send("POST", "/hello/" + host, BodyPublishers.noBody());
+    }
+}
