@@ -10,20 +10,20 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.bowline.base.shell.ShellFrame;
-import org.jspecify.annotations.Nullable;
+import org.bowline.base.thread.NamedThreads;
 
 /** Copies what the agent says to the standard streams until the exit code comes. */
 final class AgentOutput {
     private final AgentConnection wire;
-    private final @Nullable StandardInput input;
+    private final StandardInput input;
     private final OutputStream out;
     private final FileOutputStream error = new FileOutputStream(FileDescriptor.err);
 
     /**
-     * @param input asked whenever the agent wants standard input; null if it never does
+     * @param input asked whenever the agent wants standard input
      * @param out gets the command's standard output
      */
-    AgentOutput(AgentConnection wire, @Nullable StandardInput input, OutputStream out) {
+    AgentOutput(AgentConnection wire, StandardInput input, OutputStream out) {
         this.out = out;
         this.wire = wire;
         this.input = input;
@@ -31,6 +31,7 @@ final class AgentOutput {
 
     /** Copies; returns the exit code. */
     int run() throws IOException {
+        NamedThreads.start("bowline-input", input);
         while (true) {
             ShellFrame frame;
             try {
@@ -56,11 +57,11 @@ final class AgentOutput {
                 out.write(bytes);
             } else if (type == ShellFrame.ERROR) {
                 error.write(bytes);
-            } else if (type == ShellFrame.READ && input != null) {
-                input.ask();
-            } else if (type == ShellFrame.QUIET && input != null) {
+            } else if (type == ShellFrame.READ) {
+                input.ask(1);
+            } else if (type == ShellFrame.QUIET) {
                 input.hide();
-            } else if (type == ShellFrame.FILE && input != null) {
+            } else if (type == ShellFrame.FILE) {
                 return input.replaceBy(new String(bytes, StandardCharsets.UTF_8));
             }
             return true;

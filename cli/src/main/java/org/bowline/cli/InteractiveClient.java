@@ -1,13 +1,12 @@
 package org.bowline.cli;
 
-import java.io.FileDescriptor;
-import java.io.FileInputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
 import java.util.List;
+import java.util.Map;
 import org.bowline.base.shell.ShellFrame;
 import org.jspecify.annotations.Nullable;
 
@@ -28,26 +27,11 @@ final class InteractiveClient {
         try {
             wire.hello(ClientHello.of(terminal, size[0], size[1], List.of()));
             watchSize();
-            Thread typing = new Thread(this::type, "bowline-typing");
-            typing.setDaemon(true);
-            typing.start();
-            return new AgentOutput(wire, null, out).run();
+            StandardInput keys = new StandardInput(wire, terminal, Map.of());
+            keys.ask(Integer.MAX_VALUE); // a session does not ask
+            return new AgentOutput(wire, keys, out).run();
         } finally {
             terminal.restore();
-        }
-    }
-
-    private void type() {
-        byte[] bytes = new byte[8 << 10];
-        try (FileInputStream in = new FileInputStream(FileDescriptor.in)) {
-            int count = 0;
-            while (count >= 0) {
-                count = in.read(bytes);
-                wire.send(ShellFrame.DATA, bytes, Math.max(count, 0));
-            }
-        } catch (IOException e) {
-            // the session is over: the thread that reads the agent ends the process
-            Thread.currentThread().interrupt();
         }
     }
 

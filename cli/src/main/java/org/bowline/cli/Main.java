@@ -98,7 +98,14 @@ public final class Main {
         }
         return command.isEmpty()
                 ? new InteractiveClient(wire, terminal).run(out)
-                : SingleCommand.run(wire, terminal, command, out);
+                : runCommand(wire, terminal, command, out);
+    }
+
+    /** Returns the command's exit code. Ctrl-C ends this process, and then the agent ends the command. */
+    static int runCommand(AgentConnection wire, Terminal terminal, List<String> command, OutputStream out)
+            throws IOException {
+        wire.hello(ClientHello.of(terminal, 0, 0, command)); // only a session uses the size
+        return new AgentOutput(wire, new StandardInput(wire, terminal, NamedFiles.of(command)), out).run();
     }
 
     /** Without a terminal, standard input is what to run. */

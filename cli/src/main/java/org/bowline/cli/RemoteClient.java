@@ -23,6 +23,7 @@ import javax.net.ssl.TrustManager;
 import org.bowline.base.connection.AcceptAnyCertificate;
 import org.bowline.base.hash.Sha256;
 import org.bowline.base.shell.ShellFrame;
+import org.bowline.base.thread.NamedThreads;
 
 /** Runs a command in the agent of another machine, over its REST port. The certificate is pinned at the first use. */
 final class RemoteClient {
@@ -43,8 +44,8 @@ final class RemoteClient {
             String given = Objects.requireNonNullElse(System.getenv("BOWLINE_TOKEN"), "");
             try (HttpChannel channel = open(host, host.token().isEmpty() ? given : host.token(), false)) {
                 AgentConnection wire = new AgentConnection(channel);
-                keepAlive(wire);
-                return SingleCommand.run(wire, Terminal.ofProcess(), command, out);
+                NamedThreads.start("bowline-keep-alive", () -> keepAlive(wire));
+                return Main.runCommand(wire, Terminal.ofProcess(), command, out);
             }
         } catch (IOException e) {
             return failed(name, e);
@@ -174,20 +175,14 @@ final class RemoteClient {
     }
 
     private static void keepAlive(AgentConnection wire) {
-        Thread thread = new Thread(
-                () -> {
-                    try {
-                        while (true) {
-                            Thread.sleep(KEEP_ALIVE);
-                            wire.send(ShellFrame.KEEP_ALIVE, new byte[0], 0);
-                        }
-                    } catch (IOException | InterruptedException e) {
-                        // the thread that reads the agent says why, and ends the process
-                        Thread.currentThread().interrupt();
-                    }
-                },
-                "bowline-keep-alive");
-        thread.setDaemon(true);
-        thread.start();
+        try {
+            while (true) {
+                Thread.sleep(KEEP_ALIVE);
+                wire.send(ShellFrame.KEEP_ALIVE, new byte[0], 0);
+            }
+        } catch (IOException | InterruptedException e) {
+            // the thread that reads the agent says why, and ends the process
+            Thread.currentThread().interrupt();
+        }
     }
 }

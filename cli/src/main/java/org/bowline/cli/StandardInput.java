@@ -6,6 +6,7 @@ import java.io.FileInputStream;
 import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.util.Map;
+import java.util.concurrent.Semaphore;
 import org.bowline.base.shell.ShellFrame;
 
 /** Sends standard input, a part each time the agent asks. */
@@ -14,7 +15,7 @@ final class StandardInput implements Runnable {
     private final Terminal terminal;
     private final Map<String, File> files;
     private volatile FileInputStream in = new FileInputStream(FileDescriptor.in);
-    private int asked; // guarded by this
+    private final Semaphore asked = new Semaphore(0);
 
     /** @param files which the agent may ask for instead */
     StandardInput(AgentConnection wire, Terminal terminal, Map<String, File> files) {
@@ -43,12 +44,9 @@ final class StandardInput implements Runnable {
         terminal.quiet();
     }
 
-    /** One more part is wanted. */
-    synchronized void ask() {
-        asked++;
-        if (asked == 1) {
-            notifyAll();
-        }
+    /** That many more parts are wanted. */
+    void ask(int parts) {
+        asked.release(parts);
     }
 
     @Override
@@ -57,7 +55,7 @@ final class StandardInput implements Runnable {
         try {
             int count = 0;
             while (count >= 0) {
-                await();
+                asked.acquire();
                 count = in.read(bytes);
                 wire.send(ShellFrame.DATA, bytes, Math.max(count, 0));
             }
@@ -65,12 +63,5 @@ final class StandardInput implements Runnable {
             // the command is over: the thread that reads the agent ends the process
             Thread.currentThread().interrupt();
         }
-    }
-
-    private synchronized void await() throws InterruptedException {
-        while (asked == 0) {
-            wait();
-        }
-        asked--;
     }
 }

@@ -12,9 +12,16 @@ import org.jspecify.annotations.Nullable;
 /** {@code bowline bundle}. */
 final class BundleRelease implements OfflineCommand {
     private final List<Part> parts = new ArrayList<>();
-    private @Nullable String name;
-    private @Nullable String version;
-    private @Nullable Long sequence;
+
+    @Nullable
+    String name;
+
+    @Nullable
+    String version;
+
+    @Nullable
+    Long sequence;
+
     private @Nullable Path file;
     private @Nullable Path home;
     private @Nullable String replaces;
@@ -134,7 +141,7 @@ final class BundleRelease implements OfflineCommand {
         return parts.get(parts.size() - 1);
     }
 
-    static long number(String text, CommandLine line) throws OfflineCommandException {
+    private static long number(String text, CommandLine line) throws OfflineCommandException {
         if (!text.matches("[1-9][0-9]{0,17}")) {
             throw line.wrong("--sequence " + text + " is not a number from 1 on");
         }

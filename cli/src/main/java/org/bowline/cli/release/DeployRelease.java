@@ -22,9 +22,6 @@ final class DeployRelease implements OfflineCommand {
     private final BundleRelease contents = new BundleRelease();
     private final List<String> applyOptions = new ArrayList<>();
     private @Nullable Path keyFile;
-    private @Nullable String givenName;
-    private @Nullable String givenVersion;
-    private @Nullable Long givenSequence;
     private String wait = "600"; // seconds
 
     DeployRelease(AgentCommands agent) {
@@ -58,13 +55,13 @@ final class DeployRelease implements OfflineCommand {
         }
         SigningKey key = SigningKey.read(line.needed(keyFile, "--key FILE"));
         Optional<FeatureRepository.Part> first = contents.firstFeature(line);
-        String name = givenName != null
-                ? givenName
+        String name = contents.name != null
+                ? contents.name
                 : line.needed(first.map(FeatureRepository.Part::name).orElse(null), "JAR or --name");
-        String version = givenVersion != null
-                ? givenVersion
+        String version = contents.version != null
+                ? contents.version
                 : line.needed(first.map(FeatureRepository.Part::version).orElse(null), "JAR or --version");
-        long sequence = givenSequence != null ? givenSequence : sequence(name, version);
+        long sequence = contents.sequence != null ? contents.sequence : sequence(name, version);
         ReleaseDraft draft = contents.fill(new ReleaseDraft(name, version, sequence), line);
 
         String digest = add(draft, key, name + "-" + version + ".release", out);
@@ -76,9 +73,6 @@ final class DeployRelease implements OfflineCommand {
     private void take(String argument, CommandLine line) throws OfflineCommandException {
         switch (argument) {
             case "--key" -> keyFile = line.input(line.value(argument));
-            case "--name" -> givenName = line.value(argument);
-            case "--version" -> givenVersion = line.value(argument);
-            case "--sequence" -> givenSequence = BundleRelease.number(line.value(argument), line);
             case "--wait" -> wait = line.value(argument);
             case "-y", "--yes" -> applyOptions.add(argument);
             case "--first", "--max-failures" -> applyOptions.addAll(List.of(argument, line.value(argument)));

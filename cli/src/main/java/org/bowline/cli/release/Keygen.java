@@ -40,7 +40,9 @@ final class Keygen implements OfflineCommand {
         SigningKey key = SigningKey.generate();
         Path secret = publisher.resolveSibling(name + ".key");
         Path open = publisher.resolveSibling(name + ".pem");
-        absent(open);
+        if (Files.exists(open)) { // before the private key is written
+            throw there(open);
+        }
         create(secret, key.pem(), "rw-------");
         create(open, key.publisher().pem(), "rw-r--r--");
         out.println("Key " + key.publisher().id());
@@ -50,7 +52,6 @@ final class Keygen implements OfflineCommand {
     }
 
     private static void create(Path file, String text, String mode) throws IOException {
-        absent(file);
         try {
             Files.createFile(file, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString(mode)));
             Files.writeString(file, text);
@@ -58,12 +59,6 @@ final class Keygen implements OfflineCommand {
             throw there(file);
         } catch (NoSuchFileException e) {
             throw OfflineCommandException.notFound("There is no folder for " + file, "Name a folder that is there");
-        }
-    }
-
-    private static void absent(Path file) throws OfflineCommandException {
-        if (Files.exists(file)) {
-            throw there(file);
         }
     }
 
