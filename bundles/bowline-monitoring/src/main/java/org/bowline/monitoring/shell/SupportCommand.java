@@ -61,10 +61,7 @@ public final class SupportCommand extends BowlineCommand {
         if (dry) {
             return OK;
         }
-        if (!out.confirm(yes, "Write it?")) {
-            out.warn("Nothing was written.");
-            return CANCELLED;
-        }
+        out.confirm(yes, "Write it?");
         List<String> missing = new ArrayList<>();
         write(out, output, zip -> missing.addAll(diagnostics.write(host, zip, out.actor())));
         missing.forEach(line -> out.warn("It is not complete: " + line));

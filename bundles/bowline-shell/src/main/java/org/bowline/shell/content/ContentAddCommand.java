@@ -22,7 +22,6 @@ import org.bowline.api.content.CatalogItem;
 import org.bowline.api.content.ContentItem;
 import org.bowline.api.content.Digest;
 import org.bowline.api.content.Uploads;
-import org.bowline.shell.command.ProgressBar;
 import org.bowline.spi.shell.CommandOutput;
 import org.bowline.spi.shell.DetailCommand;
 import org.bowline.spi.shell.UsageException;
@@ -86,12 +85,9 @@ public final class ContentAddCommand extends DetailCommand {
             }
             return OK;
         }
-        ProgressBar progress = new ProgressBar(out);
         Uploads.Unpacked unpacked;
-        try (InputStream bytes = new ProgressInput(folder.open(), called, folder.size(), progress)) {
+        try (InputStream bytes = new ProgressInput(folder.open(), called, folder.size(), out)) {
             unpacked = service(Uploads.class).unpack(bytes, out.actor());
-        } finally {
-            progress.end();
         }
         unpacked.items().forEach(item -> warnOfNote(out, item));
         warn(out, unpacked.added());
@@ -139,12 +135,9 @@ public final class ContentAddCommand extends DetailCommand {
     private CatalogItem upload(CommandOutput out, Uploads uploads, Callable<InputStream> open, Uploads.Announced file)
             throws Exception {
         long size = file.length().orElseThrow();
-        ProgressBar progress = new ProgressBar(out);
         Uploads.Taken taken;
-        try (InputStream bytes = new ProgressInput(open.call(), file.name(), size, progress)) {
+        try (InputStream bytes = new ProgressInput(open.call(), file.name(), size, out)) {
             taken = uploads.take(file, 0, bytes, out.actor());
-        } finally {
-            progress.end();
         }
         if (!taken.item().images().isEmpty() && taken.item().size() != size) {
             out.warn(file.name() + " has images, so it is kept decompressed, with another digest.");

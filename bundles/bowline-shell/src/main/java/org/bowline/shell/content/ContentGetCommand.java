@@ -27,7 +27,6 @@ import org.bowline.api.content.ContentStore;
 import org.bowline.base.file.AtomicFiles;
 import org.bowline.base.hash.Sha256;
 import org.bowline.shell.command.Completers;
-import org.bowline.shell.command.ProgressBar;
 import org.bowline.spi.shell.BowlineCommand;
 import org.bowline.spi.shell.CommandOutput;
 import org.bowline.spi.shell.UsageException;
@@ -117,10 +116,7 @@ public final class ContentGetCommand extends BowlineCommand {
         List<Path> there = files.keySet().stream()
                 .filter(file -> Files.exists(file, LinkOption.NOFOLLOW_LINKS))
                 .toList();
-        if (!mayReplace(out, there)) {
-            out.line("Nothing was changed.");
-            return CANCELLED;
-        }
+        confirmReplacement(out, there);
         int written = 0;
         for (Map.Entry<Path, CatalogItem> file : files.entrySet()) {
             try {
@@ -147,14 +143,16 @@ public final class ContentGetCommand extends BowlineCommand {
     }
 
     /** A device such as {@code /dev/null} must never be replaced. */
-    private boolean mayReplace(CommandOutput out, List<Path> there) throws IOException, UsageException {
+    private void confirmReplacement(CommandOutput out, List<Path> there) throws IOException, UsageException {
         for (Path file : there) {
             if (!Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS)) {
                 throw new UsageException(file + " is a link, a folder or a device. Only plain files are replaced.");
             }
         }
         String more = there.size() > 1 ? " and " + (there.size() - 1) + " more" : "";
-        return there.isEmpty() || out.confirm(yes, "Replace " + there.get(0) + more + "?");
+        if (!there.isEmpty()) {
+            out.confirm(yes, "Replace " + there.get(0) + more + "?");
+        }
     }
 
     private void requireHere(CatalogItem item) throws RefusedException {
@@ -184,14 +182,11 @@ public final class ContentGetCommand extends BowlineCommand {
     }
 
     private void copy(CommandOutput out, CatalogItem item, OutputStream to) throws IOException {
-        ProgressBar progress = new ProgressBar(out);
         InputStream stored = service(ContentStore.class).open(item.digest(), 0);
-        try (InputStream in = new ProgressInput(stored, item.name(), item.size(), progress)) {
+        try (InputStream in = new ProgressInput(stored, item.name(), item.size(), out)) {
             if (!Sha256.copy(in, Long.MAX_VALUE, to).equals(item.digest().hex())) {
                 throw new IOException("the bytes on this host are not those of " + item.digest());
             }
-        } finally {
-            progress.end();
         }
     }
 }

@@ -83,10 +83,7 @@ public final class ContentRemoveCommand extends BowlineCommand {
         if (dry) {
             return OK;
         }
-        if (!out.confirm(yes, "Remove " + what + "?")) {
-            out.line("Nothing was changed.");
-            return CANCELLED;
-        }
+        out.confirm(yes, "Remove " + what + "?");
         removal.run();
         out.line("%s is removed.", what);
         return OK;

@@ -43,7 +43,7 @@ public final class UploadsCommand extends ListingCommand {
         if (drop != null) {
             Upload upload = one(uploads, drop);
             uploads.cancel(upload.id());
-            record(AuditEvent.done(out.actor(), "content.cancel", "", upload.name()));
+            services().record(AuditEvent.done(out.actor(), "content.cancel", "", upload.name()));
             if (isForPeople()) {
                 out.line("The upload of %s is dropped.", upload.name());
             }

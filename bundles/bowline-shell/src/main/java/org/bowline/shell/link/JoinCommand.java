@@ -75,10 +75,7 @@ public final class JoinCommand extends BowlineCommand {
         // A follower takes no token but its own leader's, which only tells where that one is now.
         boolean linked = pairing.link().follower();
         String question = linked ? "Go on with %s at that address?" : "Link this host to %s?";
-        if (!out.confirm(yes, question.formatted(preview.leaderName()))) {
-            out.line("Nothing was changed.");
-            return CANCELLED;
-        }
+        out.confirm(yes, question.formatted(preview.leaderName()));
         LinkView.Operation begun = pairing.link(checked.token(), out.actor());
         String done = linked
                 ? preview.leaderName() + " is found. This host stays linked to it."

@@ -81,12 +81,10 @@ public final class SetAsideCommand extends ListingCommand {
         if (dry) {
             return OK;
         }
-        if (!out.confirm(yes, "Delete what was set aside as " + dropped.id() + "?")) {
-            return CANCELLED;
-        }
+        out.confirm(yes, "Delete what was set aside as " + dropped.id() + "?");
         service(Group.class).dropAside(dropped.id());
         String what = dropped.items().size() + " changes of group " + dropped.group();
-        record(AuditEvent.done(out.actor(), "group.drop-aside", dropped.id(), what));
+        services().record(AuditEvent.done(out.actor(), "group.drop-aside", dropped.id(), what));
         return OK;
     }
 

@@ -58,11 +58,11 @@ public final class TransportCommand extends ListingCommand {
         try {
             transports.prefer(preferred);
         } catch (RefusedException e) {
-            record(AuditEvent.refused(actor, ACTION, "", e.refusal().code(), e.detail()));
+            services().record(AuditEvent.refused(actor, ACTION, "", e.refusal().code(), e.detail()));
             throw e;
         }
         if (!preferred.equals(before)) {
-            record(AuditEvent.done(actor, ACTION, "", preferred + ", before it " + before));
+            services().record(AuditEvent.done(actor, ACTION, "", preferred + ", before it " + before));
         }
     }
 }

@@ -104,11 +104,7 @@ public final class OperationCommands {
             OperationLookup.Found found = new OperationLookup(services()).find(id);
             Optional<String> effect = found.operation().cancelling();
             effect.ifPresent(out::line);
-            if (effect.isPresent()
-                    && !out.confirm(yes, "Cancel " + found.operation().title() + "?")) {
-                out.line("Nothing was changed.");
-                return CANCELLED;
-            }
+            out.confirm(yes || effect.isEmpty(), "Cancel " + found.operation().title() + "?");
             found.module().cancel(id, out.actor());
             out.line("Cancelled. What undoes it goes on by itself: look at op:list.");
             return OK;

@@ -4,8 +4,10 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.ByteChannel;
-import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeUnit;
 import org.bowline.base.shell.ShellFrame;
 import org.bowline.base.thread.NamedThreads;
 import org.bowline.spi.shell.BowlineCommand;
@@ -31,7 +33,7 @@ final class ClientConnection implements Closeable {
     private final Sessions sessions;
     private final FrameWriter writer;
     private volatile @Nullable ClientSession session;
-    private volatile @Nullable Thread writing;
+    private final List<Thread> threads = new CopyOnWriteArrayList<>(); // the ones that write and run
 
     ClientConnection(ByteChannel socket, Sessions sessions) {
         this.socket = socket;
@@ -41,7 +43,7 @@ final class ClientConnection implements Closeable {
 
     /** Starts its threads; they call back once, at the end of the connection. */
     void start(Runnable ended) {
-        writing = NamedThreads.start("bowline-shell-write", writer);
+        threads.add(NamedThreads.start("bowline-shell-write", writer));
         NamedThreads.start("bowline-shell-read", () -> {
             try {
                 read();
@@ -53,7 +55,7 @@ final class ClientConnection implements Closeable {
 
     /** The same with the calling thread as the one that reads; returns at the end of the connection. */
     void serve() {
-        writing = NamedThreads.start("bowline-shell-write", writer);
+        threads.add(NamedThreads.start("bowline-shell-write", writer));
         read();
     }
 
@@ -80,14 +82,14 @@ final class ClientConnection implements Closeable {
     private ClientSession begin(ClientHello hello) throws IOException {
         ClientSession begun = sessions.create(hello, writer);
         session = begun;
-        NamedThreads.start("bowline-shell-run", () -> {
+        threads.add(NamedThreads.start("bowline-shell-run", () -> {
             int code = 1;
             try {
                 code = begun.run();
             } finally {
-                writer.end(code);
+                writer.end("", code);
             }
-        });
+        }));
         return begun;
     }
 
@@ -111,11 +113,10 @@ final class ClientConnection implements Closeable {
         }
     }
 
-    /** Waits until the client has been sent all, or that time is over. */
-    void awaitSent(Duration limit) throws InterruptedException {
-        Thread thread = writing;
-        if (thread != null && session != null) {
-            thread.join(Math.max(1, limit.toMillis()));
+    /** Waits until the client has been sent all and the audit has the session's end, at most until that nanoTime. */
+    void awaitEnd(long deadline) throws InterruptedException {
+        for (Thread thread : session == null ? List.<Thread>of() : threads) {
+            TimeUnit.NANOSECONDS.timedJoin(thread, deadline - System.nanoTime());
         }
     }
 

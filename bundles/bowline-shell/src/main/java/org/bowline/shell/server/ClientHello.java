@@ -14,7 +14,6 @@ import org.apache.karaf.shell.api.console.Command;
 import org.apache.karaf.shell.api.console.Registry;
 import org.bowline.base.json.Json;
 import org.bowline.base.shell.ShellFrame;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The first message of a client.
@@ -40,25 +39,15 @@ record ClientHello(
         Map<String, Long> files,
         List<String> command) {
 
-    ClientHello(
-            @Nullable String term,
-            int columns,
-            int rows,
-            boolean input,
-            boolean output,
-            @Nullable String cwd,
-            @Nullable Map<String, String> env,
-            @Nullable Map<String, Long> files,
-            @Nullable List<String> command) {
-        this.term = term == null || !term.matches("[A-Za-z0-9+._-]{1,64}") ? "dumb" : term;
-        this.columns = within(columns, 80);
-        this.rows = within(rows, 24);
-        this.input = input;
-        this.output = output;
-        this.cwd = Objects.requireNonNullElse(cwd, "/");
-        this.env = env == null ? Map.of() : Map.copyOf(env);
-        this.files = files == null ? Map.of() : Map.copyOf(files);
-        this.command = command == null ? List.of() : List.copyOf(command);
+    /** Fills in what the JSON lacks. */
+    ClientHello {
+        term = term == null || !term.matches("[A-Za-z0-9+._-]{1,64}") ? "dumb" : term;
+        columns = within(columns, 80);
+        rows = within(rows, 24);
+        cwd = Objects.requireNonNullElse(cwd, "/");
+        env = env == null ? Map.of() : Map.copyOf(env);
+        files = files == null ? Map.of() : Map.copyOf(files);
+        command = command == null ? List.of() : List.copyOf(command);
     }
 
     static ClientHello of(ShellFrame frame) throws IOException {

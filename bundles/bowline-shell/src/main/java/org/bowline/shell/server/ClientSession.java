@@ -19,8 +19,8 @@ interface ClientSession extends ShellClient {
     /** Bytes typed or piped in; none of them means the end of input. Never waits for a command. */
     void data(byte[] bytes) throws IOException;
 
-    /** The terminal has another size now. */
-    void window(int columns, int rows);
+    /** The terminal has another size now; only a session that draws needs to know. */
+    default void window(int columns, int rows) {}
 
     /** The client is gone, or the agent stops: ends {@link #run}. */
     void hangUp();

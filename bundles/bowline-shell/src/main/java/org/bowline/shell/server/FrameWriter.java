@@ -2,12 +2,10 @@ package org.bowline.shell.server;
 
 import java.io.IOException;
 import java.nio.channels.ByteChannel;
-import java.util.ArrayDeque;
-import java.util.Queue;
-import java.util.concurrent.locks.Condition;
-import java.util.concurrent.locks.ReentrantLock;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.Semaphore;
 import org.bowline.base.shell.ShellFrame;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -19,11 +17,12 @@ final class FrameWriter implements Runnable {
     private static final Logger LOG = LoggerFactory.getLogger(FrameWriter.class);
     private static final int MOST = 64; // frames
 
+    private static final ShellFrame HANG_UP = ShellFrame.exit(-1); // ends the thread, and is not sent
+
     private final ByteChannel socket;
-    private final ReentrantLock lock = new ReentrantLock();
-    private final Condition changed = lock.newCondition();
-    // guarded by lock
-    private final Queue<ShellFrame> waiting = new ArrayDeque<>();
+    private final BlockingQueue<ShellFrame> waiting = new LinkedBlockingQueue<>();
+    private final Semaphore space = new Semaphore(MOST);
+    // guarded by this
     private boolean ended;
     private boolean gone;
 
@@ -37,88 +36,56 @@ final class FrameWriter implements Runnable {
      * @throws ClientGoneException if the client is gone
      */
     void put(ShellFrame frame) {
-        lock.lock();
-        try {
-            while (!gone && !ended && waiting.size() >= MOST) {
-                changed.awaitUninterruptibly();
+        space.acquireUninterruptibly();
+        synchronized (this) {
+            if (!ended && !gone) {
+                waiting.add(frame);
+                return;
             }
+            space.release(); // wakes the next thread that waits
             if (gone) {
                 throw new ClientGoneException();
             }
-            if (!ended) {
-                waiting.add(frame);
-                changed.signalAll();
-            }
-        } finally {
-            lock.unlock();
         }
     }
 
-    /** Sends the exit code after all that was queued, then closes the socket. Only the first counts. */
-    void end(int code) {
-        end("", code);
-    }
-
     /**
-     * Sends a last text on standard error, then the exit code as above. Never waits.
+     * Sends a last text and the exit code after all that was queued, then closes the socket. Only the first call
+     * counts. Never waits.
      *
-     * @param text empty if there is none
+     * @param text for standard error; may be empty
      */
-    void end(String text, int code) {
-        lock.lock();
-        try {
-            if (!ended && !gone) {
-                ended = true;
-                if (!text.isEmpty()) {
-                    waiting.add(ShellFrame.of(ShellFrame.ERROR, text));
-                }
-                waiting.add(ShellFrame.exit(code));
-                changed.signalAll();
-            }
-        } finally {
-            lock.unlock();
+    synchronized void end(String text, int code) {
+        if (!ended && !gone) {
+            ended = true;
+            waiting.add(ShellFrame.of(ShellFrame.ERROR, text));
+            waiting.add(ShellFrame.exit(code));
+            space.release();
         }
     }
 
     /** Drops what was queued and fails whoever still writes. */
-    void hangUp() {
-        lock.lock();
-        try {
-            gone = true;
-            waiting.clear();
-            changed.signalAll();
-        } finally {
-            lock.unlock();
-        }
+    synchronized void hangUp() {
+        gone = true;
+        waiting.clear();
+        waiting.add(HANG_UP);
+        space.release();
     }
 
     @Override
     public void run() {
         try (socket) {
-            ShellFrame next;
-            do {
-                next = take();
-                if (next != null) {
-                    next.write(socket);
+            for (ShellFrame next = waiting.take(); next != HANG_UP; next = waiting.take()) {
+                space.release();
+                next.write(socket);
+                if (next.type() == ShellFrame.EXIT) {
+                    break;
                 }
-            } while (next != null && next.type() != ShellFrame.EXIT);
-        } catch (IOException e) {
+            }
+        } catch (IOException | InterruptedException e) {
             LOG.debug("A shell client went away: {}", e.toString());
         } finally {
             hangUp();
-        }
-    }
-
-    private @Nullable ShellFrame take() {
-        lock.lock();
-        try {
-            while (waiting.isEmpty() && !gone) {
-                changed.awaitUninterruptibly();
-            }
-            changed.signalAll();
-            return waiting.poll();
-        } finally {
-            lock.unlock();
         }
     }
 }

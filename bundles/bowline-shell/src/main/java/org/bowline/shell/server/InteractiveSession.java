@@ -42,7 +42,7 @@ final class InteractiveSession implements ClientSession {
                 hello.term(), new FrameOutput(writer, ShellFrame.OUT), hello.columns(), hello.rows());
         keyboard = new TerminalInput(terminal);
         PrintStream out = new PrintStream(terminal.output(), true, StandardCharsets.UTF_8);
-        session = factory.create(terminal.input(), out, out, terminal, "UTF-8", () -> writer.end(0));
+        session = factory.create(terminal.input(), out, out, terminal, "UTF-8", () -> writer.end("", 0));
         SessionStreams.install(session, terminal.input(), terminal.output());
         introduce(session, commands);
         prepare(host.name().replaceAll("[^A-Za-z0-9._-]", "_"));

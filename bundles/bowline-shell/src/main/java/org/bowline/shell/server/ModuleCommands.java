@@ -2,7 +2,6 @@ package org.bowline.shell.server;
 
 import java.time.Duration;
 import java.util.List;
-import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.apache.felix.service.command.CommandSession;
@@ -17,14 +16,13 @@ import org.bowline.spi.shell.BowlineCommand;
 import org.bowline.spi.shell.ServiceLookup;
 import org.jspecify.annotations.Nullable;
 import org.osgi.framework.Bundle;
-import org.osgi.framework.BundleContext;
 
 /**
  * The commands that modules and plug-ins have registered with Karaf.
  *
  * @param started until when commands are waited for after the socket has opened, in nanoTime
  */
-record ModuleCommands(Registry registry, BundleContext bundles, long started) {
+record ModuleCommands(Registry registry, ServiceLookup services, long started) {
     private static final Pattern SCOPED = Pattern.compile("[\\w-]+:[\\w-]+");
 
     /** Whether the word has the form {@code scope:name}, but no command has that name now. */
@@ -64,14 +62,10 @@ record ModuleCommands(Registry registry, BundleContext bundles, long started) {
 
     /** Whether commands may be missing because a module is being replaced, or is not running. */
     private boolean isIncomplete() {
-        boolean stopped = Stream.of(bundles.getBundles())
+        boolean stopped = Stream.of(services.bundles().getBundles())
                 .anyMatch(bundle -> bundle.getState() != Bundle.ACTIVE
                         && bundle.getHeaders("").get("Karaf-Commands") != null);
-        return stopped || StartupProblem.isUpdate(installer());
-    }
-
-    private @Nullable Supplier<?> installer() {
-        return new ServiceLookup(bundles).installer();
+        return stopped || StartupProblem.isUpdate(services.installer());
     }
 
     /** Makes the session report an unknown command as unavailable while that may be the reason. */
@@ -91,7 +85,7 @@ record ModuleCommands(Registry registry, BundleContext bundles, long started) {
     /** The answer to a command that is missing. */
     CommandOutcome missing(String name) {
         return isIncomplete()
-                ? CommandOutcome.of(StartupProblem.refusal(installer(), "The module of the command " + name))
+                ? CommandOutcome.of(StartupProblem.refusal(services.installer(), "The module of the command " + name))
                 : CommandOutcome.notFound("Command not found: " + name);
     }
 }

@@ -5,7 +5,6 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.lang.reflect.Field;
 import java.nio.ByteBuffer;
-import java.nio.channels.ByteChannel;
 import java.nio.channels.Channel;
 import java.util.concurrent.CancellationException;
 import org.apache.karaf.shell.api.console.Session;
@@ -25,7 +24,7 @@ final class SessionStreams {
         Object shell = session.get(".commandSession");
         Channel channel = new SessionChannel(in, out);
         try {
-            Field field = fieldOf(shell.getClass());
+            Field field = shell.getClass().getDeclaredField("channels");
             field.setAccessible(true);
             field.set(shell, new Channel[] {channel, channel, channel});
         } catch (ReflectiveOperationException e) {
@@ -33,26 +32,9 @@ final class SessionStreams {
         }
     }
 
-    private static Field fieldOf(Class<?> type) throws NoSuchFieldException {
-        for (Class<?> at = type; at != Object.class; at = at.getSuperclass()) {
-            for (Field field : at.getDeclaredFields()) {
-                if (field.getName().equals("channels") && field.getType() == Channel[].class) {
-                    return field;
-                }
-            }
-        }
-        throw new NoSuchFieldException("channels in " + type);
-    }
-
-    private record SessionChannel(InputStream in, OutputStream out) implements ByteChannel {
-        @Override
-        public int read(ByteBuffer into) throws IOException {
-            byte[] bytes = new byte[Math.min(into.remaining(), 1024)];
-            int count = in.read(bytes, 0, bytes.length);
-            if (count > 0) {
-                into.put(bytes, 0, count);
-            }
-            return count;
+    private static final class SessionChannel extends StreamChannel {
+        SessionChannel(InputStream in, OutputStream out) {
+            super(in, out);
         }
 
         @Override
@@ -61,16 +43,7 @@ final class SessionStreams {
             if (Thread.currentThread().isInterrupted()) {
                 throw new CancellationException("interrupted");
             }
-            byte[] bytes = new byte[from.remaining()];
-            from.get(bytes);
-            out.write(bytes);
-            out.flush();
-            return bytes.length;
-        }
-
-        @Override
-        public boolean isOpen() {
-            return true;
+            return super.write(from);
         }
 
         @Override

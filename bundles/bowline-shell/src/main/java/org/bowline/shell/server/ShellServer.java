@@ -17,11 +17,11 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.karaf.shell.api.console.SessionFactory;
-import org.bowline.api.audit.Audit;
 import org.bowline.api.identity.Host;
 import org.bowline.api.rest.RemoteShell;
 import org.bowline.base.shell.ShellFrame;
 import org.bowline.base.thread.NamedThreads;
+import org.bowline.spi.shell.ServiceLookup;
 import org.jspecify.annotations.Nullable;
 import org.osgi.framework.BundleContext;
 import org.osgi.service.component.annotations.Activate;
@@ -29,8 +29,6 @@ import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.ConfigurationPolicy;
 import org.osgi.service.component.annotations.Deactivate;
 import org.osgi.service.component.annotations.Reference;
-import org.osgi.service.component.annotations.ReferenceCardinality;
-import org.osgi.service.component.annotations.ReferencePolicy;
 import org.osgi.service.metatype.annotations.AttributeDefinition;
 import org.osgi.service.metatype.annotations.Designate;
 import org.osgi.service.metatype.annotations.ObjectClassDefinition;
@@ -70,10 +68,6 @@ public final class ShellServer implements RemoteShell {
     private final Set<ClientConnection> connections = ConcurrentHashMap.newKeySet();
     private final AtomicInteger remote = new AtomicInteger(); // how many of them come from other machines
 
-    /** None while the audit is being replaced; the shell goes on without it. */
-    @Reference(policy = ReferencePolicy.DYNAMIC, cardinality = ReferenceCardinality.MULTIPLE)
-    volatile List<Audit> audits = List.of();
-
     private @Nullable SocketFile file;
     private @Nullable ServerSocketChannel server;
 
@@ -87,7 +81,8 @@ public final class ShellServer implements RemoteShell {
     }
 
     ShellServer(SessionFactory factory, Host host, SessionBanner banner, BundleContext bundles, Duration startup) {
-        this.commands = new ModuleCommands(factory.getRegistry(), bundles, System.nanoTime() + startup.toNanos());
+        this.commands = new ModuleCommands(
+                factory.getRegistry(), new ServiceLookup(bundles), System.nanoTime() + startup.toNanos());
         this.factory = factory;
         this.host = host;
         this.banner = banner;
@@ -156,7 +151,7 @@ public final class ShellServer implements RemoteShell {
     }
 
     private ClientSession session(ClientHello hello, SocketChannel socket, FrameWriter writer) throws IOException {
-        ShellUser client = ShellUser.at(socket, () -> audits);
+        ShellUser client = ShellUser.at(socket, commands.services());
         return hello.interactive()
                 ? new InteractiveSession(factory, commands, host.facts(), banner.text(), client, hello, writer)
                 : new SingleCommandSession(factory, commands, client, hello, writer);
@@ -165,7 +160,7 @@ public final class ShellServer implements RemoteShell {
     @Override
     public void serve(InputStream in, OutputStream out, String user, String source) {
         StreamChannel channel = new StreamChannel(in, out);
-        ShellUser client = new ShellUser(user, "The API token " + user + " from " + source, true, () -> audits);
+        ShellUser client = new ShellUser(user, "The API token " + user + " from " + source, true, commands.services());
         ClientConnection connection = new ClientConnection(
                 channel, (hello, writer) -> new SingleCommandSession(factory, commands, client, hello, writer));
         try {
@@ -194,11 +189,12 @@ public final class ShellServer implements RemoteShell {
 
     /** Waits only a short time for clients that do not read. */
     private void stopClients() {
-        connections.forEach(ClientConnection::stop);
+        List<ClientConnection> open = List.copyOf(connections);
+        open.forEach(ClientConnection::stop);
         long end = System.nanoTime() + LAST_WORDS.toNanos();
         try {
-            for (ClientConnection connection : connections) {
-                connection.awaitSent(Duration.ofNanos(end - System.nanoTime()));
+            for (ClientConnection connection : open) {
+                connection.awaitEnd(end);
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

@@ -7,17 +7,14 @@ import java.security.PrivilegedActionException;
 import java.security.PrivilegedExceptionAction;
 import java.util.List;
 import java.util.Set;
-import java.util.function.Supplier;
 import javax.security.auth.Subject;
 import jdk.net.ExtendedSocketOptions;
 import org.apache.karaf.jaas.boot.principal.RolePrincipal;
 import org.apache.karaf.jaas.boot.principal.UserPrincipal;
 import org.bowline.api.Actor;
 import org.bowline.api.Refusal;
-import org.bowline.api.audit.Audit;
 import org.bowline.api.audit.AuditEvent;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
+import org.bowline.spi.shell.ServiceLookup;
 
 /**
  * Who uses the shell, always as an admin. Whoever may open the socket owns the agent's files, and need not sign in.
@@ -25,10 +22,9 @@ import org.slf4j.LoggerFactory;
  * @param name as the actor of changes
  * @param description begins a sentence of the audit log
  * @param remote whether the client is on another machine
- * @param audits none while the audit is being replaced, which the shell outlives; then the log alone has the lines
+ * @param services where the audit log is found
  */
-record ShellUser(String name, String description, boolean remote, Supplier<List<Audit>> audits) {
-    private static final Logger LOG = LoggerFactory.getLogger(ShellUser.class);
+record ShellUser(String name, String description, boolean remote, ServiceLookup services) {
     private static final String NAME = "local";
     private static final Set<Principal> ADMIN = Set.of(
             new UserPrincipal(NAME),
@@ -37,9 +33,9 @@ record ShellUser(String name, String description, boolean remote, Supplier<List<
             new RolePrincipal("viewer"),
             new RolePrincipal("systembundles"));
 
-    static ShellUser at(SocketChannel socket, Supplier<List<Audit>> audits) throws IOException {
+    static ShellUser at(SocketChannel socket, ServiceLookup services) throws IOException {
         String user = socket.getOption(ExtendedSocketOptions.SO_PEERCRED).user().getName();
-        return new ShellUser(NAME, "The machine's user " + user, false, audits);
+        return new ShellUser(NAME, "The machine's user " + user, false, services);
     }
 
     /** Does something as the admin; threads that start inside inherit that. */
@@ -67,7 +63,7 @@ record ShellUser(String name, String description, boolean remote, Supplier<List<
 
     /** Records that a client on another machine wanted more than one of Bowline's commands. */
     void recordRefusal() {
-        record(AuditEvent.refused(
+        services.record(AuditEvent.refused(
                 new Actor(name, "shell"),
                 "shell.run",
                 "",
@@ -76,23 +72,6 @@ record ShellUser(String name, String description, boolean remote, Supplier<List<
     }
 
     private void record(String action, String subject, String detail) {
-        record(AuditEvent.done(new Actor(name, "shell"), action, subject, detail));
-    }
-
-    private void record(AuditEvent event) {
-        List<Audit> now = audits.get();
-        if (now.isEmpty()) {
-            LOG.warn("The audit is away, so it misses {}: {}", event.action(), event.detail());
-            return;
-        }
-        // A client that goes away interrupts the thread, but an interrupt would close the log that is being written.
-        boolean interrupted = Thread.interrupted();
-        try {
-            now.get(0).record(event);
-        } finally {
-            if (interrupted) {
-                Thread.currentThread().interrupt();
-            }
-        }
+        services.record(AuditEvent.done(new Actor(name, "shell"), action, subject, detail));
     }
 }

@@ -1,9 +1,12 @@
 package org.bowline.shell.server;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.io.OutputStreamWriter;
 import java.io.PrintStream;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -14,6 +17,8 @@ import org.apache.felix.service.command.Job;
 import org.apache.karaf.shell.api.console.Session;
 import org.apache.karaf.shell.api.console.SessionFactory;
 import org.bowline.base.shell.ShellFrame;
+import org.jline.utils.AnsiWriter;
+import org.jline.utils.WriterOutputStream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -142,8 +147,10 @@ final class SingleCommandSession implements ClientSession {
         }
     }
 
+    /** Karaf's own commands print colours even into a script. Latin-1 lets all other bytes pass unchanged. */
     private PrintStream stream(OutputStream to) {
-        return new PrintStream(hello.colours() ? to : new PlainOutput(to), true, StandardCharsets.UTF_8);
+        OutputStream plain = new WriterOutputStream(new AnsiWriter(new OutputStreamWriter(to, ISO_8859_1)), ISO_8859_1);
+        return new PrintStream(hello.colours() ? to : plain, true, UTF_8);
     }
 
     @Override
@@ -186,11 +193,6 @@ final class SingleCommandSession implements ClientSession {
     @Override
     public void data(byte[] bytes) {
         in.arrive(bytes);
-    }
-
-    @Override
-    public void window(int columns, int rows) {
-        // nothing of it is drawn
     }
 
     @Override

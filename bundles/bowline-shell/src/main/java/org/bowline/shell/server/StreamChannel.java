@@ -11,7 +11,7 @@ import java.nio.channels.ClosedChannelException;
  * Two streams that belong to somebody else, as a channel. Closing it ends only the writing: it is read until the client
  * has gone, or a slow client would lose the end of its output.
  */
-final class StreamChannel implements ByteChannel {
+class StreamChannel implements ByteChannel {
     private final InputStream in;
     private final OutputStream out;
     private volatile boolean open = true;

@@ -1,6 +1,10 @@
 package org.bowline.shell.site;
 
 import java.io.IOException;
+import java.io.InputStream;
+import java.nio.ByteBuffer;
+import java.nio.charset.CharacterCodingException;
+import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -51,7 +55,7 @@ public final class ConfigSetCommand extends SettingChangeCommand {
             values.put(field, values(out, setting, field, word.substring(equals + 1)));
         }
         SettingPlan plan = settings.plan(setting.pid(), values);
-        return change(out, shown(plan), List.of(plan), "Change " + setting.name() + "?", () -> {
+        return change(out, plan, "Change " + setting.name() + "?", () -> {
             settings.change(setting.pid(), values, plan.revision(), out.actor());
             return "Changed. How each host stands: site:config-get " + setting.pid();
         });
@@ -80,7 +84,7 @@ public final class ConfigSetCommand extends SettingChangeCommand {
             return List.of(out.askSecret(field + ": "));
         }
         if (text.startsWith("@")) {
-            String all = text(text.substring(1), LONGEST_FILE);
+            String all = text(text);
             return many ? all.lines().filter(line -> !line.isBlank()).toList() : List.of(all);
         }
         if (form.filter(one -> one.type() == Setting.Type.SECRET).isPresent()) {
@@ -89,5 +93,20 @@ public final class ConfigSetCommand extends SettingChangeCommand {
                             .formatted(field, field));
         }
         return many ? List.of(text.split(",")) : List.of(text);
+    }
+
+    private String text(String file) throws IOException, UsageException {
+        try (InputStream in = open(file)) {
+            byte[] bytes = in.readNBytes(LONGEST_FILE + 1);
+            if (bytes.length > LONGEST_FILE) {
+                throw new UsageException(file + " is too long: more than " + CommandOutput.size(LONGEST_FILE) + ".");
+            }
+            return StandardCharsets.UTF_8
+                    .newDecoder()
+                    .decode(ByteBuffer.wrap(bytes))
+                    .toString();
+        } catch (CharacterCodingException e) {
+            throw new UsageException(file + " is no text in UTF-8.");
+        }
     }
 }

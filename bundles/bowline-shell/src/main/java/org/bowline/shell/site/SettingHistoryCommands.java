@@ -88,7 +88,7 @@ public final class SettingHistoryCommands {
             String id = required(words, "change");
             Settings settings = service(Settings.class);
             SettingPlan plan = settings.planRevert(id);
-            return change(out, shown(plan), List.of(plan), "Take change " + id + " back?", () -> {
+            return change(out, plan, "Take change " + id + " back?", () -> {
                 settings.revert(id, out.actor());
                 return plan.name() + " is as it was before change " + id + ".";
             });

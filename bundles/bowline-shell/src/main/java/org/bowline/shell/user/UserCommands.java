@@ -147,10 +147,7 @@ public final class UserCommands {
         @Override
         protected int run(CommandOutput out) throws Exception {
             String name = required(words, "user");
-            if (!out.confirm(yes, "Remove the user " + name + "?")) {
-                out.line("Nothing was changed.");
-                return CANCELLED;
-            }
+            out.confirm(yes, "Remove the user " + name + "?");
             service(Accounts.class).removeUser(name, out.actor());
             out.line("%s is removed, and signed out.", name);
             return OK;

@@ -87,6 +87,15 @@ class ClientTest {
     }
 
     @Test
+    void aScriptGetsNoControlSequencesButAllOtherText() throws Exception {
+        String text = "é €\t[x]\n".repeat(200);
+
+        assertThat(client("\u001B[1mbold\u001B[22m\u001B[?1h\u001B[38;5;1m" + text, "cat")
+                        .out())
+                .isEqualTo("bold" + text);
+    }
+
+    @Test
     void aFullDiskIsNamedAndAReaderThatWentAwayIsNot() throws Exception {
         Process full =
                 command("link:hosts").redirectOutput(new File("/dev/full")).start();

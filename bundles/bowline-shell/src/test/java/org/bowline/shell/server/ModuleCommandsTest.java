@@ -90,7 +90,7 @@ class ModuleCommandsTest {
 
     @Test
     void aMissingCommandIsBeingUpdatedWhileModulesAreReplaced() throws Exception {
-        shell.services.add((Supplier<?>) () -> Map.of("updating", "true", "trouble", ""));
+        shell.ofServer.add((Supplier<?>) () -> Map.of("updating", "true", "trouble", ""));
 
         for (Ran ran :
                 List.of(shell.run("", "acme:greet", "ann"), shell.run("", "acme:greet"), remotely("acme:greet"))) {

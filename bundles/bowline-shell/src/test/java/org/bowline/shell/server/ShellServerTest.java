@@ -307,6 +307,7 @@ class ShellServerTest {
 
             shell.shut();
 
+            assertThat(acts()).containsExactly("shell.open", "shell.close");
             await().until(client::ended);
             assertThat(shell.socket()).doesNotExist();
         }

@@ -37,7 +37,10 @@ public final class TestShell implements AutoCloseable {
 
     final SessionBanner banner = new SessionBanner();
     final MemoryAudit audit = new MemoryAudit(FakePairing.SELF);
-    final List<Object> services = new CopyOnWriteArrayList<>();
+    /** What the server itself finds; apart from the services of commands, so that their audit has only their lines. */
+    final List<Object> ofServer = new CopyOnWriteArrayList<>(List.of(audit));
+
+    private final List<Object> services = new CopyOnWriteArrayList<>();
     ShellServer server;
 
     public TestShell(Path base) throws IOException {
@@ -89,8 +92,7 @@ public final class TestShell implements AutoCloseable {
 
     /** @param startup for how long missing commands are waited for */
     void open(Duration startup) throws IOException {
-        server = new ShellServer(factory, host, banner, TestServices.context(services), startup);
-        server.audits = List.of(audit);
+        server = new ShellServer(factory, host, banner, TestServices.context(ofServer), startup);
         server.start(config(socket().toString()));
     }
 
@@ -111,7 +113,7 @@ public final class TestShell implements AutoCloseable {
 
     /** Takes the audit away, as an update of it does. */
     void withoutAudit() {
-        server.audits = List.of();
+        ofServer.remove(audit);
     }
 
     /** Closes the socket; the shell lives on. */

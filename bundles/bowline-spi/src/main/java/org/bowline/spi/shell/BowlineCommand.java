@@ -19,20 +19,14 @@ import org.apache.karaf.shell.api.console.Session;
 import org.bowline.api.Refusal;
 import org.bowline.api.RefusedException;
 import org.bowline.api.StartupProblem;
-import org.bowline.api.audit.Audit;
-import org.bowline.api.audit.AuditEvent;
 import org.bowline.api.pairing.HostRow;
 import org.bowline.api.pairing.Pairing;
 import org.bowline.base.file.AtomicFiles;
 import org.jspecify.annotations.Nullable;
 import org.osgi.framework.BundleContext;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** The base of all commands. See the package for an example. */
 public abstract class BowlineCommand implements Action {
-    private static final Logger LOG = LoggerFactory.getLogger(BowlineCommand.class);
-
     /** Exit code of success. */
     public static final int OK = 0;
 
@@ -70,6 +64,9 @@ public abstract class BowlineCommand implements Action {
         CommandOutput out = new CommandOutput(Objects.requireNonNull(session));
         try {
             Process.Utils.current().error(run(out));
+        } catch (CommandOutput.Declined e) {
+            out.warn("Nothing was changed.");
+            Process.Utils.current().error(CANCELLED);
         } catch (RefusedException e) {
             out.refused(
                     e.refusal() == Refusal.STARTING
@@ -120,18 +117,6 @@ public abstract class BowlineCommand implements Action {
                 services().find(Pairing.class).map(Pairing::hosts).orElse(List.of()));
     }
 
-    /**
-     * Writes into the audit what a module did that cannot do so itself, because it is below the audit. While the audit
-     * is being replaced, the line is only in the log.
-     */
-    protected final void record(AuditEvent event) {
-        services()
-                .find(Audit.class)
-                .ifPresentOrElse(
-                        audit -> audit.record(event),
-                        () -> LOG.warn("The audit is away, so it misses {}: {}", event.action(), event.detail()));
-    }
-
     private ShellClient client() {
         return CommandOutput.client(Objects.requireNonNull(session));
     }
@@ -166,7 +151,7 @@ public abstract class BowlineCommand implements Action {
         }
         if (!isReadable(file(word))) {
             throw new UsageException("The agent cannot read a file " + file(word)
-                    + ". If you can, give it to bin/bowline as an argument of the form @FILE.");
+                    + (word.startsWith("@") ? "." : ". If you can, let bin/bowline send it: @" + word));
         }
         return Files.newInputStream(file(word));
     }

@@ -220,21 +220,26 @@ public final class CommandOutput {
     }
 
     /**
-     * Asks before a change.
+     * Asks before a change. If the user says no, this does not return, and the command ends with exit code 1.
      *
-     * @return whether to go on
-     * @throws UsageException if nobody is there to answer: then {@code -y} says it beforehand
+     * @param yes the value of the option {@code -y}, which skips the question
+     * @throws UsageException if nobody is there to answer
      */
-    public boolean confirm(boolean yes, String question) throws IOException, UsageException {
+    public void confirm(boolean yes, String question) throws IOException, UsageException {
         if (yes) {
-            return true;
+            return;
         }
         if (!answers()) {
             throw new UsageException(question + " Nobody can answer here: say it with -y.");
         }
         String answer = ask(question + " [y/N] ").toLowerCase(Locale.ROOT);
-        return answer.equals("y") || answer.equals("yes");
+        if (!answer.equals("y") && !answer.equals("yes")) {
+            throw new Declined();
+        }
     }
+
+    /** Unchecked, so that it passes through the command to {@link BowlineCommand#execute}. */
+    static final class Declined extends RuntimeException {}
 
     /** Reads a line that somebody types or pipes in; asks for it only in a terminal. */
     public String ask(String question) throws IOException {

@@ -41,12 +41,12 @@ public abstract class ConfirmedCommand extends DetailCommand {
         if (isDry()) {
             return OK;
         }
-        boolean confirmed = out.confirm(yes, question);
-        String told = confirmed ? action.call() : "Nothing was changed.";
+        out.confirm(yes, question);
+        String result = action.call();
         if (isForPeople()) { // a program reads the plan, and nothing behind it
-            out.line(told);
+            out.line(result);
         }
-        return confirmed ? OK : CANCELLED;
+        return OK;
     }
 
     /** Whether only the plan is to be shown. */

@@ -7,9 +7,13 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.bowline.api.StartupProblem;
+import org.bowline.api.audit.Audit;
+import org.bowline.api.audit.AuditEvent;
 import org.jspecify.annotations.Nullable;
 import org.osgi.framework.BundleContext;
 import org.osgi.framework.InvalidSyntaxException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The services of other modules as they are now. Commands look them up instead of having them injected: an update may
@@ -17,6 +21,8 @@ import org.osgi.framework.InvalidSyntaxException;
  * missing.
  */
 public record ServiceLookup(BundleContext bundles) {
+    private static final Logger LOG = LoggerFactory.getLogger(ServiceLookup.class);
+
     /** All services of that type. */
     public <T> List<T> all(Class<T> type) {
         return all(type, null);
@@ -38,6 +44,23 @@ public record ServiceLookup(BundleContext bundles) {
     /** The one service of that type; empty while its module is away. */
     public <T> Optional<T> find(Class<T> type) {
         return all(type).stream().findFirst();
+    }
+
+    /** Writes an event to the audit log. While the audit module is unavailable, it only goes to the agent's log. */
+    public void record(AuditEvent event) {
+        // A client that goes away interrupts the thread, but an interrupt would close the file that is being written.
+        boolean interrupted = Thread.interrupted();
+        try {
+            find(Audit.class)
+                    .ifPresentOrElse(
+                            audit -> audit.record(event),
+                            () -> LOG.warn(
+                                    "The audit log is unavailable and misses {}: {}", event.action(), event.detail()));
+        } finally {
+            if (interrupted) {
+                Thread.currentThread().interrupt();
+            }
+        }
     }
 
     /** The installer's service, for {@link StartupProblem}; null if there is none. */

@@ -115,7 +115,7 @@ class CommandOutputTest {
 
     @Test
     void aQuestionCarriesNoColourOfOthers() throws Exception {
-        assertThat(screen.confirm(false, "Unlink " + EVIL + "?")).isTrue();
+        screen.confirm(false, "Unlink " + EVIL + "?");
 
         assertThat(prompts).containsExactly("Unlink " + TAMED + "? [y/N] ");
         assertThatThrownBy(() -> {

@@ -1,37 +1,40 @@
-package org.bowline.shell.command;
+package org.bowline.shell.content;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
-class ProgressBarTest {
+class ProgressInputTest {
     private final ByteArrayOutputStream shown = new ByteArrayOutputStream();
     private long now;
 
     @Test
-    void aTerminalHasABarThatIsWipedAtTheEnd() {
-        ProgressBar progress = progress(true);
-        progress.at("x", 1, 100);
-        pass(Duration.ofSeconds(1));
-        progress.at("x", 1 << 20, 2 << 20);
-        progress.end();
+    void aTerminalHasABarThatIsWipedAtTheEnd() throws IOException {
+        try (InputStream in = progress(true, 2 << 20)) {
+            in.read();
+            pass(Duration.ofSeconds(1));
+            in.read(new byte[(1 << 20) - 1]);
+        }
 
         assertThat(text())
                 .isEqualTo("\r[" + "#".repeat(15) + " ".repeat(15) + "]  50 % of 2.0 MiB, 1.0 MiB/s\u001B[K\r\u001B[K");
     }
 
     @Test
-    void elsewhereThereIsALineEveryFiveSeconds() {
-        ProgressBar progress = progress(false);
-        for (int second = 1; second <= 11; second++) {
-            pass(Duration.ofSeconds(1));
-            progress.at("data", second, 11);
+    void elsewhereThereIsALineEveryFiveSeconds() throws IOException {
+        try (InputStream in = progress(false, 11)) {
+            for (int second = 1; second <= 11; second++) {
+                pass(Duration.ofSeconds(1));
+                in.read();
+            }
         }
-        progress.end();
 
         assertThat(text()).isEqualTo("""
                         data: 45 % of 11 B, 1 B/s
@@ -39,9 +42,9 @@ class ProgressBarTest {
                         """);
     }
 
-    private ProgressBar progress(boolean terminal) {
+    private InputStream progress(boolean terminal, int size) {
         PrintStream to = new PrintStream(shown, true, StandardCharsets.UTF_8);
-        return new ProgressBar(to, terminal, () -> now);
+        return new ProgressInput(new ByteArrayInputStream(new byte[size]), "data", size, to, terminal, () -> now);
     }
 
     private void pass(Duration time) {
