@@ -187,7 +187,7 @@ class LauncherTest extends LauncherFixture {
 
         assertThat(exitCode(launch())).isEqualTo(1);
 
-        assertThat(lines("output")).anyMatch(line -> line.contains("java is not a Java 17"));
+        assertThat(lines("output")).anyMatch(line -> line.contains("java is Java 25"));
     }
 
     @Test
