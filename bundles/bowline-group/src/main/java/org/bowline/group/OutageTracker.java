@@ -46,7 +46,7 @@ final class OutageTracker {
     private static final Contacts NONE = new Contacts("", 0, Set.of(), Set.of());
 
     /** Presence reports a member for 5 s after it fell silent. Adding this stays below {@link Group#LOST}. */
-    private static final long GRACE = Duration.ofSeconds(20).toNanos();
+    private static final long GRACE = Group.LOST.minusSeconds(10).toNanos();
 
     /** After a freeze, presence repeats for up to 5 s what it received before. */
     private static final long STALE_PRESENCE = Duration.ofSeconds(8).toNanos();

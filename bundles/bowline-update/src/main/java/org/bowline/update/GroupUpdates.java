@@ -33,6 +33,7 @@ import org.bowline.api.update.UpdatePlan;
 import org.bowline.api.update.Updates;
 import org.bowline.api.update.UpdatesView;
 import org.bowline.base.thread.ReconcileLoop;
+import org.bowline.base.time.Timers;
 import org.bowline.update.host.InstallMonitor;
 import org.bowline.update.host.InstallOrders;
 import org.bowline.update.host.InstallerFiles;
@@ -125,11 +126,11 @@ public final class GroupUpdates implements Updates, HealthCheck {
 
     private static RolloutTiming timing(UpdateSettings settings) {
         return new RolloutTiming(
-                Duration.ofSeconds(settings.canary_seconds()),
+                Timers.of("canary", Duration.ofSeconds(settings.canary_seconds())),
                 Duration.ofSeconds(settings.steady_seconds()),
                 Duration.ofSeconds(settings.install_seconds()),
                 Duration.ofSeconds(settings.verdict_seconds()),
-                Duration.ofSeconds(settings.watch_seconds()),
+                Timers.of("watch", Duration.ofSeconds(settings.watch_seconds())),
                 Duration.ofSeconds(settings.trial_seconds()),
                 settings.at_once());
     }

@@ -8,6 +8,7 @@ import java.util.Set;
 import org.bowline.api.Actor;
 import org.bowline.api.Subscription;
 import org.bowline.api.identity.HostId;
+import org.bowline.base.time.Timers;
 import org.osgi.annotation.versioning.ProviderType;
 
 /**
@@ -21,7 +22,7 @@ import org.osgi.annotation.versioning.ProviderType;
 @ProviderType
 public interface Group {
     /** For so long a follower must have lost its leader before it takes over or follows who did. */
-    Duration LOST = Duration.ofSeconds(30);
+    Duration LOST = Timers.of("leader-lost", Duration.ofSeconds(30));
 
     /** The group as this host knows it now. */
     GroupView view();
