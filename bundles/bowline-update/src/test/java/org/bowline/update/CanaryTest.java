@@ -55,6 +55,7 @@ class CanaryTest {
 
     @Test
     void whileItGoesBackNobodyElseBegins() throws Exception {
+        canary.installer.watch(true);
         order();
         awaitLane(canary, HostRollout.State.DONE);
 
@@ -72,6 +73,7 @@ class CanaryTest {
 
     @Test
     void itHasGoneBackOnceItHasAllThatItHadBefore() throws Exception {
+        canary.installer.watch(true);
         order();
         awaitLane(canary, HostRollout.State.DONE);
 

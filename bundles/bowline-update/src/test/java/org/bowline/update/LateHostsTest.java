@@ -260,6 +260,7 @@ class LateHostsTest {
 
     @Test
     void aHostThatGoesBackAfterTheEndSaysSoAndTriesAgainWithTheNextOrder() throws Exception {
+        follower.installer.watch(true);
         rollOut();
 
         follower.installer.fail("it stopped");
