@@ -38,6 +38,13 @@
     <maven.compiler.release>17</maven.compiler.release>
     <!-- The console shows only results. Logs are in target/surefire-reports and target/failsafe-reports. -->
     <maven.test.redirectTestOutputToFile>true</maven.test.redirectTestOutputToFile>
+    <!-- JVMs of tests are short-lived, so threads for garbage and the second compiler cost more CPU than they save.
+      Packaged agents still verify all bytecode. -->
+    <tests.jvm.options>-XX:+UseSerialGC -Xmn128m -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote</tests.jvm.options>
+    <tests.compilers>-XX:TieredStopAtLevel=1</tests.compilers>
+    <!-- For tests that hash or encrypt much: as in the agent, the second compiler works on that code alone. -->
+    <tests.compilers.crypto>-XX:-C1ProfileCalls -XX:-C1ProfileVirtualCalls -XX:-C1ProfileInlinedCalls -XX:-C1ProfileBranches -XX:-C1ProfileCheckcasts "-XX:CompilerDirectivesFile=${agent.etc}/jvm-compiler.json" "-XX:CompileCommandFile=${agent.etc}/jvm-compiler.txt" -XX:-DisplayVMOutput</tests.compilers.crypto>
+    <agent.etc>${maven.multiModuleProjectDirectory}/karaf-assembly/src/main/resources/etc</agent.etc>
     <!-- The Bundle-Version. To release one module alone, build it with a higher one. -->
     <module.version>${project.version}</module.version>
 
@@ -394,8 +401,7 @@
           <artifactId>maven-surefire-plugin</artifactId>
           <version>3.5.4</version>
           <configuration>
-            <!-- Short lives: a second compiler and more threads for garbage cost more than they bring. -->
-            <argLine>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</argLine>
+            <argLine>${tests.jvm.options} ${tests.compilers}</argLine>
             <!-- The default is the folder's own order, which differs between machines. -->
             <runOrder>alphabetical</runOrder>
           </configuration>

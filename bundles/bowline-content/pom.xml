@@ -12,6 +12,10 @@
   <name>Bowline :: content</name>
   <description>What this disk holds, and getting what is missing.</description>
 
+  <properties>
+    <tests.compilers>${tests.compilers.crypto}</tests.compilers>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>org.bowline</groupId>

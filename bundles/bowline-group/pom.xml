@@ -54,7 +54,9 @@
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
           <!-- They wait more than they work: for silence, for a vote. -->
-          <forkCount>4</forkCount>
+          <forkCount>5</forkCount>
+          <!-- The longest classes, Voter* and Take*, begin first. -->
+          <runOrder>reversealphabetical</runOrder>
           <!-- Tests run on the part of Ratis that is packed, not on the whole of it. -->
           <classpathDependencyExcludes>
             <exclude>org.apache.ratis:*</exclude>

@@ -12,6 +12,10 @@
   <name>Bowline :: identity</name>
   <description>Who this host is, whom it trusts, and what its operator wrote in etc/bowline.yaml.</description>
 
+  <properties>
+    <tests.compilers>${tests.compilers.crypto}</tests.compilers>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>org.bowline</groupId>

@@ -12,6 +12,10 @@
   <name>Bowline :: transport ssh</name>
   <description>Carries a byte stream to one proven peer over SSH.</description>
 
+  <properties>
+    <tests.compilers>${tests.compilers.crypto}</tests.compilers>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>org.bowline</groupId>

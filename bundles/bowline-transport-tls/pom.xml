@@ -12,6 +12,10 @@
   <name>Bowline :: transport tls</name>
   <description>Carries a byte stream to one proven peer over TLS 1.3.</description>
 
+  <properties>
+    <tests.compilers>${tests.compilers.crypto}</tests.compilers>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>org.bowline</groupId>
