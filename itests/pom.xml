@@ -26,7 +26,9 @@
     <tests.at.once>2</tests.at.once>
     <!-- The agents of tests live for a minute, in which the JVM's second compiler costs much and brings little.
       Without it, TLS carries only about 10 MB a second. -->
-    <agent.jvm.options>-XX:TieredStopAtLevel=1</agent.jvm.options>
+    <agent.jvm.options>-XX:TieredStopAtLevel=1 -Xms96m ${agent.timers}</agent.jvm.options>
+    <!-- In seconds; see docs/testing.md. -->
+    <agent.timers>-Dbowline.timer.canary=1 -Dbowline.timer.watch=5</agent.timers>
     <!-- The profiles follow a default build, which has run the unit tests. -->
     <tests.unit.skip>false</tests.unit.skip>
   </properties>
@@ -319,7 +321,7 @@
           <forkNode implementation="org.apache.maven.plugin.surefire.extensions.SurefireForkNodeFactory" />
           <forkCount>${tests.at.once}</forkCount>
           <!-- Each JVM of the profile netns has a LAN of its own. -->
-          <argLine>-XX:+UseSerialGC -Dbowline.lan=${surefire.forkNumber}</argLine>
+          <argLine>${tests.jvm.options} ${tests.compilers.crypto} -Dbowline.lan=${surefire.forkNumber}</argLine>
           <!-- ContentIT takes longest and so begins first. The default order depends on the disk. -->
           <runOrder>alphabetical</runOrder>
           <includes>
@@ -341,6 +343,8 @@
             <bowline.plugin>${project.build.directory}/plugin-example.jar</bowline.plugin>
             <bowline.plugin.transport>${project.build.directory}/transport-example.jar</bowline.plugin.transport>
             <bowline.archive>${project.build.directory}/bowline-agent.tar.gz</bowline.archive>
+            <!-- Packaged agents are tested on a real disk. -->
+            <junit.jupiter.tempdir.factory.default>org.junit.jupiter.api.io.TempDirFactory$Standard</junit.jupiter.tempdir.factory.default>
             <exam.repository>${exam.repository}</exam.repository>
             <karaf.version>${version.karaf}</karaf.version>
             <!-- In seconds. Must be shorter than the time after which an agent closes an idle connection. -->
@@ -367,7 +371,7 @@
         <tests.unit.skip>true</tests.unit.skip>
         <tests.slow>none</tests.slow>
         <!-- Several wait for minutes, such as for a token to expire. -->
-        <tests.at.once>3</tests.at.once>
+        <tests.at.once>4</tests.at.once>
         <tests.run>**/*SlowIT.java</tests.run>
       </properties>
       <build>
@@ -478,6 +482,7 @@
       <properties>
         <tests.unit.skip>true</tests.unit.skip>
         <tests.left.out>none</tests.left.out>
+        <tests.at.once>3</tests.at.once>
         <tests.run>**/browser/*IT.java</tests.run>
       </properties>
       <dependencies>

@@ -21,6 +21,8 @@ public final class Agent implements AutoCloseable {
     private static final Duration READY = Duration.ofMinutes(10); // an agent that ends is reported at once
     private static final Duration STOP = Duration.ofMinutes(3);
 
+    private static final String JVM_OPTIONS = "BOWLINE_JVM_OPTS";
+
     /** REST paths of modules that may start a moment after the agent reports that it is ready. */
     private static final List<String> MODULE_PATHS = List.of("/cluster", "/config", "/updates");
 
@@ -29,6 +31,7 @@ public final class Agent implements AutoCloseable {
     private final AgentFiles files;
     private final Rest rest;
     private final Map<String, String> environment = new HashMap<>();
+    private final List<String> jvmOptions = new ArrayList<>();
     private List<String> inside = List.of();
     private List<String> modulePaths = MODULE_PATHS;
     private @Nullable Process launcher;
@@ -93,6 +96,22 @@ public final class Agent implements AutoCloseable {
         return this;
     }
 
+    /** Adds an option without spaces to the JVM from its next start on. It overrides those of the environment. */
+    public Agent withJvmOption(String option) {
+        jvmOptions.add(option);
+        return this;
+    }
+
+    /** Sets a timer from the next start on; {@code docs/testing.md} lists the names. */
+    public Agent withTimer(String name, Duration length) {
+        return withJvmOption("-Dbowline.timer." + name + "=" + length.toSeconds());
+    }
+
+    /** Lets a timer that tests usually shorten run in real time from the next start on. */
+    public Agent withShippedTimer(String name) {
+        return withJvmOption("-Dbowline.timer." + name + "=");
+    }
+
     /** Starts the process through another command from now on, such as one that enters a namespace. */
     public Agent inside(String... command) {
         inside = List.of(command);
@@ -113,6 +132,7 @@ public final class Agent implements AutoCloseable {
         ProcessBuilder builder = new ProcessBuilder(command);
         builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
         builder.environment().putAll(environment);
+        builder.environment().merge(JVM_OPTIONS, String.join(" ", jvmOptions), (first, own) -> first + " " + own);
         Path console = base.resolve("log/console.log");
         builder.redirectErrorStream(true).redirectOutput(ProcessBuilder.Redirect.appendTo(console.toFile()));
         launcher = builder.start();
@@ -162,6 +182,13 @@ public final class Agent implements AutoCloseable {
         end(running().destroyForcibly()); // first, or it could start another JVM
         jvm.ifPresent(ProcessHandle::destroyForcibly);
         awaitEnd(jvm);
+    }
+
+    /** As {@link #kill}, and also safe while the launcher is between two JVMs. */
+    public void cutPower() throws IOException {
+        close();
+        ExternalProgram.run(
+                "flock", "--timeout", "180", base.resolve("run/agent.lock").toString(), "true");
     }
 
     /** Sends SIGTERM to the launcher, and waits until both processes have ended. */

@@ -27,6 +27,7 @@ public class Site implements AutoCloseable {
     private final Path home;
     private final Path folder;
     private final List<Agent> agents = new ArrayList<>();
+    private final List<Setup> setups = new ArrayList<>();
 
     /**
      * @param home the unpacked product
@@ -35,6 +36,16 @@ public class Site implements AutoCloseable {
     public Site(Path home, Path folder) {
         this.home = home;
         this.folder = folder;
+    }
+
+    /** Prepares an agent that has not been started yet. */
+    public interface Setup {
+        void apply(Agent agent) throws IOException;
+    }
+
+    /** Applies a setup to each agent that is added from now on. */
+    public void beforeFirstStart(Setup setup) {
+        setups.add(setup);
     }
 
     /** Starts one more agent; does not wait. */
@@ -46,6 +57,9 @@ public class Site implements AutoCloseable {
     public Agent add(AgentFiles files) throws IOException {
         Agent agent = new Agent(home, folder.resolve(files.name()), files);
         agents.add(agent);
+        for (Setup setup : setups) {
+            setup.apply(agent);
+        }
         return agent;
     }
 
@@ -220,15 +234,18 @@ public class Site implements AutoCloseable {
         boolean holds() throws IOException;
     }
 
-    /** Waits until the condition holds, and checks it ten times a second. */
+    /**
+     * Waits until the condition holds. Checks it ten times a second at first, and then less often, since most checks
+     * cost an agent CPU time.
+     */
     public static void await(String what, Duration limit, Condition condition) throws IOException {
         long deadline = System.nanoTime() + limit.toNanos();
-        while (!condition.holds()) {
+        for (int checks = 1; !condition.holds(); checks++) {
             if (System.nanoTime() > deadline) {
                 throw new IOException("not within " + limit.toSeconds() + " s: " + what);
             }
             try {
-                TimeUnit.MILLISECONDS.sleep(100);
+                TimeUnit.MILLISECONDS.sleep(checks < 20 ? 100 : 300);
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
                 throw new IOException("interrupted", e);

@@ -9,6 +9,7 @@ import java.io.InputStream;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -185,7 +186,10 @@ class BackupSlowIT {
     void aLostGroupComesBackFromOneBackupAsTheNextGeneration() throws Exception {
         a.kill();
         newB.kill();
-        Agent newA = spare.start(TestAgents.agent("alpha")).awaitReady();
+        Agent newA = spare.add(TestAgents.agent("alpha"))
+                .withTimer("leader-lost", Duration.ofSeconds(15))
+                .start()
+                .awaitReady();
         long pid = newA.pid();
 
         Shell.Outcome restored = Shell.run(newA, "", "host:restore", ofAlpha.toString(), "-y");

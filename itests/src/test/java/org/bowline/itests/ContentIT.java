@@ -51,14 +51,14 @@ class ContentIT {
         site = TestAgents.site("content");
         a = site.start(TestAgents.agent("alpha"));
         b = site.start(TestAgents.agent("beta"));
-        c = site.start(TestAgents.agent("gamma").with("store: {quota: 20MiB}"));
+        c = site.start(TestAgents.agent("gamma").with("store: {quota: 10MiB}"));
         site.awaitReady();
     }
 
     @Test
     @Order(1)
     void anUploadThatExceedsTheQuotaIsRefusedAndLeavesNothing() throws Exception {
-        Path file = random("large.bin", 24 << 20);
+        Path file = random("large.bin", 11 << 20);
 
         var known = c.rest().send("PUT", "/uploads/large.bin", BodyPublishers.ofFile(file));
         var unknown = c.rest().send("PUT", "/uploads/large.bin", ofUnknownLength(file));
@@ -66,7 +66,7 @@ class ContentIT {
         assertThat(List.of(known.refusal(), unknown.refusal())).containsOnly("store-full");
         assertThat(known.body().path("detail").asText()).matches("Needs .* has .*");
         assertThat(c.rest().get("/content").path("items")).isEmpty();
-        Path fits = random("fits.bin", 2 << 20);
+        Path fits = random("fits.bin", 1 << 20);
         Site.await("the space of the refused uploads is free again", SOON, () -> {
             Rest.Answer answer = c.rest().send("PUT", "/uploads/fits.bin", BodyPublishers.ofFile(fits));
             return answer.status() < 300;
@@ -88,7 +88,7 @@ class ContentIT {
     @Order(2)
     void aFileReachesEveryHostWithItsDigest() throws Exception {
         site.linkAll();
-        Path file = random("first.bin", 2 << 20);
+        Path file = random("first.bin", 1 << 20);
 
         String digest = a.rest().upload(file, "first.bin").path("digest").asText();
 
@@ -121,8 +121,8 @@ class ContentIT {
         Site.await("the limit applies on all hosts", SOON, ContentIT::isLimited);
 
         c.kill();
-        a.rest().upload(random("second.bin", 10 << 20), "second.bin");
-        Site.await("beta has fetched a part", SOON, () -> heldOnDisk(b) > (4 << 20));
+        a.rest().upload(random("second.bin", 7 << 20), "second.bin");
+        Site.await("beta has fetched a part", SOON, () -> heldOnDisk(b) > (2 << 20));
         b.kill();
         long kept = heldOnDisk(b);
         fetchAtMost();
@@ -132,9 +132,9 @@ class ContentIT {
         }
         site.awaitReady();
 
-        assertThat(kept).as("bytes of chunks that survive").isBetween(4L << 20, (12L << 20) - 1);
+        assertThat(kept).as("bytes of chunks that survive").isBetween(2L << 20, (8L << 20) - 1);
         site.awaitSynced();
-        a.rest().upload(random("last.bin", 1 << 20), "last.bin");
+        a.rest().upload(random("last.bin", 1 << 18), "last.bin");
         site.awaitSynced();
         for (int i = 0; i < groups.size(); i++) {
             Agent agent = site.agents().get(i);
@@ -199,7 +199,7 @@ class ContentIT {
     @Test
     @Order(6)
     void aFullStoreStopsOneHostUntilThereIsSpace() throws Exception {
-        Path file = random("third.bin", 13 << 20);
+        Path file = random("third.bin", 3 << 20);
 
         JsonNode taken = a.rest().upload(file, "third.bin");
 

@@ -36,10 +36,13 @@ class TakeoverSlowIT {
 
     @BeforeAll
     static void threeLinkedHostsWithContent() throws Exception {
-        site = TestAgents.linked("takeover", "alpha", "beta", "gamma");
-        a = site.agent("alpha");
-        b = site.agent("beta");
-        c = site.agent("gamma");
+        site = TestAgents.site("takeover");
+        site.beforeFirstStart(agent -> agent.withTimer("leader-lost", Duration.ofSeconds(20)));
+        a = site.start(TestAgents.agent("alpha"));
+        b = site.start(TestAgents.agent("beta"));
+        c = site.start(TestAgents.agent("gamma"));
+        site.awaitReady();
+        site.linkAll();
         GroupAccess.addAdmin(a, "ann");
         joinToken = GroupAccess.joinToken(a, "rack-7");
         upload(a, "before.bin");

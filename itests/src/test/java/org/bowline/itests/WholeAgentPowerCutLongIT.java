@@ -73,7 +73,7 @@ class WholeAgentPowerCutLongIT {
         Path scratch = host.base().resolve("data/update/tmp");
         String id = rollouts.order(rollouts.upload(release));
         Site.await("the home is being unpacked", LIMIT, () -> holdsHome(scratch));
-        cutPower();
+        host.cutPower();
         assertThat(releases().resolve("0.2.0")).doesNotExist();
 
         host.start();
@@ -85,7 +85,7 @@ class WholeAgentPowerCutLongIT {
     void onceDuringTheTrial() throws Exception {
         String id = rollouts.order(rollouts.upload(release));
         awaitTrial(1);
-        cutPower();
+        host.cutPower();
 
         host.start();
 
@@ -96,10 +96,10 @@ class WholeAgentPowerCutLongIT {
     void twiceDuringTheTrial() throws Exception {
         String id = rollouts.order(rollouts.upload(release));
         awaitTrial(1);
-        cutPower();
+        host.cutPower();
         host.start();
         awaitTrial(2);
-        cutPower();
+        host.cutPower();
 
         host.start();
 
@@ -111,7 +111,7 @@ class WholeAgentPowerCutLongIT {
     void afterTheReleaseWasReportedHealthy() throws Exception {
         String id = rollouts.order(rollouts.upload(release));
         Site.await("it is well", LIMIT, () -> Files.exists(releases().resolve("healthy")));
-        cutPower();
+        host.cutPower();
 
         host.start();
 
@@ -122,21 +122,13 @@ class WholeAgentPowerCutLongIT {
     void afterTheReleaseWasKept() throws Exception {
         String id = rollouts.order(rollouts.upload(release));
         Site.await("it is kept", LIMIT, () -> Files.exists(releases().resolve("kept")));
-        cutPower();
+        host.cutPower();
 
         host.start();
 
         endsOn("0.2.0", id, "done");
         assertThat(releases().resolve("current")).hasContent("0.2.0");
         assertThat(releases().resolve("previous")).hasContent("own");
-    }
-
-    /** Whatever the launcher was just about to start ends with it. */
-    private void cutPower() throws Exception {
-        host.close();
-        String lock = host.base().resolve("run/agent.lock").toString();
-        Process waits = new ProcessBuilder("flock", "--timeout", "60", lock, "true").start();
-        assertThat(waits.waitFor()).as("the lock of the agent is free").isZero();
     }
 
     /** The file says how often it was started: {@code ID RELEASE SECONDS STARTS}. */

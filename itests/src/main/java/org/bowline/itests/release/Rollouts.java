@@ -53,6 +53,18 @@ public final class Rollouts {
         return answer.refusal();
     }
 
+    /** Pauses a rollout. The leader refuses that if the rollout changes concurrently, so it is requested again. */
+    public void pause(String id) throws IOException {
+        String path = "/updates/" + id + "/pause";
+        Site.await("rollout " + id + " is paused", limit, () -> {
+            Rest.Answer answer = leader.rest().send("POST", path, Rest.json(Map.of()));
+            if (answer.status() >= 300 && !answer.refusal().equals("stale-revision")) {
+                throw new IOException(path + " returned " + answer.body());
+            }
+            return answer.status() < 300;
+        });
+    }
+
     /** Rolls the last rollout back; returns the id of the new rollout that does it. */
     public String rollBack() throws IOException {
         return leader.rest()

@@ -57,6 +57,7 @@ class UpdatesIT {
     @BeforeAll
     static void start() throws Exception {
         site = TestAgents.releaseSite("browser-updates", folder);
+        site.beforeFirstStart(agent -> agent.withShippedTimer("canary").withShippedTimer("watch"));
         releases = site.releases();
         alpha = site.start(TestAgents.agent("alpha", AgentFiles.hash(PASSWORD)));
         Agent beta = site.start(TestAgents.agent("beta", AgentFiles.hash(PASSWORD)));

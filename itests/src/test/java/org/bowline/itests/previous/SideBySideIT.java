@@ -13,7 +13,6 @@ import java.util.Random;
 import org.bowline.itests.Agent;
 import org.bowline.itests.ClusterCalls;
 import org.bowline.itests.RandomFile;
-import org.bowline.itests.Rest;
 import org.bowline.itests.Site;
 import org.bowline.itests.TestAgents;
 import org.bowline.itests.release.Releases;
@@ -133,7 +132,7 @@ class SideBySideIT {
         Site.await(
                 "the canary is done", SOON, () -> lane(0).path("state").asText().equals("done"));
 
-        Site.await("it is paused", SOON, () -> pauses(id));
+        rollouts.pause(id);
 
         String canary = lane(0).path("name").asText();
         assertThat(canary).isEqualTo("beta");
@@ -192,13 +191,6 @@ class SideBySideIT {
         Site.awaitHosts(gamma, 1, row -> row.path("self").asBoolean(), "alone", SOON);
         Site.awaitHosts(beta, 2, Site::synced, "two Synced hosts", SOON);
         assertThat(Rollouts.versions(gamma, BUNDLE)).containsExactly(NEXT);
-    }
-
-    /** Tries to pause the rollout. That is refused if the rollout has changed meanwhile. */
-    private static boolean pauses(String id) throws IOException {
-        Rest.Answer answer = alpha.rest().send("POST", "/updates/" + id + "/pause", Rest.json(Map.of()));
-        assertThat(answer.refusal()).isIn("", "stale-revision");
-        return answer.status() < 300;
     }
 
     /** The leader dies; its heir leads, the other follows, and so does the old one when it returns. */

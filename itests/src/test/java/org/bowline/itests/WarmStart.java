@@ -1,0 +1,96 @@
+package org.bowline.itests;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.Random;
+import java.util.stream.Stream;
+import java.util.zip.CRC32;
+import java.util.zip.CheckedInputStream;
+import org.bowline.base.file.AtomicFiles;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A class data archive and a filled Karaf cache for all agents of the tests. Together they halve the CPU time of a
+ * start. The first test that needs them records them from an agent that starts without them.
+ */
+final class WarmStart {
+    /** Relative, because the launcher splits JVM options at spaces, which the path of a clone may contain. */
+    private static final Path ALL = Path.of("target", "warm");
+
+    private static final String CLASSES = "classes.jsa";
+    private static final String CACHE = "karaf";
+
+    private static @Nullable Path recorded; // guarded by this class
+
+    private WarmStart() {}
+
+    /** Prepares an agent that has never run. Blocks while this or another JVM makes the recording. */
+    static void prepare(Agent agent) throws IOException {
+        Path folder = recorded();
+        Path data = Files.createDirectories(agent.base().resolve("data"));
+        ExternalProgram.run("cp", "-Rp", folder.resolve(CACHE).toString(), data.toString());
+        if (Files.exists(folder.resolve(CLASSES))) { // not every JVM can write one
+            agent.withJvmOption("-XX:-RecordDynamicDumpInfo");
+            agent.withJvmOption("-XX:SharedArchiveFile=" + folder.resolve(CLASSES));
+        }
+    }
+
+    private static synchronized Path recorded() throws IOException {
+        if (recorded == null) {
+            Path folder = ALL.resolve(productChecksum() + "-" + Runtime.version());
+            try (FileChannel lock =
+                    FileChannel.open(Path.of(ALL + ".lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
+                lock.lock();
+                if (Files.notExists(folder.resolve(CACHE))) {
+                    AtomicFiles.deleteTree(ALL);
+                    record(Files.createDirectories(folder));
+                }
+            }
+            recorded = folder;
+        }
+        return recorded;
+    }
+
+    private static long productChecksum() throws IOException {
+        CRC32 checksum = new CRC32();
+        Path archive = Path.of(System.getProperty("bowline.archive"));
+        try (InputStream in = new CheckedInputStream(Files.newInputStream(archive), checksum)) {
+            in.transferTo(OutputStream.nullOutputStream());
+        }
+        return checksum.getValue();
+    }
+
+    /** The recorded agent first does what most tests do, so that the archive contains those classes too. */
+    private static void record(Path folder) throws IOException {
+        Path bases = TestAgents.fresh("cold");
+        try (Site site = new Site(TestAgents.home(), bases)) {
+            Agent leader = site.start(TestAgents.agent("alpha"));
+            Agent agent = site.start(TestAgents.agent("beta"));
+            site.awaitReady();
+            agent.rest().upload(RandomFile.write(bases.resolve("own"), 1000, new Random(1)), "own");
+            leader.rest().upload(RandomFile.write(bases.resolve("other"), 1000, new Random(2)), "other");
+            site.linkAll();
+            leader.kill();
+            agent.stop(); // writes the archive
+            keep(agent.base().resolve("data"), folder);
+        }
+    }
+
+    private static void keep(Path data, Path folder) throws IOException {
+        try (Stream<Path> files = Files.list(data)) {
+            for (Path archive :
+                    files.filter(file -> file.toString().endsWith(".jsa")).toList()) {
+                Files.setPosixFilePermissions(archive, PosixFilePermissions.fromString("r--r--r--"));
+                Files.move(archive, folder.resolve(CLASSES));
+            }
+        }
+        AtomicFiles.deleteTree(data.resolve(CACHE).resolve("instances")); // names the base folder
+        Files.move(data.resolve(CACHE), folder.resolve(CACHE)); // last: it marks the recording as complete
+    }
+}
