@@ -114,6 +114,14 @@
                 <copy todir="${home}">
                   <fileset dir="${maven.multiModuleProjectDirectory}" includes="LICENSE,README.md,CONTRIBUTING.md,docs/**" />
                 </copy>
+                <!-- The documents of modules go into the same folder as the others, and links follow them. -->
+                <copy todir="${home}/docs" flatten="true">
+                  <fileset dir="${maven.multiModuleProjectDirectory}/bundles" includes="*/docs/*" />
+                </copy>
+                <replaceregexp match="\]\((\.\./)+((bundles/)?bowline-[a-z-]+/)?docs/" replace="](" flags="g" encoding="UTF-8">
+                  <fileset dir="${home}/docs" includes="*.md" />
+                </replaceregexp>
+                <replaceregexp file="${home}/README.md" match="\]\(bundles/[a-z-]+/" replace="](" flags="g" encoding="UTF-8" />
                 <chmod dir="${home}/bin" perm="755" includes="*" />
               </target>
             </configuration>

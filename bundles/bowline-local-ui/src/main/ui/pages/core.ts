@@ -5,10 +5,6 @@ import { AUDIT_TITLES } from './activity/titles';
 import { Cluster } from './cluster/Cluster';
 import { Configuration } from './config/Configuration';
 import { Content } from './content/Content';
-import { Alerts } from './diagnostics/Alerts';
-import { Backup } from './diagnostics/Backup';
-import { Power } from './diagnostics/Power';
-import { Support } from './diagnostics/Support';
 import { BundlesCard, Diagnostics } from './diagnostics/Diagnostics';
 import { Reachability } from './diagnostics/Reachability';
 import { Transport } from './diagnostics/Transport';
@@ -44,7 +40,6 @@ const HELP = {
       'content:add FOLDER': 'all files in it, in one act',
       'content:get NAME -o FILE': 'a copy on the agent’s machine',
       'content:list': 'what there is',
-      'content:registry': 'how container engines pull the images',
       'content:sync': 'which host has what',
       'content:uploads': 'what has not ended yet',
     },
@@ -106,15 +101,11 @@ const HELP = {
     },
   },
   diagnostics: {
-    doc: 'monitoring',
-    about: 'Shows whether the hosts reach each other, and over what, and what they have logged.',
+    doc: 'operating',
+    about: 'Shows whether the hosts reach each other, and over which transport.',
     commands: {
       'diag:ping HOST': 'tries each of its addresses',
-      'diag:logs HOST': 'the log of its agent',
-      'diag:support --all -o FILE': 'writes a support bundle',
-      'host:backup -o FILE': 'writes a backup of this host',
       'diag:bundles': 'the OSGi bundles that run here',
-      'host:reboot': 'reboots this machine; host:poweroff shuts it down',
     },
   },
 } satisfies Record<string, Help>;
@@ -134,11 +125,7 @@ export const CORE: Extension = {
   ],
   cards: [
     { order: 10, page: '/diagnostics', component: Reachability },
-    { order: 20, page: '/diagnostics', component: Support },
-    { order: 30, page: '/diagnostics', component: Backup },
-    { order: 40, page: '/diagnostics', component: Alerts },
     { order: 50, page: '/diagnostics', component: Transport },
-    { order: 60, page: '/diagnostics', component: Power },
     { order: 70, page: '/diagnostics', component: BundlesCard },
   ],
   auditTitles: AUDIT_TITLES,

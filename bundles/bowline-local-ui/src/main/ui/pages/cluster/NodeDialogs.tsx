@@ -25,7 +25,7 @@ export function NodeCredentials({ node, onClose }: Props) {
       <ProblemNotice problem={failed} />
       {found?.length === 0 && <p>What this node runs has no credentials.</p>}
       {found?.map(([name, text]) => (
-        <details class="mirror" key={name}>
+        <details class="file" key={name}>
           <summary>{name}</summary>
           <Copy text={text} label={`Copy ${name}`} />
           <pre class="output">{text}</pre>

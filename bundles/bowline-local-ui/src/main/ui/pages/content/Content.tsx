@@ -12,7 +12,6 @@ import { ContentList } from './ContentList';
 import { DropZone } from './DropZone';
 import { Matrix } from './Matrix';
 import { OtherUploads } from './OtherUploads';
-import { RegistryButton } from './Registry';
 import { SyncTable } from './SyncTable';
 import { UploadButton } from './UploadButton';
 import { UploadList } from './UploadList';
@@ -41,7 +40,6 @@ export function Content() {
       <PageHead title="Content" lead={lead}>
         <UploadButton text="Upload" closed={closed} />
         <UploadButton text="Upload folder" closed={closed} folder />
-        <RegistryButton />
       </PageHead>
       <UploadList />
       <OtherUploads />

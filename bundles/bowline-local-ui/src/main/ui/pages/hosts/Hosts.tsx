@@ -7,7 +7,6 @@ import { Challenged } from './Challenged';
 import { UnlinkThisHost } from './HostActions';
 import { HostTable } from './HostTable';
 import { JoiningNow } from './JoiningNow';
-import { JoinTokensButton } from './JoinTokens';
 import { LeaderLost } from './LeaderLost';
 import { LinkDialog } from './LinkDialog';
 import { PastLinks } from './PastLinks';
@@ -35,7 +34,6 @@ export function Hosts() {
     <>
       <PageHead title="Linked Edge Hosts" lead={[linkedTo, INTRO[where]]}>
         {where === 'follower' && <UnlinkButton />}
-        {where === 'leader' && <JoinTokensButton />}
       </PageHead>
       {where === 'standalone' && <Standalone onLink={() => setLinking(true)} />}
       {where !== 'standalone' && <LeaderLost onFind={() => setLinking(true)} />}

@@ -42,7 +42,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** What an operator uses to watch three linked hosts. The tests run in order. */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class MonitoringSlowIT {
-    private static final Path DOCS = Path.of("../docs");
+    private static final Path DOCS = Path.of("../bundles/bowline-monitoring/docs");
 
     /** What the webhook got: authorization, sender, kind and status of each alert. */
     private static final List<String> ALERTS = new CopyOnWriteArrayList<>();

@@ -1,41 +1,50 @@
-import { useRef, useState } from 'preact/hooks';
+import {
+  Button,
+  call,
+  Card,
+  Choice,
+  Confirm,
+  dateTime,
+  Dialog,
+  Icon,
+  Notice,
+  ProblemNotice,
+  url,
+  useAgent,
+  useDryRun,
+  useRef,
+  useRole,
+  useState,
+  whyNot,
+  type Extension,
+} from 'bowline';
 import type { RestorePlan } from 'rest';
-import { dateTime } from '../../format';
-import { call, url } from '../../http';
-import { Button } from '../../parts/Button';
-import { Confirm, Dialog } from '../../parts/Dialog';
-import { Choice } from '../../parts/Field';
-import { Icon } from '../../parts/Icon';
-import { Notice, ProblemNotice } from '../../parts/Notice';
-import { useLook, whyNot } from '../../parts/Planned';
-import { useStore } from '../../store';
 
 const HEAD = 1 << 20; // bytes of a backup that its plan needs
 
 /** Downloads a backup of this host, or restores that of another one here. */
-export function Backup() {
-  const { session } = useStore();
+function Backup() {
   const input = useRef<HTMLInputElement>(null);
   const [making, make] = useState(false);
   const [file, choose] = useState<File | null>(null);
   const [restored, done] = useState<RestorePlan | null>(null);
-  const reason = session?.role === 'admin' ? null : 'Only an admin may do that.';
+  const reason = useRole('admin');
+  const buttons = (
+    <>
+      <Button icon="download" reason={reason} reasonAs="tip" onClick={() => make(true)}>
+        Back up
+      </Button>
+      <Button icon="upload" reason={reason} reasonAs="tip" onClick={() => input.current?.click()}>
+        Restore
+      </Button>
+    </>
+  );
   return (
-    <section class="card flush" aria-labelledby="backup-title">
-      <div class="card-head">
-        <div>
-          <h2 id="backup-title">Backup and restore</h2>
-          <p class="hint">With a backup, a new machine takes the place of a lost host.</p>
-        </div>
-        <div class="head-actions">
-          <Button icon="download" reason={reason} reasonAs="tip" onClick={() => make(true)}>
-            Back up
-          </Button>
-          <Button icon="upload" reason={reason} reasonAs="tip" onClick={() => input.current?.click()}>
-            Restore
-          </Button>
-        </div>
-      </div>
+    <Card
+      title="Backup and restore"
+      hint="With a backup, a new machine takes the place of a lost host."
+      actions={buttons}
+    >
       <input
         ref={input}
         type="file"
@@ -46,21 +55,19 @@ export function Backup() {
         }}
       />
       {restored && (
-        <div class="inset">
-          <Notice kind="warn">
-            The agent restarts as {restored.name}. Reload this page in half a minute, and sign in as
-            a user of that host. The page then has that host’s certificate, or a new one.
-          </Notice>
-        </div>
+        <Notice kind="warn">
+          The agent restarts as {restored.name}. Reload this page in half a minute, and sign in as
+          a user of that host. The page then has that host’s certificate, or a new one.
+        </Notice>
       )}
       {making && <BackupDialog onClose={() => make(false)} />}
       {file && <RestoreDialog file={file} onRestored={done} onClose={() => choose(null)} />}
-    </section>
+    </Card>
   );
 }
 
 function BackupDialog({ onClose }: { onClose: () => void }) {
-  const name = useStore().host?.name ?? 'host';
+  const name = useAgent().host?.name ?? 'host';
   const [noContent, pick] = useState('false');
   const day = new Date().toISOString().slice(0, 10);
   return (
@@ -106,7 +113,7 @@ interface RestoreProps {
 }
 
 function RestoreDialog({ file, onRestored, onClose }: RestoreProps) {
-  const planned = useLook(file.name, (more) =>
+  const planned = useDryRun(file.name, (more) =>
     call<RestorePlan>('PUT', '/host/restore?dryRun=true', file.slice(0, HEAD), more),
   );
   const plan = planned && 'host' in planned ? planned : null;
@@ -138,3 +145,13 @@ function RestoreDialog({ file, onRestored, onClose }: RestoreProps) {
     </Confirm>
   );
 }
+
+const HELP = { doc: 'backup', commands: { 'host:backup -o FILE': 'writes a backup of this host' } };
+
+export default {
+  cards: [{ page: '/diagnostics', order: 30, component: Backup, help: HELP }],
+  auditTitles: {
+    'host.backup': 'Backup made',
+    'host.restore': 'Restored from a backup',
+  },
+} satisfies Extension;

@@ -1,13 +1,19 @@
-import { useEffect, useState } from 'preact/hooks';
-import type { Mirror, Problem, RegistryView } from '../../api';
-import { get, post, problem } from '../../http';
-import { Button } from '../../parts/Button';
-import { Copy } from '../../parts/Copy';
-import { Dialog } from '../../parts/Dialog';
-import { Notice, ProblemNotice } from '../../parts/Notice';
-import { useStore } from '../../store';
+import {
+  Button,
+  Copy,
+  Dialog,
+  Notice,
+  post,
+  ProblemNotice,
+  useAction,
+  useGet,
+  useRole,
+  useState,
+  type Extension,
+} from 'bowline';
+import type { ImageRegistryMirror as Mirror, ImageRegistryView as RegistryView } from 'rest';
 
-export function RegistryButton() {
+function RegistryButton() {
   const [open, setOpen] = useState(false);
   return (
     <>
@@ -18,11 +24,7 @@ export function RegistryButton() {
 }
 
 function RegistryDialog({ onClose }: { onClose: () => void }) {
-  const [view, setView] = useState<RegistryView | null>(null);
-  const [failed, setFailed] = useState<Problem | null>(null);
-  useEffect(() => {
-    get<RegistryView>('/registry').then(setView, (error) => setFailed(problem(error)));
-  }, []);
+  const [view, failed] = useGet<RegistryView>('/registry');
   return (
     <Dialog wide title="Registry of this host" onClose={onClose}>
       <ProblemNotice problem={failed} />
@@ -41,19 +43,12 @@ function RegistryDialog({ onClose }: { onClose: () => void }) {
 }
 
 function MirrorFile({ mirror, writable }: { mirror: Mirror; writable: boolean }) {
-  const admin = useStore().session?.role === 'admin';
+  const notAdmin = useRole('admin');
   const [written, setWritten] = useState(false);
-  const [failed, setFailed] = useState<Problem | null>(null);
-  const write = () => {
-    setFailed(null);
-    post(`/registry/mirrors/${mirror.engine}`).then(
-      () => setWritten(true),
-      (error) => setFailed(problem(error)),
-    );
-  };
+  const [busy, failed, write] = useAction(() => post(`/registry/mirrors/${mirror.engine}`), () => setWritten(true));
   const closed = writable ? null : 'system.apply is off in etc/bowline.yaml.';
   return (
-    <details class="mirror">
+    <details class="file">
       <summary>
         {mirror.engine} <code>{mirror.path}</code>
       </summary>
@@ -62,7 +57,7 @@ function MirrorFile({ mirror, writable }: { mirror: Mirror; writable: boolean })
       <ProblemNotice problem={failed} />
       <div class="head-actions">
         <Copy text={mirror.text} label={`Copy the file for ${mirror.engine}`} />
-        <Button reason={admin ? closed : 'Only an admin may write it.'} onClick={write}>
+        <Button reason={notAdmin ?? closed} busy={busy} onClick={write}>
           Write the file
         </Button>
         <span role="status">{written && 'Written.'}</span>
@@ -70,3 +65,7 @@ function MirrorFile({ mirror, writable }: { mirror: Mirror; writable: boolean })
     </details>
   );
 }
+
+const HELP = { doc: 'registry', commands: { 'content:registry': 'how container engines pull the images' } };
+
+export default { buttons: [{ page: '/content', order: 10, component: RegistryButton, help: HELP }] } satisfies Extension;

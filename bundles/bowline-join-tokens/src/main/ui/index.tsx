@@ -1,16 +1,27 @@
-import { useState } from 'preact/hooks';
-import type { Items, JoinToken, NewJoinToken } from '../../api';
-import { dateTime, many } from '../../format';
-import { useAction, usePolled } from '../../hooks';
-import { post, remove } from '../../http';
-import { Button } from '../../parts/Button';
-import { Chip, type Tone } from '../../parts/Chip';
-import { Copy } from '../../parts/Copy';
-import { Confirm, Dialog } from '../../parts/Dialog';
-import { Field } from '../../parts/Field';
-import { Notice, ProblemNotice } from '../../parts/Notice';
-import { Table } from '../../parts/Table';
-import { useStore } from '../../store';
+import {
+  Button,
+  Chip,
+  Confirm,
+  Copy,
+  dateTime,
+  Dialog,
+  Field,
+  many,
+  Notice,
+  post,
+  ProblemNotice,
+  remove,
+  Table,
+  useAction,
+  useAgent,
+  usePolled,
+  useRole,
+  useState,
+  type Extension,
+  type Items,
+  type Tone,
+} from 'bowline';
+import type { JoinTokensCreated as NewJoinToken, JoinTokensRow as JoinToken } from 'rest';
 
 const STATES: Record<JoinToken['state'], [Tone, string]> = {
   valid: ['good', 'Valid'],
@@ -20,17 +31,13 @@ const STATES: Record<JoinToken['state'], [Tone, string]> = {
 };
 
 /** Opens the tokens by which new hosts link themselves. */
-export function JoinTokensButton() {
-  const admin = useStore().session?.role === 'admin';
+function JoinTokensButton() {
+  const reason = useRole('admin');
   const [open, setOpen] = useState(false);
+  if (useAgent().groupRole !== 'leader') return null;
   return (
     <>
-      <Button
-        icon="key"
-        reason={admin ? null : 'Only an admin may manage join tokens.'}
-        reasonAs="tip"
-        onClick={() => setOpen(true)}
-      >
+      <Button icon="key" reason={reason} reasonAs="tip" onClick={() => setOpen(true)}>
         Join tokens
       </Button>
       {open && <JoinTokensDialog onClose={() => setOpen(false)} />}
@@ -110,14 +117,11 @@ function CreateForm({ onCreated }: { onCreated: (token: NewJoinToken) => void })
   const [hours, setHours] = useState('24');
   const [uses, setUses] = useState('1');
   const wanted = { name, hours: Number(hours), uses: Number(uses) };
-  const [busy, failed, create] = useAction(
-    () => post<NewJoinToken>('/join-tokens', wanted).then(onCreated),
-    () => {},
-  );
+  const [busy, failed, create] = useAction(() => post<NewJoinToken>('/join-tokens', wanted).then(onCreated));
   const filled = name !== '' && [hours, uses].every((text) => /^\d{1,6}$/.test(text));
   return (
     <form
-      class="progress"
+      class="fields"
       onSubmit={(event) => {
         event.preventDefault();
         create();
@@ -158,3 +162,16 @@ function Created({ token }: { token: NewJoinToken }) {
     </>
   );
 }
+
+const HELP = {
+  doc: 'join-tokens',
+  commands: { 'link:join-token-create NAME': 'creates a token with which new hosts link themselves' },
+};
+
+export default {
+  buttons: [{ page: '/hosts', order: 10, component: JoinTokensButton, help: HELP }],
+  auditTitles: {
+    'link.join-token-create': 'Join token created',
+    'link.join-token-revoke': 'Join token revoked',
+  },
+} satisfies Extension;

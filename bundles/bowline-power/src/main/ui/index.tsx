@@ -1,12 +1,20 @@
-import { useState } from 'preact/hooks';
+import {
+  Button,
+  call,
+  Card,
+  Confirm,
+  Field,
+  Notice,
+  post,
+  ProblemNotice,
+  useAgent,
+  useDryRun,
+  useRole,
+  useState,
+  whyNot,
+  type Extension,
+} from 'bowline';
 import type { PowerPlan } from 'rest';
-import { call, post } from '../../http';
-import { Button } from '../../parts/Button';
-import { Confirm } from '../../parts/Dialog';
-import { Field } from '../../parts/Field';
-import { Notice, ProblemNotice } from '../../parts/Notice';
-import { useLook, whyNot } from '../../parts/Planned';
-import { useStore } from '../../store';
 
 const ACTIONS = [
   { path: '/host/reboot', verb: 'Reboot', icon: 'sync', after: 'They start again with the machine.' },
@@ -21,41 +29,30 @@ const ACTIONS = [
 type Action = (typeof ACTIONS)[number];
 
 /** Reboots this machine, or shuts it down. */
-export function Power() {
-  const { session, connected } = useStore();
+function Power() {
+  const { connected } = useAgent();
+  const reason = useRole('admin');
   const [asked, ask] = useState<Action | null>(null);
   const [begun, begin] = useState<PowerPlan | null>(null);
   if (begun && !connected) begin(null); // it is down, and the top bar says so
+  const buttons = ACTIONS.map((action) => (
+    <Button key={action.path} icon={action.icon} reason={reason} reasonAs="tip" onClick={() => ask(action)}>
+      {action.verb}
+    </Button>
+  ));
   return (
-    <section class="card flush" aria-labelledby="power-title">
-      <div class="card-head">
-        <div>
-          <h2 id="power-title">Reboot and shutdown</h2>
-          <p class="hint">For this host only. Another host has them in its own Local UI.</p>
-        </div>
-        <div class="head-actions">
-          {ACTIONS.map((action) => (
-            <Button
-              key={action.path}
-              icon={action.icon}
-              reason={session?.role === 'admin' ? null : 'Only an admin may do that.'}
-              reasonAs="tip"
-              onClick={() => ask(action)}
-            >
-              {action.verb}
-            </Button>
-          ))}
-        </div>
-      </div>
+    <Card
+      title="Reboot and shutdown"
+      hint="For this host only. Another host has them in its own Local UI."
+      actions={buttons}
+    >
       {begun && (
-        <div class="inset">
-          <Notice kind="warn">
-            {begun.host} goes down in {begun.delaySeconds} seconds.
-          </Notice>
-        </div>
+        <Notice kind="warn">
+          {begun.host} goes down in {begun.delaySeconds} seconds.
+        </Notice>
       )}
       {asked && <PowerDialog action={asked} onBegun={begin} onClose={() => ask(null)} />}
-    </section>
+    </Card>
   );
 }
 
@@ -67,7 +64,7 @@ interface Props {
 
 function PowerDialog({ action: { path, verb, after }, onBegun, onClose }: Props) {
   const [name, setName] = useState('');
-  const planned = useLook(path, (more) => call<PowerPlan>('POST', `${path}?dryRun=true`, undefined, more));
+  const planned = useDryRun(path, (more) => call<PowerPlan>('POST', `${path}?dryRun=true`, undefined, more));
   const plan = planned && 'host' in planned ? planned : null;
   return (
     <Confirm
@@ -88,3 +85,13 @@ function PowerDialog({ action: { path, verb, after }, onBegun, onClose }: Props)
     </Confirm>
   );
 }
+
+const HELP = { doc: 'power', commands: { 'host:reboot': 'reboots this machine; host:poweroff shuts it down' } };
+
+export default {
+  cards: [{ page: '/diagnostics', order: 60, component: Power, help: HELP }],
+  auditTitles: {
+    'host.poweroff': 'Shutdown',
+    'host.reboot': 'Reboot',
+  },
+} satisfies Extension;
