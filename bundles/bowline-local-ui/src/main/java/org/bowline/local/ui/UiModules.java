@@ -13,6 +13,7 @@ import org.bowline.api.ChangeListeners;
 import org.bowline.api.Subscription;
 import org.bowline.spi.rest.EventSource;
 import org.bowline.spi.rest.EventTopic;
+import org.bowline.spi.rest.ItemList;
 import org.bowline.spi.rest.Role;
 import org.jspecify.annotations.Nullable;
 import org.osgi.framework.Bundle;
@@ -113,7 +114,7 @@ public final class UiModules implements EventSource {
     public List<EventTopic> topics() {
         List<UiModule.View> views =
                 modules.values().stream().map(UiModule::view).toList();
-        return List.of(EventTopic.of("ui", Role.VIEWER, Map.of("items", views)));
+        return List.of(EventTopic.of("ui", Role.VIEWER, new ItemList<>(views)));
     }
 
     @Override
