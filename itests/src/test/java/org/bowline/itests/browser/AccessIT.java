@@ -161,6 +161,12 @@ class AccessIT {
     void theOtherPagesPassTheChecksToo() {
         ui.press("Prefer SSH");
         ui.lookAndLeave("transport", "Prefer SSH?");
+        ui.press("Support bundle");
+        ui.see("A zip archive with these files of");
+        ui.key("Escape");
+        ui.press("Help");
+        ui.see("diag:ping HOST", "diag:logs HOST", "host:backup", "host:reboot"); // from four bundles
+        ui.go("/docs/backup").see("Restore a group");
         ui.go("/docs/configuration").see("The file of a host");
         ui.look("docs");
         ui.go("/docs/none").see("Main Menu");
