@@ -1,6 +1,5 @@
 package org.bowline.jointokens;
 
-import org.openjdk.jmh.annotations.State;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.security.SecureRandom;
