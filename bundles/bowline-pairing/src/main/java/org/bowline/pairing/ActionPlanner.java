@@ -13,6 +13,9 @@ import org.bowline.api.identity.HostId;
 import org.bowline.api.pairing.ActionPlan;
 import org.bowline.api.pairing.ActionPlan.Action;
 import org.bowline.api.pairing.ActionPlan.Change;
+import org.bowline.pairing.state.GroupsInPresence;
+import org.bowline.pairing.state.LinkEligibility;
+import org.bowline.pairing.state.PairingServices;
 
 /** Tells what an action would change on which host, and what stays. Never waits. */
 final class ActionPlanner {

@@ -11,6 +11,7 @@ import org.bowline.api.operation.Operation;
 import org.bowline.api.operation.Operation.Status;
 import org.bowline.api.operation.Operations;
 import org.bowline.api.pairing.LinkView;
+import org.bowline.pairing.join.LinkProgress;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;

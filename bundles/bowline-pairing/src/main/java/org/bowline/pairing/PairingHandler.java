@@ -14,10 +14,16 @@ import org.bowline.api.group.MembershipStatus;
 import org.bowline.api.group.Takeover;
 import org.bowline.api.identity.HostId;
 import org.bowline.api.transport.Channel;
+import org.bowline.pairing.leader.IncomingLinks;
+import org.bowline.pairing.leader.LinkServer;
+import org.bowline.pairing.leader.MemberAdmission;
+import org.bowline.pairing.membership.TakeoverAnnouncer;
+import org.bowline.pairing.state.PairingServices;
+import org.bowline.pairing.wire.PairingChannel;
+import org.bowline.pairing.wire.PairingMessages;
 
 /** Answers other hosts on {@code pair/1}, the one protocol that strangers may open. */
 final class PairingHandler {
-    static final String PROTOCOL = "pair/1";
 
     /** Exchanges at once, of hosts that have said something; a further one is told to try again. */
     private static final int MOST = 32;

@@ -40,6 +40,25 @@ import org.bowline.api.peers.ProtocolHandler;
 import org.bowline.api.transport.Channel;
 import org.bowline.base.thread.NamedThreads;
 import org.bowline.base.thread.ReconcileLoop;
+import org.bowline.pairing.hosts.HostFactsUpdater;
+import org.bowline.pairing.hosts.HostTable;
+import org.bowline.pairing.hosts.ReachabilityChecker;
+import org.bowline.pairing.join.LinkClient;
+import org.bowline.pairing.join.LinkProgress;
+import org.bowline.pairing.leader.IncomingLinks;
+import org.bowline.pairing.leader.LinkServer;
+import org.bowline.pairing.leader.MemberAdmission;
+import org.bowline.pairing.leader.TokenIssuingMode;
+import org.bowline.pairing.membership.GroupLeave;
+import org.bowline.pairing.membership.MembershipQuery;
+import org.bowline.pairing.membership.PendingLeaveNotices;
+import org.bowline.pairing.membership.TakeoverAnnouncer;
+import org.bowline.pairing.state.LinkEligibility;
+import org.bowline.pairing.state.PairingServices;
+import org.bowline.pairing.token.PairingToken;
+import org.bowline.pairing.token.TokenCodec;
+import org.bowline.pairing.token.TokenIssuer;
+import org.bowline.pairing.wire.PairingChannel;
 import org.jspecify.annotations.Nullable;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
@@ -365,7 +384,7 @@ public final class TokenPairing implements Pairing, ProtocolHandler {
 
     @Override
     public String protocol() {
-        return PairingHandler.PROTOCOL;
+        return PairingChannel.PROTOCOL;
     }
 
     @Override

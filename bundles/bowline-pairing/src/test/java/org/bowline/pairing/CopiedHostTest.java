@@ -8,6 +8,9 @@ import java.nio.charset.StandardCharsets;
 import org.bowline.api.Refusal;
 import org.bowline.api.RefusedException;
 import org.bowline.api.peers.Presence;
+import org.bowline.pairing.join.LinkClientChannel;
+import org.bowline.pairing.state.GroupsInPresence;
+import org.bowline.pairing.wire.PairingMessages;
 import org.junit.jupiter.api.Test;
 
 /** A machine that has a member's key, as its disk was copied from the member's. */

@@ -14,6 +14,11 @@ import org.bowline.api.operation.Operation.Status;
 import org.bowline.api.pairing.HostRow;
 import org.bowline.api.peers.ProtocolHandler;
 import org.bowline.api.transport.Channel;
+import org.bowline.pairing.membership.LeaveNotice;
+import org.bowline.pairing.membership.PendingLeaveNotices;
+import org.bowline.pairing.wire.PairingCall;
+import org.bowline.pairing.wire.PairingChannel;
+import org.bowline.pairing.wire.PairingMessages;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -226,7 +231,7 @@ class GroupLeaveTest extends TwoHosts {
         return new ProtocolHandler() {
             @Override
             public String protocol() {
-                return PairingHandler.PROTOCOL;
+                return PairingChannel.PROTOCOL;
             }
 
             @Override

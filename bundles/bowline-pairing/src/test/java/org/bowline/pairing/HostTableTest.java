@@ -11,6 +11,7 @@ import org.bowline.api.group.Commit;
 import org.bowline.api.group.Slice;
 import org.bowline.api.pairing.HostRow;
 import org.bowline.api.pairing.HostRow.Cell;
+import org.bowline.pairing.state.PairingSliceValue;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;

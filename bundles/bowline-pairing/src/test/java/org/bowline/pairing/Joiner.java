@@ -2,6 +2,9 @@ package org.bowline.pairing;
 
 import java.io.IOException;
 import org.bowline.api.RefusedException;
+import org.bowline.pairing.join.LinkClientChannel;
+import org.bowline.pairing.token.PairingToken;
+import org.bowline.pairing.token.TokenCodec;
 
 /** Speaks the joining side by hand, so that a test can stop half-way or lie. */
 final class Joiner {

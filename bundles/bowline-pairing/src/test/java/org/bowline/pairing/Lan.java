@@ -16,7 +16,7 @@ import org.bowline.testkit.MemoryGroup;
 import org.bowline.testkit.MemoryPresence;
 
 /** A site with hosts, whose clocks stand still until a test moves them. */
-final class Lan implements Closeable {
+public final class Lan implements Closeable {
     final LoopbackNetwork network = new LoopbackNetwork();
     final MemoryGroup.World world = new MemoryGroup.World();
     final MemoryPresence.Board board = new MemoryPresence.Board();
@@ -61,12 +61,12 @@ final class Lan implements Closeable {
     }
 
     /** A wall clock and a monotonic clock that a test moves. */
-    static final class Time extends Clock {
+    public static final class Time extends Clock {
         private final AtomicLong nanos = new AtomicLong(1_000_000_000_000L);
         private volatile Instant wall = Instant.parse("2026-11-24T12:00:00Z");
 
         /** Time goes by. */
-        void pass(long seconds) {
+        public void pass(long seconds) {
             passNanos(seconds * 1_000_000_000L);
         }
 
@@ -80,7 +80,7 @@ final class Lan implements Closeable {
             wall = wall.plusSeconds(secondsForward);
         }
 
-        long nanos() {
+        public long nanos() {
             return nanos.get();
         }
 

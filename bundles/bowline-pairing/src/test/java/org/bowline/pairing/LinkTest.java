@@ -16,6 +16,10 @@ import org.bowline.api.pairing.HostRow;
 import org.bowline.api.pairing.LinkPreview;
 import org.bowline.api.pairing.LinkView.Operation;
 import org.bowline.api.pairing.LinkView.Step;
+import org.bowline.pairing.join.LinkClient;
+import org.bowline.pairing.leader.LinkServer;
+import org.bowline.pairing.membership.GroupLeave;
+import org.bowline.pairing.membership.PendingLeaveNotices;
 import org.junit.jupiter.api.Test;
 
 class LinkTest extends TwoHosts {

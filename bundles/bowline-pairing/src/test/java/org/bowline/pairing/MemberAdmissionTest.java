@@ -19,6 +19,10 @@ import org.bowline.api.operation.Operation.Status;
 import org.bowline.api.pairing.HostRow;
 import org.bowline.api.pairing.LinkParticipant;
 import org.bowline.api.pairing.LinkView.Operation;
+import org.bowline.pairing.join.LinkClientChannel;
+import org.bowline.pairing.state.PairingSliceValue;
+import org.bowline.pairing.token.PairingToken;
+import org.bowline.pairing.wire.PairingChannel;
 import org.junit.jupiter.api.Test;
 
 /** What the leader does with those who come. */
@@ -163,11 +167,11 @@ class MemberAdmissionTest extends TwoHosts {
         for (int i = 0; i < 100; i++) {
             quiet.services()
                     .peers()
-                    .open(a.host.facts().endpoints().get(0), a.id(), PairingHandler.PROTOCOL, Duration.ofSeconds(3));
+                    .open(a.host.facts().endpoints().get(0), a.id(), PairingChannel.PROTOCOL, Duration.ofSeconds(3));
         }
         PairingChannel loud = new PairingChannel(quiet.services()
                 .peers()
-                .open(a.host.facts().endpoints().get(0), a.id(), PairingHandler.PROTOCOL, Duration.ofSeconds(3)));
+                .open(a.host.facts().endpoints().get(0), a.id(), PairingChannel.PROTOCOL, Duration.ofSeconds(3)));
         loud.channel().output().write(new byte[] {0x7f, -1, -1, -1});
 
         assertThatThrownBy(loud::receive).isInstanceOf(IOException.class);

@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import org.bowline.api.identity.HostId;
+import org.bowline.pairing.wire.PairingMessages;
 import org.bowline.testkit.Fuzz;
 import org.bowline.testkit.ScriptedChannel;
 import org.bowline.testkit.TestHost;

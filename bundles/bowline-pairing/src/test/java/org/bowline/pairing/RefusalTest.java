@@ -16,6 +16,8 @@ import org.bowline.api.identity.DeploymentMode;
 import org.bowline.api.identity.HostFacts;
 import org.bowline.api.operation.Operation.Status;
 import org.bowline.api.pairing.LinkView.Operation;
+import org.bowline.pairing.token.PairingToken;
+import org.bowline.pairing.token.TokenCodec;
 import org.bowline.testkit.TestHost;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

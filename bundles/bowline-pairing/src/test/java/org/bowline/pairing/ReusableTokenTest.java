@@ -20,6 +20,9 @@ import org.bowline.api.operation.Operation.Status;
 import org.bowline.api.pairing.LinkView;
 import org.bowline.api.pairing.TokenAuthority;
 import org.bowline.base.hash.Sha256;
+import org.bowline.pairing.join.LinkClientChannel;
+import org.bowline.pairing.state.PairingSliceValue;
+import org.bowline.pairing.token.PairingToken;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 

@@ -14,6 +14,7 @@ import org.bowline.api.RefusalType;
 import org.bowline.api.operation.Operation.Status;
 import org.bowline.api.pairing.ActionPlan;
 import org.bowline.api.pairing.HostRow;
+import org.bowline.pairing.state.PairingSliceValue;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 

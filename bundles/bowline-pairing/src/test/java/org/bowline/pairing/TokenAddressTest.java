@@ -9,6 +9,8 @@ import java.util.List;
 import org.bowline.api.RefusedException;
 import org.bowline.api.operation.Operation.Status;
 import org.bowline.api.pairing.TokenView;
+import org.bowline.pairing.token.PairingToken;
+import org.bowline.pairing.token.TokenCodec;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;

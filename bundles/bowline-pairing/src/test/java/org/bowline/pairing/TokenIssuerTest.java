@@ -9,8 +9,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.bowline.api.identity.HostId;
-import org.bowline.pairing.TokenIssuer.IssuedToken;
-import org.bowline.pairing.TokenIssuer.State;
+import org.bowline.pairing.token.PairingToken;
+import org.bowline.pairing.token.TokenCodec;
+import org.bowline.pairing.token.TokenIssuer;
+import org.bowline.pairing.token.TokenIssuer.IssuedToken;
+import org.bowline.pairing.token.TokenIssuer.State;
 import org.junit.jupiter.api.Test;
 
 class TokenIssuerTest {

@@ -1,0 +1,327 @@
+package org.bowline.pairing.join;
+
+import java.io.Closeable;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Base64;
+import java.util.Deque;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.ThreadFactory;
+import java.util.function.Supplier;
+import org.bowline.api.Actor;
+import org.bowline.api.Reason;
+import org.bowline.api.Refusal;
+import org.bowline.api.RefusedException;
+import org.bowline.api.audit.Audit;
+import org.bowline.api.audit.AuditEvent;
+import org.bowline.api.group.Invitation;
+import org.bowline.api.group.Member;
+import org.bowline.api.identity.Endpoint;
+import org.bowline.api.identity.HostId;
+import org.bowline.api.pairing.LinkParticipant;
+import org.bowline.api.pairing.LinkPreview;
+import org.bowline.api.pairing.LinkPreview.Check;
+import org.bowline.api.pairing.LinkView;
+import org.bowline.api.pairing.LinkView.Operation;
+import org.bowline.base.thread.ReconcileLoop;
+import org.bowline.pairing.join.LinkProgress.Stage;
+import org.bowline.pairing.membership.GroupLeave;
+import org.bowline.pairing.membership.LeaveNotice;
+import org.bowline.pairing.state.LinkEligibility;
+import org.bowline.pairing.state.LinkRules;
+import org.bowline.pairing.state.PairingServices;
+import org.bowline.pairing.token.PairingToken;
+import org.bowline.pairing.wire.PairingMessages;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The joining side: looks at what a token would do, and links this host by it. At most one link at a time, on a thread
+ * of its own, {@code bowline-link}.
+ */
+public final class LinkClient implements Closeable {
+    private static final Logger LOG = LoggerFactory.getLogger(LinkClient.class);
+
+    private static final String JOIN = "link.join";
+    private static final int MOST_RUNS = 20;
+    private static final int MOST_OFFER = 1 << 20; // bytes
+
+    /** Where this host was admitted, and what to. */
+    private record Admitted(Invitation invitation, Endpoint leader) {}
+
+    private final PairingServices services;
+    private final GroupLeave groupLeave;
+    private final LinkEligibility eligibility;
+    private final LeaderRediscovery lostLeader;
+    private final Supplier<List<LinkParticipant>> participants;
+    private final Runnable changed;
+    private final ThreadFactory threads;
+    private final CountDownLatch closed = new CountDownLatch(1);
+    private final JoinAcknowledgement confirmation;
+    private final Deque<LinkProgress> runs = new ArrayDeque<>(); // guarded by itself
+
+    public LinkClient(
+            PairingServices services,
+            GroupLeave groupLeave,
+            Supplier<List<LinkParticipant>> participants,
+            Runnable changed,
+            ThreadFactory threads) {
+        this.services = services;
+        this.groupLeave = groupLeave;
+        this.eligibility = new LinkEligibility(services);
+        this.lostLeader = new LeaderRediscovery(services, eligibility);
+        this.participants = participants;
+        this.changed = changed;
+        this.threads = threads;
+        this.confirmation = new JoinAcknowledgement(services, groupLeave, closed);
+    }
+
+    public boolean isRunning() {
+        return runs().stream().anyMatch(run -> !run.isOver());
+    }
+
+    /** The refusal for an action that must wait until the running link has ended; empty if none runs. */
+    public Optional<Reason> running() {
+        return isRunning()
+                ? Optional.of(new Reason(Refusal.LINK_IN_PROGRESS, "This host is being linked just now"))
+                : Optional.empty();
+    }
+
+    public LinkView view() {
+        List<Operation> operations = runs().stream().map(LinkProgress::view).toList();
+        return new LinkView(
+                eligibility.follows(),
+                eligibility.leader(),
+                running().or(eligibility::cannotLink),
+                eligibility.cannotUnlink(),
+                eligibility.group().leaderLost().map(Duration::toSeconds),
+                operations.stream().findFirst(),
+                operations);
+    }
+
+    /** The links since the start, the newest first. */
+    public List<LinkProgress> runs() {
+        synchronized (runs) {
+            return List.copyOf(runs);
+        }
+    }
+
+    /**
+     * Why this host cannot go by that token. A follower takes none but one that says where its own leader is, which it
+     * has lost.
+     */
+    public Optional<Reason> cannotTake(PairingToken token) {
+        return lostLeader.made(token) ? Optional.empty() : eligibility.cannotLink();
+    }
+
+    public LinkPreview preview(PairingToken token) throws IOException {
+        if (lostLeader.made(token)) {
+            return lostLeader.preview(token);
+        }
+        try (LinkClientChannel exchange = LinkClientChannel.dial(services, token)) {
+            PairingMessages.Welcome welcome = exchange.hello(true);
+            List<String> brings = new ArrayList<>();
+            List<String> givesWay = new ArrayList<>();
+            for (LinkParticipant participant : participants.get()) {
+                brings.addAll(participant.brings());
+                givesWay.addAll(participant.givesWay());
+            }
+            return new LinkPreview(
+                    token.issuer(),
+                    welcome.facts().name(),
+                    exchange.endpoint().ip(),
+                    welcome.group(),
+                    welcome.members(),
+                    Duration.ofMillis(welcome.leftMillis()),
+                    checks(welcome, exchange.endpoint()),
+                    brings,
+                    givesWay);
+        } catch (RefusedException e) {
+            throw e;
+        } catch (IOException e) {
+            throw RetryPolicy.interrupted(e);
+        }
+    }
+
+    /** Starts a link. None must be running, and no other be started meanwhile. */
+    public Operation start(PairingToken token, Actor actor) {
+        boolean finds = lostLeader.made(token);
+        LinkProgress run = new LinkProgress(
+                token.addresses().get(0), finds ? List.of(Stage.FIND) : Stage.LINK, services.clock(), changed);
+        synchronized (runs) {
+            runs.addFirst(run);
+            while (runs.size() > MOST_RUNS) {
+                runs.removeLast();
+            }
+        }
+        try {
+            threads.newThread(() -> run(run, token, actor, finds)).start();
+        } catch (OutOfMemoryError e) {
+            broken(run, token, actor, "No thread can be made for it now: ", e);
+        }
+        return run.view();
+    }
+
+    private void run(LinkProgress run, PairingToken token, Actor actor, boolean finds) {
+        try {
+            Audit.Action<String> work = () -> finds ? find(run, token) : link(run, token);
+            String done = services.audit().during(actor, JOIN, token.issuer().value(), work, detail -> detail);
+            LOG.info("{} ({}), by {}", done, token.issuer(), actor.name());
+            run.completed();
+        } catch (RefusedException e) {
+            LOG.info("Link by {} failed: {}, {}", actor.name(), e.refusal().code(), e.detail());
+            run.failed(e);
+        } catch (IOException e) {
+            LOG.warn("Link by {} failed; this host is as it was", actor.name(), e);
+            run.failed(RetryPolicy.interrupted(e));
+        } catch (RuntimeException | Error e) {
+            broken(run, token, actor, "The link broke: ", e);
+        }
+    }
+
+    private String find(LinkProgress run, PairingToken token) throws IOException {
+        run.at(Stage.FIND);
+        Endpoint there = lostLeader.find(token);
+        run.leader(eligibility.group().name(token.issuer()));
+        return "Found its leader " + run.view().leader() + " at " + there;
+    }
+
+    private String link(LinkProgress run, PairingToken token) throws IOException {
+        run.at(Stage.ASK);
+        Admitted admitted = admitted(run, token);
+        run.at(Stage.JOIN);
+        join(token, admitted.invitation());
+        run.at(Stage.CONFIRM);
+        confirmation.confirm(token.issuer(), admitted.leader(), admitted.invitation());
+        return "Linked to " + run.view().leader() + " at " + admitted.leader();
+    }
+
+    /** However it broke, it has to end: until then this host refuses all that links have to do. */
+    private void broken(LinkProgress run, PairingToken token, Actor actor, String what, Throwable e) {
+        RefusedException why = new RefusedException(Refusal.INTERNAL, what + e, e);
+        try {
+            LOG.error("Link by {} failed", actor.name(), e);
+            services.audit()
+                    .record(AuditEvent.failed(actor, JOIN, token.issuer().value(), why));
+        } finally {
+            run.failed(why);
+        }
+    }
+
+    private Map<String, byte[]> offers(Map<String, byte[]> inventories) throws IOException {
+        Map<String, byte[]> offers = new LinkedHashMap<>();
+        for (LinkParticipant participant : participants.get()) {
+            byte[] offer = participant.offer(inventories.getOrDefault(participant.module(), new byte[0]));
+            if (offer.length > MOST_OFFER) {
+                throw new IOException(participant.module() + " brings " + offer.length + " bytes");
+            }
+            offers.put(participant.module(), offer);
+        }
+        return offers;
+    }
+
+    /** Goes through the exchange; if it breaks off after the proof was sent, the answer is asked for again. */
+    private Admitted admitted(LinkProgress run, PairingToken token) throws IOException {
+        RetryPolicy retry = new RetryPolicy(services, closed);
+        boolean proved = false;
+        while (true) {
+            try (LinkClientChannel exchange = LinkClientChannel.dial(services, token)) {
+                if (!proved) {
+                    run.at(Stage.CHECK);
+                }
+                PairingMessages.Welcome welcome = exchange.hello(false);
+                run.leader(welcome.facts().name());
+                requireRules(exchange, welcome);
+                run.at(Stage.PROVE);
+                // not sooner: what comes to this host afterwards is in no list of the group
+                Map<String, byte[]> offers = offers(welcome.inventories());
+                proved = true;
+                return new Admitted(exchange.prove(offers), exchange.endpoint());
+            } catch (IOException e) {
+                if (e instanceof RefusedException refused
+                        && !(proved && refused.refusal() == Refusal.LEADER_UNREACHABLE)) {
+                    throw e;
+                }
+                if (!proved || !retry.isNextDue()) {
+                    throw RetryPolicy.interrupted(e);
+                }
+            }
+        }
+    }
+
+    private void requireRules(LinkClientChannel exchange, PairingMessages.Welcome welcome) throws RefusedException {
+        for (Check check : checks(welcome, exchange.endpoint())) {
+            if (check.failed().isPresent()) {
+                RefusedException why = new RefusedException(check.failed().get());
+                exchange.refuse(why);
+                throw why;
+            }
+        }
+    }
+
+    /** The rules as both hosts check them; what fails on one of them fails. */
+    private List<Check> checks(PairingMessages.Welcome welcome, Endpoint endpoint) {
+        Map<String, Check> checks = new LinkedHashMap<>();
+        Check reached = LinkRules.check("Leader reachable", endpoint.toString(), true, Refusal.LEADER_UNREACHABLE);
+        checks.put(reached.title(), reached);
+        for (Check own : LinkRules.checks(welcome.facts(), services.host().facts())) {
+            checks.put(own.title(), own);
+        }
+        for (PairingMessages.Outcome outcome : welcome.outcomes()) {
+            checks.merge(
+                    outcome.title(),
+                    outcome.check(),
+                    (own, theirs) -> own.failed().isPresent() ? own : theirs);
+        }
+        return List.copyOf(checks.values());
+    }
+
+    private void join(PairingToken token, Invitation invitation) throws IOException {
+        try {
+            requireFitting(token, invitation);
+            RefusedException.throwIf(eligibility.cannotLink()); // a cluster may have been made here meanwhile
+            services.group().follow(invitation);
+        } catch (IOException | RuntimeException e) {
+            groupLeave.leave(LeaveNotice.to(invitation, services.self()));
+            throw e;
+        }
+    }
+
+    /** What the leader hands out must be about this host, that group and that leader, with keys that fit their ids. */
+    private void requireFitting(PairingToken token, Invitation invitation) throws IOException {
+        Optional<Member> self = invitation.members().stream()
+                .filter(member -> member.id().equals(services.self()))
+                .findFirst();
+        boolean fits = (token.isReusable() || invitation.groupId().equals(token.group()))
+                && invitation.voters().contains(token.issuer())
+                && !invitation.voters().contains(services.self())
+                && self.filter(member -> member.link() == invitation.link()).isPresent()
+                && Arrays.equals(Base64.getDecoder().decode(self.get().key()), services.ownKey())
+                && invitation.members().stream().allMatch(LinkClient::hasItsKey);
+        if (!fits) {
+            throw new IOException("the leader's invitation does not fit the token");
+        }
+    }
+
+    private static boolean hasItsKey(Member member) {
+        return HostId.of(Base64.getDecoder().decode(member.key())).equals(member.id());
+    }
+
+    /** Confirms a link that the agent's end kept from being confirmed; answers the time until the next try. */
+    public Duration round() {
+        return isRunning() ? ReconcileLoop.IDLE : confirmation.round();
+    }
+
+    /** Ends a link that runs, before its next try. */
+    @Override
+    public void close() {
+        closed.countDown();
+    }
+}

@@ -1,0 +1,332 @@
+package org.bowline.pairing.leader;
+
+import java.io.IOException;
+import java.security.SecureRandom;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Supplier;
+import org.bowline.api.Reason;
+import org.bowline.api.Refusal;
+import org.bowline.api.RefusedException;
+import org.bowline.api.audit.AuditEvent;
+import org.bowline.api.group.Attempt;
+import org.bowline.api.group.Commit;
+import org.bowline.api.group.Group;
+import org.bowline.api.group.GroupView;
+import org.bowline.api.group.Invitation;
+import org.bowline.api.group.Member;
+import org.bowline.api.group.Slice;
+import org.bowline.api.identity.Endpoint;
+import org.bowline.api.identity.HostFacts;
+import org.bowline.api.identity.HostId;
+import org.bowline.api.pairing.LinkPreview.Check;
+import org.bowline.api.pairing.TokenAuthority;
+import org.bowline.api.transport.Channel;
+import org.bowline.pairing.state.LinkEligibility;
+import org.bowline.pairing.state.LinkRules;
+import org.bowline.pairing.state.PairingServices;
+import org.bowline.pairing.state.PairingSliceValue;
+import org.bowline.pairing.token.PairingToken;
+import org.bowline.pairing.token.TokenIssuer;
+import org.bowline.pairing.token.TokenIssuer.IssuedToken;
+import org.bowline.pairing.wire.EndpointDialler;
+import org.bowline.pairing.wire.PairingChannel;
+import org.bowline.pairing.wire.PairingMessages;
+import org.bowline.pairing.wire.PasswordProof;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The leader's side of a link. What is checked, in this order: shape, throttle, the token's proof, whether anybody can
+ * be admitted, the token's life, facts and rules; only then is the token used up, and the host admitted.
+ */
+public final class LinkServer {
+    /** A lost answer may be asked for again by the same key for so long. */
+    static final Duration ANSWERED_AGAIN = Duration.ofSeconds(60);
+
+    /** How long the leader tries to reach the joining host back, all of its endpoints together. */
+    public static final Duration REACH = Duration.ofSeconds(3);
+
+    private static final Logger LOG = LoggerFactory.getLogger(LinkServer.class);
+    private static final int MOST_ENDPOINTS = 8;
+
+    private final PairingServices services;
+    private final LinkEligibility eligibility;
+    private final TokenIssuer tokens;
+    private final Supplier<@Nullable TokenAuthority> authority;
+    private final Slice<PairingSliceValue> facts;
+    private final ProofRateLimiter throttle;
+    private final MemberAdmission admission;
+    private final IncomingLinks incoming;
+    private final SecureRandom random = new SecureRandom();
+
+    /** Held while a token is used and its host admitted, so that a host asking again finds the outcome. */
+    private final Object admitting = new Object();
+
+    public LinkServer(
+            PairingServices services,
+            LinkEligibility eligibility,
+            TokenIssuer tokens,
+            MemberAdmission admission,
+            IncomingLinks incoming,
+            Supplier<@Nullable TokenAuthority> authority) {
+        this.services = services;
+        this.eligibility = eligibility;
+        this.tokens = tokens;
+        this.authority = authority;
+        this.facts = services.group().slice(PairingSliceValue.SLICE, PairingSliceValue.class);
+        this.throttle = new ProofRateLimiter(services.nanos());
+        this.admission = admission;
+        this.incoming = incoming;
+    }
+
+    /** Serves a host that says hello, to the end; throws what it is refused with. */
+    public void serve(PairingChannel stream, PairingMessages.Envelope first) throws IOException {
+        PairingMessages.Hello hello = stream.body(first, PairingMessages.Hello.class);
+        if (hello.token() == null || hello.nonce() == null || !LinkRules.isWhole(hello.facts())) {
+            throw new IOException("hello without token, nonce or facts");
+        }
+        Exchange exchange =
+                new Exchange(stream, hello.fitting(), stream.channel().remote().ip());
+        try {
+            exchange.greet(first);
+        } catch (IOException e) {
+            exchange.record(e);
+            throw e;
+        }
+    }
+
+    /** One exchange with one host. */
+    private final class Exchange {
+        private final PairingChannel stream;
+        private final PairingMessages.Hello hello;
+        private final byte @Nullable [] secret; // of a reusable token
+        private final String source;
+        private final HostId peer;
+
+        Exchange(PairingChannel stream, PairingMessages.Hello hello, String source) {
+            this.stream = stream;
+            this.hello = hello;
+            this.secret = hello.secret();
+            this.source = source;
+            this.peer = stream.channel().peer();
+        }
+
+        void greet(PairingMessages.Envelope first) throws IOException {
+            if (!throttle.allows(source, peer)) {
+                throw new RefusedException(Refusal.PAIRING_THROTTLED, "Too many failed proofs from " + source);
+            }
+            PasswordProof mac = proof();
+            requireProof(first, mac);
+            requireAdmitting();
+            Duration left = secret == null
+                    ? requireUsable()
+                    : reusable(secret).use(peer).left();
+            String name = hello.facts().name();
+            if (hello.looking()) {
+                incoming.previewed(peer, name, source, welcome(left, mac));
+                return;
+            }
+            incoming.begun(peer, name, source);
+            try {
+                link(left, mac);
+            } catch (RefusedException e) {
+                incoming.failed(peer, e.reason());
+                throw e;
+            } catch (IOException e) {
+                String detail = "The exchange with " + name + " broke off";
+                incoming.failed(peer, new Reason(Refusal.PAIRING_INTERRUPTED, detail));
+                throw e;
+            }
+        }
+
+        /** The proof for the token that the host names; refused if there is no such token. */
+        private PasswordProof proof() throws RefusedException {
+            byte[] peerKey = stream.channel().peerKey();
+            try {
+                if (secret != null) {
+                    reusable(secret);
+                    return new PasswordProof(PairingToken.ANY_GROUP, secret, peerKey, services.ownKey());
+                }
+                PairingToken token = issued().token();
+                return new PasswordProof(token.group(), token.otp(), peerKey, services.ownKey());
+            } catch (RefusedException e) {
+                throttle.failed(source, peer); // whoever invents tokens is no better than a guesser
+                throw e;
+            }
+        }
+
+        private ReusableToken reusable(byte[] secret) throws RefusedException {
+            return ReusableToken.find(authority.get(), facts, hello.token(), secret);
+        }
+
+        private IssuedToken issued() throws RefusedException {
+            return tokens.find(hello.token())
+                    .orElseThrow(() -> new RefusedException(
+                            Refusal.TOKEN_UNKNOWN, "It was made before the leader's restart, or is long dead"));
+        }
+
+        /** A preview with a pairing token is not recorded, unless its proof does not hold. */
+        void record(IOException why) {
+            AuditEvent event = AuditEvent.failed(PairingServices.actor(peer), "link.admit", source, why);
+            LOG.info("{} was not admitted: {} {}", source, event.cause(), event.detail());
+            if (!hello.looking() || secret != null || event.cause().equals(Refusal.TOKEN_REFUSED.code())) {
+                services.audit().record(event);
+            }
+        }
+
+        /** Before the token is used up: a group that can change nothing takes nobody in. */
+        private void requireAdmitting() throws RefusedException {
+            if (!eligibility.follows()) { // a follower's tokens are dead, which is the better reason
+                RefusedException.throwIf(eligibility.cannotChange());
+            }
+        }
+
+        private void requireProof(PairingMessages.Envelope envelope, PasswordProof mac) throws RefusedException {
+            if (!stream.proven(envelope, mac)) {
+                throttle.failed(source, peer);
+                throw new RefusedException(Refusal.TOKEN_REFUSED, "Its proof does not hold");
+            }
+        }
+
+        /** Returns how long the pairing token still lives. */
+        private Duration requireUsable() throws RefusedException {
+            IssuedToken issued = issued();
+            long ago = Duration.ofNanos(services.nanos().getAsLong() - issued.diedNanos())
+                    .toSeconds();
+            switch (issued.state()) {
+                case LIVE -> {}
+                case EXPIRED -> throw new RefusedException(Refusal.TOKEN_EXPIRED, "It expired " + ago + " s ago");
+                case REPLACED ->
+                    throw new RefusedException(
+                            Refusal.TOKEN_UNKNOWN,
+                            "It was replaced " + ago + " s ago, when the leader's address or group changed");
+                case STOPPED ->
+                    throw new RefusedException(Refusal.TOKEN_UNKNOWN, "Token generation was stopped " + ago + " s ago");
+                case USED -> {
+                    boolean again = issued.usedBy().filter(peer::equals).isPresent();
+                    if (hello.looking() || !again || ago > ANSWERED_AGAIN.toSeconds()) {
+                        throw new RefusedException(Refusal.TOKEN_USED, "It was used " + ago + " s ago");
+                    }
+                }
+            }
+            return tokens.left(issued);
+        }
+
+        private List<Check> welcome(Duration left, PasswordProof mac) throws IOException {
+            GroupView view = services.group().view();
+            HostFacts own = services.host().facts();
+            List<Check> checks = new ArrayList<>(LinkRules.checks(own, hello.facts()));
+            Optional<Reason> use = admission.use(peer, hello.facts().name());
+            checks.add(LinkRules.check(
+                    "No part of a cluster here",
+                    use.map(Reason::detail).orElse("none"),
+                    use.isEmpty(),
+                    Refusal.IN_USE));
+            checks.add(onlyMachine(view));
+            checks.add(reachBack());
+            byte[] nonce = new byte[32];
+            random.nextBytes(nonce);
+            stream.send(
+                    "welcome",
+                    new PairingMessages.Welcome(
+                            nonce,
+                            own,
+                            view.id(),
+                            view.members().size(),
+                            left.toMillis(),
+                            checks.stream().map(PairingMessages.Outcome::of).toList(),
+                            hello.looking() ? Map.of() : admission.inventories()),
+                    mac);
+            return checks;
+        }
+
+        /** A member that follows now is another machine: this one follows nobody. */
+        private Check onlyMachine(GroupView view) {
+            Optional<HostFacts> other = view.member(peer)
+                    .filter(member -> services.groups().follows(peer, view.id()))
+                    .map(Member::facts);
+            return LinkRules.check(
+                    "A key of its own",
+                    other.map(facts -> facts.name() + " is linked with the same key")
+                            .orElse("yes"),
+                    other.isEmpty(),
+                    Refusal.HOST_COPIED);
+        }
+
+        private void link(Duration left, PasswordProof mac) throws IOException {
+            List<Check> checks = welcome(left, mac);
+            incoming.checked(peer, checks);
+            for (Check check : checks) {
+                RefusedException.throwIf(check.failed());
+            }
+            PairingMessages.Envelope envelope = stream.receive("prove");
+            requireProof(envelope, mac);
+            PairingMessages.Prove prove = stream.body(envelope, PairingMessages.Prove.class);
+            Invitation invitation;
+            synchronized (admitting) {
+                invitation = membership(prove);
+            }
+            stream.send("admitted", new PairingMessages.Admitted(invitation), mac);
+            LOG.info("{} ({}) was admitted, and is to confirm", hello.facts().name(), peer);
+            String detail = hello.facts().name() + " at " + source + " was admitted"
+                    + (secret == null ? "" : " by the join token " + hello.token());
+            services.audit().record(AuditEvent.done(PairingServices.actor(peer), "link.admit", peer.value(), detail));
+        }
+
+        /** Uses the token and admits the host, or finds the membership whose answer was lost. */
+        private Invitation membership(PairingMessages.Prove prove) throws IOException {
+            byte[] key = stream.channel().peerKey();
+            if (secret != null) {
+                Attempt<Optional<Commit>> use =
+                        () -> Optional.of(reusable(secret).use(peer).commit());
+                return admission.admit(peer, key, hello.facts(), prove.offers(), use);
+            }
+            if (tokens.use(hello.token(), peer)) {
+                return admission.admit(peer, key, hello.facts(), prove.offers(), Optional::empty);
+            }
+            requireUsable();
+            Group group = services.group();
+            boolean waits = group.view().member(peer).isPresent()
+                    && facts.get(PairingSliceValue.joining(peer)).isPresent();
+            if (!waits) {
+                throw new RefusedException(Refusal.TOKEN_USED, "It was used by this host, in a link that failed");
+            }
+            return group.invitation(peer);
+        }
+
+        /**
+         * Dials the joining host where it says that it can be dialled: first where it came from, which gets most of the
+         * time.
+         */
+        private Check reachBack() {
+            List<Endpoint> endpoints = hello.facts().endpoints().stream()
+                    .sorted(Comparator.comparing(endpoint -> !endpoint.ip().equals(source)))
+                    .limit(MOST_ENDPOINTS)
+                    .toList();
+            List<Endpoint> likely = endpoints.stream()
+                    .filter(endpoint -> endpoint.ip().equals(source))
+                    .toList();
+            List<Endpoint> others = endpoints.subList(likely.size(), endpoints.size());
+            Duration first = others.isEmpty() ? REACH : REACH.multipliedBy(2).dividedBy(3);
+            EndpointDialler dialler = new EndpointDialler(services, peer);
+            long begun = services.nanos().getAsLong();
+            Optional<Channel> reached = dialler.open(likely, first);
+            if (reached.isEmpty() && !others.isEmpty()) {
+                Duration left = REACH.minusNanos(services.nanos().getAsLong() - begun);
+                reached = dialler.open(others, left);
+            }
+            reached.ifPresent(Channel::close);
+            return LinkRules.check(
+                    "Reachable from the leader",
+                    reached.map(Channel::remote).map(Endpoint::toString).orElse(dialler.errors()),
+                    reached.isPresent(),
+                    Refusal.FOLLOWER_UNREACHABLE);
+        }
+    }
+}

@@ -1,0 +1,56 @@
+package org.bowline.pairing.leader;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.bowline.api.Actor;
+import org.bowline.api.Refusal;
+import org.bowline.api.RefusedException;
+import org.bowline.api.group.Change;
+import org.bowline.api.group.Commit;
+import org.bowline.api.group.Slice;
+import org.bowline.api.identity.HostId;
+import org.bowline.api.pairing.TokenAuthority;
+import org.bowline.base.hash.Sha256;
+import org.bowline.pairing.state.PairingSliceValue;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A token that a {@link TokenAuthority} knows. Pairing itself records which hosts have had a use and have not
+ * confirmed, so that a confirmation ends their free retries even while the authority's module is being replaced.
+ */
+record ReusableToken(TokenAuthority authority, Slice<PairingSliceValue> facts, String name, String hash) {
+    private static final Pattern KEY = Pattern.compile(PairingSliceValue.USE + "([^/]+)/(.+)/[^/]+");
+
+    /** A host that lacks the secret does not learn which names exist. */
+    static ReusableToken find(
+            @Nullable TokenAuthority authority, Slice<PairingSliceValue> facts, String name, byte[] secret)
+            throws RefusedException {
+        String hash = Sha256.hex(secret); // not a secret, so the time to compare it reveals nothing
+        if (authority == null) {
+            throw new RefusedException(Refusal.JOIN_TOKEN_REFUSED, "The leader runs no module that accepts it");
+        }
+        if (!authority.knows(name, hash)) {
+            throw new RefusedException(
+                    Refusal.JOIN_TOKEN_REFUSED, "It was revoked, is mistyped, or belongs to another group");
+        }
+        return new ReusableToken(authority, facts, name, hash);
+    }
+
+    /** The commit also removes the records of revoked tokens. */
+    TokenAuthority.Use use(HostId host) throws RefusedException {
+        String key = PairingSliceValue.USE + hash + "/" + name + "/" + host;
+        TokenAuthority.Use use = authority.use(name, hash, facts.get(key).isPresent());
+        List<Change> changes = new ArrayList<>(use.commit().changes());
+        facts.all().keySet().stream().filter(this::isRevoked).map(facts::remove).forEach(changes::add);
+        changes.add(facts.put(key, new PairingSliceValue(host)));
+        return new TokenAuthority.Use(
+                use.left(), new Commit(changes, use.commit().preconditions(), Actor.SYSTEM));
+    }
+
+    private boolean isRevoked(String key) {
+        Matcher use = KEY.matcher(key);
+        return use.matches() && !authority.knows(use.group(2), use.group(1));
+    }
+}
