@@ -66,6 +66,7 @@ public final class GroupAlerts implements Alerts {
     private final ConnectionDeadlines deadlines = new ConnectionDeadlines("bowline-alerts-deadline");
     private final ReconcileLoop loop = new ReconcileLoop("bowline-alerts", this::round);
     private @Nullable Subscription watch;
+private @Nullable WebhookReceiver webhook; // guarded by this
 
     @Activate // wiring only
     public GroupAlerts(
@@ -120,9 +121,8 @@ public final class GroupAlerts implements Alerts {
         List<AlertReceiver> receivers = new ArrayList<>();
         String url = value(PID, "webhook");
         if (!url.isEmpty()) {
-            String authorities = value("bowline.certificates", "pem");
-            receivers.add(new WebhookReceiver(url, value(PID, "token"), authorities, WEBHOOK_LIMIT, deadlines));
-        }
+            receivers.add(webhook(url, value(PID, "token"), value("bowline.certificates", "pem")));
+}
         String program = value(PID, "command");
         if (!program.isEmpty()) {
             receivers.add(new CommandReceiver(program, runsCommands, COMMAND_LIMIT, deadlines));
@@ -130,7 +130,14 @@ public final class GroupAlerts implements Alerts {
         return receivers;
     }
 
-    private String value(String pid, String field) throws RefusedException {
+    private synchronized WebhookReceiver webhook(String url, String token, String authorities) {
+if (webhook == null || !webhook.hasSettings(url, token, authorities)) {
+webhook = new WebhookReceiver(url, token, authorities, WEBHOOK_LIMIT);
+}
+return webhook;
+}
+
+private String value(String pid, String field) throws RefusedException {
         return settings.effective(pid).getOrDefault(field, List.of()).stream()
                 .findFirst()
                 .orElse("");

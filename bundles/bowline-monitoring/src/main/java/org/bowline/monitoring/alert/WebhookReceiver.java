@@ -1,114 +1,89 @@
 package org.bowline.monitoring.alert;
 
-import java.io.ByteArrayInputStream;
-import java.io.IOException;
-import java.net.InetSocketAddress;
-import java.net.ProtocolException;
-import java.net.Proxy;
-import java.net.Socket;
-import java.net.URI;
-import java.net.URLEncoder;
-import java.nio.charset.StandardCharsets;
-import java.security.GeneralSecurityException;
-import java.security.KeyStore;
+import java.net.http.HttpResponse.BodyHandlers;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpRequest.BodyPublishers;
+import org.jspecify.annotations.Nullable;
+import java.io.InputStream;
+import java.io.InterruptedIOException;
+import java.net.http.HttpResponse;
+import java.net.http.HttpTimeoutException;
 import java.security.cert.Certificate;
-import java.security.cert.CertificateFactory;
-import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
-import javax.net.ssl.SSLContext;
-import javax.net.ssl.SSLParameters;
-import javax.net.ssl.SSLSocket;
 import javax.net.ssl.TrustManagerFactory;
 import javax.net.ssl.X509TrustManager;
-import org.bowline.base.connection.ConnectionDeadlines;
-import org.bowline.base.json.Json;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
+
+/** Posts messages to a URL, without a proxy and without following redirects. Thread-safe. */
+final class WebhookReceiver implements AlertReceiver {
+private static final String PLACEHOLDER = "{token}";
+
+private final String url;
+private final String token;
+private final String authorities;
+private final Duration limit;
+private @Nullable HttpClient client; // guarded by this
 
 /**
- * Posts messages to a URL, without a proxy and without following redirects. It uses a socket, because
- * {@code HttpURLConnection} cannot be ended safely at a deadline, and {@code HttpClient} cannot be closed in Java 17.
+ * Keep the instance while its settings are the same: in Java 17 the thread of a client ends only when the client is garbage collected.
  *
  * @param authorities PEM text of the certificates that the group trusts, beside those of Java; may be empty
+ * @param limit from connecting until the status has arrived
  */
-record WebhookReceiver(String url, String token, String authorities, Duration limit, ConnectionDeadlines deadlines)
-        implements AlertReceiver {
-    private static final Logger LOG = LoggerFactory.getLogger(WebhookReceiver.class);
-    private static final Pattern STATUS = Pattern.compile("HTTP/1\\.[01] ([0-9]{3})");
-    private static final String PLACEHOLDER = "{token}";
+WebhookReceiver(String url, String token, String authorities, Duration limit) {
+this.url = url;
+this.token = token;
+this.authorities = authorities;
+this.limit = limit;
+}
 
-    @Override
-    public String name() {
-        return "webhook";
-    }
+boolean hasSettings(String url, String token, String authorities) {
+return this.url.equals(url) && this.token.equals(token) && this.authorities.equals(authorities);
+}
 
-    @Override
-    public void deliver(AlertMessage message) throws IOException {
-        URI target = target();
-        boolean tls = "https".equals(target.getScheme());
-        int port = target.getPort() >= 0 ? target.getPort() : tls ? 443 : 80;
-        long began = System.nanoTime();
-        int status;
-        Socket plain = new Socket(Proxy.NO_PROXY);
-        try (plain;
-                ConnectionDeadlines.Deadline deadline = deadlines.closeAfter(limit, () -> close(plain))) {
-            plain.connect(new InetSocketAddress(target.getHost(), port), (int) limit.toMillis());
-            plain.setSoTimeout((int) limit.toMillis());
-            status = post(tls ? secured(plain, target.getHost()) : plain, target, Json.bytes(message));
-        } catch (IOException e) {
-            String why = System.nanoTime() - began < limit.toNanos() ? e.toString() : "it is too slow";
-            throw new IOException(target.getHost() + " does not answer: " + why, e);
-        }
-        if (status / 100 != 2) {
-            throw new IOException(target.getHost() + " answers with the status " + status);
-        }
-    }
+@Override
+public String name() {
+return "webhook";
+}
 
-    private URI target() {
-        String encoded = URLEncoder.encode(token, StandardCharsets.UTF_8)
-                .replace("%2F", "/")
-                .replace("+", "%20");
-        return URI.create(URI.create(url.replace(PLACEHOLDER, encoded)).toASCIIString());
-    }
+@Override
+public void deliver(AlertMessage message) throws IOException {
+HttpRequest request = request(message);
+String host = request.uri().getHost();
+HttpResponse<InputStream> response;
+try {
+response = client().send(request, BodyHandlers.ofInputStream());
+response.body().close(); // unread, so that it cannot take memory or time
+} catch (IOException | IllegalArgumentException e) { // the latter for some malformed headers
+throw new IOException(host + " does not answer: " + (e instanceof HttpTimeoutException ? "it is too slow" : e), e);
+} catch (InterruptedException e) {
+Thread.currentThread().interrupt();
+throw new InterruptedIOException("interrupted while waiting for " + host);
+}
+if (response.statusCode() / 100 != 2) {
+throw new IOException(host + " answers with the status " + response.statusCode());
+}
+}
 
-    private static void close(Socket socket) {
-        try {
-            socket.close();
-        } catch (IOException e) {
-            LOG.debug("The connection to a slow webhook does not close", e);
-        }
-    }
+private HttpRequest request(AlertMessage message) throws IOException {
+String encoded = URLEncoder.encode(token, StandardCharsets.UTF_8).replace("%2F", "/").replace("+", "%20");
+try {
+HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(url.replace(PLACEHOLDER, encoded)))
+.timeout(limit).headers("User-Agent", "Bowline", "Content-Type", "application/json").POST(BodyPublishers.ofByteArray(Json.bytes(message)));
+if (!token.isEmpty() && !url.contains(PLACEHOLDER)) {
+request.header("Authorization", "Bearer " + token);
+}
+return request.build();
+} catch (IllegalArgumentException e) { // not the cause: its message shows the token
+throw new IOException("The URL or the token of the webhook has characters that HTTP does not allow");
+}
+}
 
-    /** Answers the status. */
-    private int post(Socket socket, URI target, byte[] body) throws IOException {
-        String path = (target.getRawPath().isEmpty() ? "/" : target.getRawPath())
-                + (target.getRawQuery() == null ? "" : "?" + target.getRawQuery());
-        boolean bearer = !token.isEmpty() && !url.contains(PLACEHOLDER);
-        String head = "POST " + path + " HTTP/1.1\r\nHost: " + target.getRawAuthority() + "\r\n"
-                + (bearer ? "Authorization: Bearer " + token + "\r\n" : "")
-                + "User-Agent: Bowline\r\nConnection: close\r\n"
-                + "Content-Type: application/json\r\nContent-Length: " + body.length + "\r\n\r\n";
-        socket.getOutputStream().write(head.getBytes(StandardCharsets.UTF_8));
-        socket.getOutputStream().write(body);
-        byte[] start = socket.getInputStream().readNBytes("HTTP/1.1 200".length());
-        Matcher status = STATUS.matcher(new String(start, StandardCharsets.US_ASCII));
-        if (!status.matches()) {
-            throw new ProtocolException("it sends no HTTP status");
-        }
-        return Integer.parseInt(status.group(1));
-    }
-
-    private Socket secured(Socket plain, String host) throws IOException {
-        String bare = host.replaceAll("[\\[\\]]", ""); // an IPv6 address
-        SSLSocket socket = (SSLSocket) trusting().getSocketFactory().createSocket(plain, bare, plain.getPort(), true);
-        SSLParameters parameters = socket.getSSLParameters();
-        parameters.setEndpointIdentificationAlgorithm("HTTPS");
-        socket.setSSLParameters(parameters);
-        return socket;
-    }
+private synchronized HttpClient client() throws IOException {
+if (client == null) {
+client = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).proxy(HttpClient.Builder.NO_PROXY).sslContext(trusting()).build();
+}
+return client;
+}
 
     private SSLContext trusting() throws IOException {
         try {
@@ -129,11 +104,5 @@ record WebhookReceiver(String url, String token, String authorities, Duration li
         } catch (GeneralSecurityException e) {
             throw new IOException("The CA certificates cannot be used: " + e.getMessage(), e);
         }
-    }
-
-    /** Without the token. */
-    @Override
-    public String toString() {
-        return name();
     }
 }

@@ -67,7 +67,7 @@ class AlertReceiversTest {
 
     private void post(String path) throws IOException {
         String url = "http://127.0.0.1:" + server.getAddress().getPort() + path;
-        new WebhookReceiver(url, "s3/cr?t", "", AwaitDefaults.LIMIT, deadlines).deliver(MESSAGE);
+        new WebhookReceiver(url, "s3/cr?t", "", AwaitDefaults.LIMIT).deliver(MESSAGE);
     }
 
     private void run(String script, boolean allowed, Duration limit) throws IOException {
@@ -85,7 +85,14 @@ class AlertReceiversTest {
         assertThat(requests.get(1)).startsWith("/hooks/s3/cr%3Ft null {");
     }
 
-    @ParameterizedTest
+    @Test
+void aTokenThatFitsInNoHeaderIsNotShown() {
+AlertReceiver webhook = new WebhookReceiver("http://127.0.0.1:1", "hunter2\r\nX: y", "", SHORT);
+
+assertThatThrownBy(() -> webhook.deliver(MESSAGE)).isInstanceOf(IOException.class).hasNoCause().hasMessageNotContaining("hunter2");
+}
+
+@ParameterizedTest
     @ValueSource(ints = {307, 401, 404, 500})
     void anotherStatusThanSuccessFailsWithoutTheToken(int answered) {
         status = answered;
@@ -99,7 +106,7 @@ class AlertReceiversTest {
         try (ServerSocket slow = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"))) {
             CompletableFuture.runAsync(() -> trickle(slow), work -> new Thread(work).start());
             AlertReceiver webhook =
-                    new WebhookReceiver("http://127.0.0.1:" + slow.getLocalPort(), "", "", SHORT, deadlines);
+                    new WebhookReceiver("http://127.0.0.1:" + slow.getLocalPort(), "", "", SHORT);
 
             assertThatThrownBy(() -> webhook.deliver(MESSAGE)).hasMessage("127.0.0.1 does not answer: it is too slow");
         }

@@ -1,5 +1,10 @@
 package org.bowline.update.host;
 
+import java.util.Optional;
+import javax.net.ssl.HttpsURLConnection;
+import java.net.Proxy;
+import java.net.URISyntaxException;
+import java.net.URI;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.InetSocketAddress;
@@ -58,36 +63,35 @@ public final class HttpsProbe {
         return get("/").findAny().isPresent();
     }
 
-    /** The answers with status 200; an address is asked only when its answer is needed. */
+    /** The bodies of the answers with status 200; an address is asked only when its answer is needed. */
     private Stream<String> get(String path) {
-        return addresses.get().stream().map(ip -> get(ip, path)).filter(answer -> answer.startsWith("HTTP/1.1 200 "));
+        return addresses.get().stream().map(ip -> get(ip, path)).flatMap(Optional::stream);
     }
 
-    /** The beginning of the answer; empty if there is none. */
-    private String get(String ip, String path) {
-        try (Socket plain = new Socket()) {
-            plain.connect(new InetSocketAddress(ip, port), LIMIT);
-            plain.setSoTimeout(LIMIT);
-            try (SSLSocket socket = (SSLSocket) anyone().getSocketFactory().createSocket(plain, ip, port, true)) {
-                OutputStream out = socket.getOutputStream();
-                String host = (ip.indexOf(':') < 0 ? ip : "[" + ip + "]") + ":" + port;
-                out.write(("GET " + path + " HTTP/1.1\r\nHost: " + host + "\r\nConnection: close\r\n\r\n")
-                        .getBytes(StandardCharsets.US_ASCII));
-                out.flush();
-                return new String(socket.getInputStream().readNBytes(LONGEST), StandardCharsets.UTF_8);
-            }
-        } catch (IOException e) {
-            return ""; // not yet
-        }
-    }
+/** The beginning of the body; empty unless the status is 200. */
+private Optional<String> get(String ip, String path) {
+try {
+HttpsURLConnection request = (HttpsURLConnection) new URI("https", null, ip, port, path, null, null).toURL().openConnection(Proxy.NO_PROXY);
+request.setSSLSocketFactory(anyone().getSocketFactory());
+request.setHostnameVerifier((name, session) -> true);
+request.setConnectTimeout(LIMIT);
+request.setReadTimeout(LIMIT);
+request.setInstanceFollowRedirects(false);
+request.setRequestProperty("Accept", "*/*");
+request.setRequestProperty("Connection", "close");
+try {
+return request.getResponseCode() == HttpsURLConnection.HTTP_OK ? Optional.of(new String(request.getInputStream().readNBytes(LONGEST), StandardCharsets.UTF_8)) : Optional.empty();
+} finally {
+request.disconnect();
+}
+} catch (IOException | URISyntaxException | GeneralSecurityException e) {
+return Optional.empty(); // not yet
+}
+}
 
-    private static SSLContext anyone() throws IOException {
-        try {
-            SSLContext context = SSLContext.getInstance("TLS");
-            context.init(null, new TrustManager[] {new AcceptAnyCertificate()}, new SecureRandom());
-            return context;
-        } catch (GeneralSecurityException e) {
-            throw new IOException("no TLS", e);
-        }
-    }
+private static SSLContext anyone() throws GeneralSecurityException {
+SSLContext context = SSLContext.getInstance("TLS");
+context.init(null, new TrustManager[] {new AcceptAnyCertificate()}, null);
+return context;
+}
 }
