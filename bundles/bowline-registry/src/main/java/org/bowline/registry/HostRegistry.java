@@ -1,5 +1,6 @@
 package org.bowline.registry;
 
+import org.bowline.base.jetty.ConnectionLimiter;
 import java.io.IOException;
 import java.net.Inet4Address;
 import java.net.InetAddress;
@@ -92,9 +93,9 @@ public final class HostRegistry implements ImageRegistry {
                 ? List.of(config.bind())
                 : List.of(config.bind(), RegistryServer.LOOPBACK);
         BlobLookup lookup = new BlobLookup(images, store, catalog::watch, MAX_WAIT);
-        RegistryConnections connections = new RegistryConnections();
+        ConnectionLimiter connections = RegistryServer.newLimiter();
         RegistryHandler handler =
-                new RegistryHandler(images, lookup, new RegistryAccess(() -> tokens), connections::onAuthorized);
+                new RegistryHandler(images, lookup, new RegistryAccess(() -> tokens), connections);
         server = new RegistryServer(addresses, config.port(), identity, connections, handler);
     }
 

@@ -1,5 +1,6 @@
 package org.bowline.registry;
 
+import org.bowline.base.jetty.ConnectionLimiter;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.EOFException;
 import java.io.IOException;
@@ -34,12 +35,11 @@ final class RegistryHandler extends Handler.Abstract {
     private final Images images;
     private final BlobLookup lookup;
     private final RegistryAccess access;
-    private final Consumer<Request> onAuthorized;
+    private final ConnectionLimiter connections;
     private final Referrers referrers;
 
-    /** @param onAuthorized called for each request that may pull, before it is answered */
-    RegistryHandler(Images images, BlobLookup lookup, RegistryAccess access, Consumer<Request> onAuthorized) {
-        this.onAuthorized = onAuthorized;
+    RegistryHandler(Images images, BlobLookup lookup, RegistryAccess access, ConnectionLimiter connections) {
+        this.connections = connections;
         this.referrers = new Referrers(images, lookup);
         this.images = images;
         this.lookup = lookup;
@@ -112,7 +112,7 @@ final class RegistryHandler extends Handler.Abstract {
             response.getHeaders().put(HttpHeader.CONNECTION, "close");
             throw e;
         }
-        onAuthorized.accept(request);
+        ConnectionLimiter.socket(request).ifPresent(socket -> connections.protect(socket, RegistryAccess.isLocal(socket.getRemoteSocketAddress()) ? "local" : "remote"));
     }
 
     private static Optional<String> query(Request request, String name) {

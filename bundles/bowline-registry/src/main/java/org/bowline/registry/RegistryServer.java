@@ -1,5 +1,6 @@
 package org.bowline.registry;
 
+import org.bowline.base.jetty.ConnectionLimiter;
 import java.security.GeneralSecurityException;
 import java.time.Duration;
 import java.util.List;
@@ -24,7 +25,9 @@ final class RegistryServer {
 
     static final String LOOPBACK = "127.0.0.1";
 
-    private static final int MAX_THREADS = 64;
+    static final int MAX_ANONYMOUS = 128; // connections
+private static final int MAX_AUTHORIZED = 64; // local and remote connections each
+private static final int MAX_THREADS = 64;
     private static final int MAX_REMOTE = 32; // concurrent requests; they leave threads to the engine on this host
     private static final int IDLE = 30_000; // ms
 
@@ -32,7 +35,7 @@ final class RegistryServer {
 
     /** @param addresses IP addresses to listen on */
     RegistryServer(
-            List<String> addresses, int port, Identity identity, RegistryConnections connections, Handler handler) {
+            List<String> addresses, int port, Identity identity, ConnectionLimiter connections, Handler handler) {
         QueuedThreadPool threads = new QueuedThreadPool(MAX_THREADS, addresses.size() + 1);
         threads.setName("bowline-registry");
         threads.setReservedThreads(0);
@@ -62,7 +65,11 @@ final class RegistryServer {
         }
     }
 
-    private static SslContextFactory.Server tls(Identity identity) {
+    static ConnectionLimiter newLimiter() {
+return new ConnectionLimiter(MAX_ANONYMOUS, 2 * MAX_AUTHORIZED, MAX_AUTHORIZED);
+}
+
+private static SslContextFactory.Server tls(Identity identity) {
         SslContextFactory.Server tls = new SslContextFactory.Server();
         try {
             SSLContext context = SSLContext.getInstance("TLSv1.3");

@@ -1,7 +1,8 @@
 package org.bowline.registry;
 
-import static org.assertj.core.api.Assertions.assertThat;
+import org.bowline.base.jetty.ConnectionLimiter;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.BufferedReader;
@@ -36,7 +37,7 @@ class RegistryServerTest {
 
     private final MemoryImages images = new MemoryImages();
     private final List<Socket> sockets = new ArrayList<>();
-    private final RegistryConnections connections = new RegistryConnections();
+    private final ConnectionLimiter connections = RegistryServer.newLimiter();
     private final RegistryServer server = new RegistryServer(
             List.of(RegistryServer.LOOPBACK),
             0,
@@ -46,7 +47,7 @@ class RegistryServerTest {
                     images,
                     new BlobLookup(images, images.store, changed -> () -> {}, Duration.ZERO),
                     new RegistryAccess(List::of),
-                    connections::onAuthorized));
+                    connections));
 
     @BeforeEach
     void start() throws Exception {
@@ -148,7 +149,7 @@ class RegistryServerTest {
         Socket authorized = connect("127.0.0.101");
         assertThat(head(authorized, "/v2/", "127.0.0.1")).isEqualTo(200);
         Socket oldest = connect("127.0.0.102");
-        for (int i = 1; i < RegistryConnections.MAX_ANONYMOUS; i++) {
+        for (int i = 1; i < RegistryServer.MAX_ANONYMOUS; i++) {
             connect("127.0.0." + (101 + (i + 1) % 4));
         }
 

@@ -88,8 +88,8 @@ public final class JettyTuning implements ConnectorFactory {
         ConnectionCap cap = new ConnectionCap();
         for (Connector connector : server.getConnectors()) {
             if (connector instanceof ServerConnector open) {
-                open.getSelectorManager().addEventListener(cap);
-                open.addEventListener(cap);
+                open.getSelectorManager().addEventListener(cap.limiter);
+                open.addEventListener(cap.limiter);
             }
             for (ConnectionFactory factory : connector.getConnectionFactories()) {
                 if (factory instanceof SslConnectionFactory secure) {

@@ -1,0 +1,148 @@
+package org.bowline.base.jetty;
+
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.channels.SelectableChannel;
+import java.nio.channels.SocketChannel;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import org.bowline.base.connection.HalfOpenConnections;
+import org.eclipse.jetty.io.Connection;
+import org.eclipse.jetty.io.EndPoint;
+import org.eclipse.jetty.io.SelectorManager;
+import org.eclipse.jetty.io.SocketChannelEndPoint;
+import org.eclipse.jetty.server.Request;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Limits the connections of a Jetty server, because an open one takes some 100 KiB of a small heap and costs its sender
+ * nothing. Until a connection is {@linkplain #protect protected}, it is one of the {@link HalfOpenConnections} and can
+ * be evicted for a new one. Register it with both the connector and its selector manager.
+ *
+ * <p>Jetty's {@code NetworkConnectionLimit} counts only for connectors that have yet to start, and Felix starts them
+ * before it asks. Thread-safe.
+ */
+public final class ConnectionLimiter implements SelectorManager.AcceptListener, Connection.Listener {
+    private static final int MAX_KNOWN = 1000; // addresses; the least recently used is forgotten
+    private static final Logger LOG = LoggerFactory.getLogger(ConnectionLimiter.class);
+
+    private final int maxProtected;
+    private final int maxPerOwner;
+    private final Set<InetAddress> known = Collections.synchronizedSet(new LinkedHashSet<>());
+    private final HalfOpenConnections<SelectableChannel> anonymous;
+    private final Map<SelectableChannel, EndPoint> open = new ConcurrentHashMap<>();
+    private final Map<SelectableChannel, String> owners = new HashMap<>(); // of the protected ones; guarded by this
+
+    /** Connections beyond {@code maxProtected} and {@code maxPerOwner} stay anonymous. */
+    public ConnectionLimiter(int maxAnonymous, int maxProtected, int maxPerOwner) {
+        this.anonymous = new HalfOpenConnections<>(maxAnonymous, known::contains, this::close);
+        this.maxProtected = maxProtected;
+        this.maxPerOwner = maxPerOwner;
+    }
+
+    /** The TCP connection under a request. */
+    public static Optional<SocketChannelEndPoint> socket(Request request) {
+        EndPoint end = request.getConnectionMetaData().getConnection().getEndPoint();
+        while (end instanceof EndPoint.Wrapper tls) {
+            end = tls.unwrap();
+        }
+        return end instanceof SocketChannelEndPoint socket ? Optional.of(socket) : Optional.empty();
+    }
+
+    /** Called before Jetty allocates anything: too many connections would take the agent's last file descriptors. */
+    @Override
+    public void onAccepting(SelectableChannel channel) {
+        try {
+            if (((SocketChannel) channel).getRemoteAddress() instanceof InetSocketAddress source
+                    && !anonymous.enter(channel, source.getAddress())) {
+                channel.close();
+            }
+        } catch (IOException e) {
+            LOG.debug("A connection failed while it was accepted", e);
+        }
+    }
+
+    @Override
+    public void onAcceptFailed(SelectableChannel channel, Throwable cause) {
+        anonymous.leave(channel);
+    }
+
+    @Override
+    public void onOpened(Connection connection) {
+        if (connection.getEndPoint() instanceof SocketChannelEndPoint socket) {
+            open.put(socket.getChannel(), socket);
+            if (!socket.getChannel().isOpen()) { // evicted before Jetty had created the end point
+                socket.close();
+            }
+        }
+    }
+
+    /** Jetty also calls this for a socket that stays open, when it switches from detection to TLS or HTTP. */
+    @Override
+    public synchronized void onClosed(Connection connection) {
+        if (connection.getEndPoint() instanceof SocketChannelEndPoint socket && !socket.isOpen()) {
+            SelectableChannel channel = socket.getChannel();
+            open.remove(channel);
+            anonymous.leave(channel);
+            owners.remove(channel);
+        }
+    }
+
+    /** Protects the connection of an authorized request from eviction, and prefers its address from now on. */
+    public void protect(SocketChannelEndPoint socket, String owner) {
+        if (socket.getRemoteSocketAddress() instanceof InetSocketAddress source) {
+            remember(source.getAddress());
+        }
+        synchronized (this) {
+            boolean fits = !owners.containsKey(socket.getChannel())
+                    && owners.size() < maxProtected
+                    && Collections.frequency(owners.values(), owner) < maxPerOwner;
+            if (fits && anonymous.leave(socket.getChannel())) { // otherwise it has just been closed
+                owners.put(socket.getChannel(), owner);
+            }
+        }
+    }
+
+    /** Protects a connection until the result is run, which makes it the newest anonymous one again. */
+    public Runnable keepOpen(SelectableChannel channel, InetAddress source) {
+        return anonymous.leave(channel) ? () -> enterAgain(channel, source) : () -> {};
+    }
+
+    private void enterAgain(SelectableChannel channel, InetAddress source) {
+        if (!anonymous.enter(channel, source)) {
+            close(channel);
+        } else if (!channel.isOpen()) { // onClosed may have come before
+            anonymous.leave(channel);
+        }
+    }
+
+    private void remember(InetAddress source) {
+        synchronized (known) {
+            known.remove(source);
+            known.add(source);
+            if (known.size() > MAX_KNOWN) {
+                known.remove(known.iterator().next());
+            }
+        }
+    }
+
+    private void close(SelectableChannel channel) {
+        try {
+            EndPoint socket = open.get(channel);
+            if (socket != null) {
+                socket.close();
+            } else {
+                channel.close();
+            }
+        } catch (IOException e) {
+            LOG.debug("An evicted connection did not close", e);
+        }
+    }
+}
