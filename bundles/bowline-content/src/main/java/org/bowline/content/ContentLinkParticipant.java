@@ -1,5 +1,7 @@
 package org.bowline.content;
 
+import org.bowline.base.json.Json;
+
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.MappingIterator;
 import java.io.ByteArrayInputStream;
@@ -26,7 +28,6 @@ import org.bowline.api.pairing.LinkParticipant;
 import org.bowline.base.archive.BoundedGzipInputStream;
 import org.bowline.content.catalog.ContentSlice;
 import org.bowline.content.catalog.ImageBudget;
-import org.bowline.content.store.ContentJson;
 import org.bowline.content.store.ContentReference;
 import org.bowline.content.store.DiskContentStore;
 import org.osgi.service.component.annotations.Activate;
@@ -72,7 +73,7 @@ public final class ContentLinkParticipant implements LinkParticipant {
         if (missing.isEmpty()) {
             return new byte[0]; // which needs no content part on the leader
         }
-        byte[] json = ContentJson.MAPPER.writeValueAsBytes(missing);
+        byte[] json = Json.MAPPER.writeValueAsBytes(missing);
         ByteArrayOutputStream offer = new ByteArrayOutputStream();
         try (GZIPOutputStream gzip = new GZIPOutputStream(offer)) {
             gzip.write(json);
@@ -180,7 +181,7 @@ public final class ContentLinkParticipant implements LinkParticipant {
         List<CatalogItem> items = new ArrayList<>();
         try (GZIPInputStream gzip = new BoundedGzipInputStream(new ByteArrayInputStream(offer));
                 MappingIterator<CatalogItem> all =
-                        ContentJson.MAPPER.readerFor(CatalogItem.class).readValues(gzip.readNBytes(MAX_JSON))) {
+                        Json.MAPPER.readerFor(CatalogItem.class).readValues(gzip.readNBytes(MAX_JSON))) {
             while (all.hasNextValue()) {
                 CatalogItem item = all.nextValue();
                 if (item == null || !item.named().stream().allMatch(ContentLinkParticipant::isPossible)) {

@@ -1,5 +1,7 @@
 package org.bowline.content;
 
+import org.bowline.base.json.Json;
+
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -19,7 +21,6 @@ import org.bowline.api.content.Digest;
 import org.bowline.api.content.Kind;
 import org.bowline.api.group.Member;
 import org.bowline.content.catalog.ContentSlice;
-import org.bowline.content.store.ContentJson;
 import org.bowline.content.store.ContentReference;
 import org.bowline.content.store.DiskContentStore;
 import org.bowline.testkit.Fuzz;
@@ -69,7 +70,7 @@ class ContentLinkTest {
                     List.of());
             Files.write(
                     references.resolve(digest.hex()),
-                    ContentJson.MAPPER.writeValueAsBytes(ContentReference.unlisted(item)));
+                    Json.MAPPER.writeValueAsBytes(ContentReference.unlisted(item)));
         }
         return DiskContentStore.at(data, 0);
     }

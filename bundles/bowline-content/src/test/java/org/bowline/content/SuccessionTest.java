@@ -1,5 +1,7 @@
 package org.bowline.content;
 
+import org.bowline.base.json.Json;
+
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -20,7 +22,6 @@ import org.bowline.api.group.Group;
 import org.bowline.api.group.SetAsideChanges;
 import org.bowline.api.group.Takeover;
 import org.bowline.content.catalog.ContentSlice;
-import org.bowline.content.store.ContentJson;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -173,7 +174,7 @@ class SuccessionTest {
                 SetAsideChanges.What.PUT,
                 ContentSlice.SLICE,
                 item.digest().value(),
-                ContentJson.MAPPER.writeValueAsBytes(item),
+                Json.MAPPER.writeValueAsBytes(item),
                 takeover.parent().revision() + 1,
                 Site.ADMIN,
                 item.addedOn(),

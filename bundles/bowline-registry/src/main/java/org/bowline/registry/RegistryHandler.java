@@ -1,5 +1,6 @@
 package org.bowline.registry;
 
+import org.bowline.base.json.Json;
 import org.bowline.base.jetty.ConnectionLimiter;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.EOFException;
@@ -28,7 +29,6 @@ import org.slf4j.LoggerFactory;
 final class RegistryHandler extends Handler.Abstract {
 
     private static final Logger LOG = LoggerFactory.getLogger(RegistryHandler.class);
-    private static final ObjectMapper JSON = new ObjectMapper();
     private static final Pattern ROUTE = Pattern.compile("/v2/(.+)/(manifests|blobs|referrers|tags)/([^/]+)");
     private static final int BUFFER = 64 << 10; // bytes
 
@@ -172,7 +172,7 @@ final class RegistryHandler extends Handler.Abstract {
     }
 
     private static void send(Response response, String type, Object value) throws IOException {
-        byte[] bytes = JSON.writeValueAsBytes(value);
+        byte[] bytes = Json.bytes(value);
         response.getHeaders().put(HttpHeader.CONTENT_TYPE, type).put(HttpHeader.CONTENT_LENGTH, bytes.length);
         Content.Sink.write(response, true, ByteBuffer.wrap(bytes));
     }

@@ -10,6 +10,7 @@ import com.fasterxml.jackson.databind.deser.std.FromStringDeserializer;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.module.SimpleModule;
 import com.fasterxml.jackson.databind.ser.std.ToStringSerializer;
+import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
@@ -38,6 +39,20 @@ public final class Json {
             return MAPPER.writeValueAsBytes(value);
         } catch (JsonProcessingException e) {
             throw new IllegalStateException("no JSON for " + value.getClass(), e);
+        }
+    }
+
+    /**
+     * Reads what another host sent.
+     *
+     * @throws IOException if it is not of that type, or null; the message does not quote the input
+     */
+    public static <T> T read(byte[] json, Class<T> type) throws IOException {
+        try {
+            return Optional.ofNullable(MAPPER.readValue(json, type))
+                    .orElseThrow(() -> new IOException("its message is null"));
+        } catch (JsonProcessingException e) {
+            throw new IOException("its message cannot be read", e);
         }
     }
 

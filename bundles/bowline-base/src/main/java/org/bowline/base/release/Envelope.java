@@ -14,7 +14,7 @@ public record Envelope(String payloadType, byte[] payload, List<Signed> signatur
     /** The type of a manifest. */
     public static final String TYPE = "application/vnd.bowline.release.v1+json";
     /** Bytes of JSON. */
-    public static final int LARGEST = StrictJson.LONGEST;
+    public static final int LARGEST = ReleaseJson.LONGEST;
 
     private static final int MOST_SIGNATURES = 16;
 
@@ -48,12 +48,12 @@ public record Envelope(String payloadType, byte[] payload, List<Signed> signatur
 
     /** @throws ReleaseFormatException if it is no envelope */
     public static Envelope parse(byte[] json) throws ReleaseFormatException {
-        return StrictJson.read(json, Envelope.class);
+        return ReleaseJson.read(json, Envelope.class);
     }
 
     /** The bytes of the file {@link ReleaseReader#ENVELOPE}. */
     public byte[] json() {
-        return StrictJson.write(this);
+        return ReleaseJson.write(this);
     }
 
     /** What it holds; believe it only once a publisher's signature was verified. */

@@ -153,12 +153,12 @@ public record ReleaseManifest(
 
     /** @throws ReleaseFormatException if it is no manifest */
     public static ReleaseManifest parse(byte[] json) throws ReleaseFormatException {
-        return StrictJson.read(json, ReleaseManifest.class);
+        return ReleaseJson.read(json, ReleaseManifest.class);
     }
 
     /** The bytes to sign. */
     public byte[] json() {
-        return StrictJson.write(this);
+        return ReleaseJson.write(this);
     }
 
     /** Enough to say what it is: a few features without bundles, and the files that it must name. */

@@ -1,5 +1,7 @@
 package org.bowline.content.catalog;
 
+import org.bowline.base.json.Json;
+
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -10,7 +12,6 @@ import java.util.Set;
 import org.bowline.api.content.CatalogItem;
 import org.bowline.api.content.Digest;
 import org.bowline.api.group.SetAsideChanges;
-import org.bowline.content.store.ContentJson;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -58,7 +59,7 @@ public record SetAsideContent(Set<String> ids, boolean complete, Map<Digest, Ite
             return Optional.empty();
         }
         try {
-            return Optional.ofNullable(ContentJson.MAPPER.readValue(value, CatalogItem.class))
+            return Optional.ofNullable(Json.MAPPER.readValue(value, CatalogItem.class))
                     .filter(item -> item.digest() != null && item.name() != null);
         } catch (IOException e) {
             LOG.debug("{} was set aside and cannot be read", put.key(), e);

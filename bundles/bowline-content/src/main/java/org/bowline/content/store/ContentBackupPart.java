@@ -1,5 +1,7 @@
 package org.bowline.content.store;
 
+import org.bowline.base.json.Json;
+
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -80,7 +82,7 @@ public final class ContentBackupPart implements BackupPart {
     }
 
     private static String digest(byte[] json) throws IOException {
-        ContentReference reference = ContentJson.MAPPER.readValue(json, ContentReference.class);
+        ContentReference reference = Json.MAPPER.readValue(json, ContentReference.class);
         CatalogItem item = reference.item();
         Objects.requireNonNull(reference.group(), "group");
         Objects.requireNonNull(item.name(), "name");

@@ -1,5 +1,7 @@
 package org.bowline.content.store;
 
+import org.bowline.base.json.Json;
+
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
@@ -47,7 +49,7 @@ public final class ContentReferences<T> {
     private void load(Path file, Class<T> type) {
         try {
             Digest digest = new Digest(Digest.PREFIX + file.getFileName());
-            all.put(digest, ContentJson.MAPPER.readValue(file.toFile(), type));
+            all.put(digest, Json.MAPPER.readValue(file.toFile(), type));
         } catch (IOException | IllegalArgumentException e) {
             LOG.warn("{} cannot be read; its content is fetched again if the group wants it", file, e);
         }
@@ -75,7 +77,7 @@ public final class ContentReferences<T> {
             for (Map.Entry<Digest, T> one : values.entrySet()) {
                 Path file = layout.newTemporary();
                 written.put(one.getKey(), file);
-                Files.write(file, ContentJson.MAPPER.writeValueAsBytes(one.getValue()));
+                Files.write(file, Json.MAPPER.writeValueAsBytes(one.getValue()));
             }
             force.all(written.values());
             for (Map.Entry<Digest, T> one : values.entrySet()) {

@@ -1,5 +1,7 @@
 package org.bowline.content.sync;
 
+import org.bowline.base.json.Json;
+
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
@@ -78,7 +80,7 @@ final class ContentReporter {
             return ReconcileLoop.sooner(BUSY, Duration.ofNanos(saidAt + pause - now));
         }
         BiConsumer<String, byte[]> say = otherStates ? presence::say : presence::sayProgress;
-        say.accept(ContentReport.KEY, OwnContentReport.bytes(report));
+        say.accept(ContentReport.KEY, Json.bytes(report));
         say.accept(HostContentReports.FREE, Long.toString(freeSpace(wanted)).getBytes(StandardCharsets.US_ASCII));
         saidStates = states;
         saidAt = now;

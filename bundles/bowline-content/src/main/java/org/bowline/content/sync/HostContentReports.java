@@ -1,5 +1,7 @@
 package org.bowline.content.sync;
 
+import org.bowline.base.json.Json;
+
 import java.io.IOException;
 import java.util.Collection;
 import java.util.HashMap;
@@ -18,13 +20,11 @@ import org.bowline.api.identity.HostId;
 import org.bowline.api.peers.Presence;
 import org.bowline.api.peers.PresenceParser;
 import org.bowline.content.catalog.ContentSlice;
-import org.bowline.content.store.ContentJson;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** What the other hosts report about their content. Safe for use by any thread; no call waits. */
 public final class HostContentReports {
-    private static final Logger LOG = LoggerFactory.getLogger(HostContentReports.class);
 
     /** The key in presence under which a host says how many bytes it can still store. */
     static final String FREE = "content-free";
@@ -32,7 +32,7 @@ public final class HostContentReports {
     private final Presence presence;
     private final ContentSlice listing;
     private final PresenceParser<ContentReport> parser =
-            new PresenceParser<>(ContentReport.KEY, HostContentReports::parse);
+            new PresenceParser<>(ContentReport.KEY, text -> Json.parse(text, ContentReport.class));
 
     public HostContentReports(Presence presence, ContentSlice listing) {
         this.presence = presence;
@@ -69,14 +69,6 @@ public final class HostContentReports {
         return free;
     }
 
-    static Optional<ContentReport> parse(String text) {
-        try {
-            return Optional.ofNullable(ContentJson.MAPPER.readValue(text, ContentReport.class));
-        } catch (IOException e) {
-            LOG.debug("The report of a host about its content cannot be read", e);
-            return Optional.empty();
-        }
-    }
 
     /** Reachable hosts that report the item as Synced. */
     Set<HostId> holders(CatalogItem item) {

@@ -1,5 +1,7 @@
 package org.bowline.content.sync;
 
+import org.bowline.base.json.Json;
+
 import static java.util.Comparator.comparing;
 import static java.util.Comparator.comparingLong;
 
@@ -17,7 +19,6 @@ import org.bowline.api.content.HostContentStatus.State;
 import org.bowline.api.group.Entry;
 import org.bowline.api.peers.Presence;
 import org.bowline.content.catalog.WantedContent;
-import org.bowline.content.store.ContentJson;
 
 /**
  * Writes this host's report. It names as many missing bundles as fit into presence, in the group's order. If some do
@@ -48,7 +49,7 @@ final class OwnContentReport {
         ContentReport report = naming(0, wanted, missing, percent);
         for (int named = 1; named <= missing.size(); named++) { // upwards: thousands may be missing, and a few fit
             ContentReport longer = naming(named, wanted, missing, percent);
-            if (bytes(longer).length > Presence.MAX_VALUE) {
+            if (Json.bytes(longer).length > Presence.MAX_VALUE) {
                 return report;
             }
             report = longer;
@@ -83,12 +84,4 @@ final class OwnContentReport {
                 .collect(Collectors.joining(" "));
     }
 
-    /** The report as presence carries it. */
-    static byte[] bytes(ContentReport report) {
-        try {
-            return ContentJson.MAPPER.writeValueAsBytes(report);
-        } catch (JsonProcessingException e) {
-            throw new IllegalStateException("no JSON for a report", e);
-        }
-    }
 }

@@ -1,5 +1,7 @@
 package org.bowline.content.upload;
 
+import org.bowline.base.json.Json;
+
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -15,7 +17,6 @@ import org.bowline.base.file.AtomicFiles;
 import org.bowline.content.chunk.Chunk;
 import org.bowline.content.chunk.ChunkList;
 import org.bowline.content.chunk.Digests;
-import org.bowline.content.store.ContentJson;
 import org.bowline.content.store.DiskContentStore;
 
 /**
@@ -39,7 +40,7 @@ final class UploadFiles {
 
     void create(UploadDescription description) throws IOException {
         create();
-        AtomicFiles.replace(directory.resolve("upload.json"), ContentJson.MAPPER.writeValueAsBytes(description));
+        AtomicFiles.replace(directory.resolve("upload.json"), Json.MAPPER.writeValueAsBytes(description));
     }
 
     /** Makes the directory without a description: the next start deletes it. */
@@ -51,7 +52,7 @@ final class UploadFiles {
     Optional<UploadDescription> description() throws IOException {
         Path file = directory.resolve("upload.json");
         return Files.exists(file)
-                ? Optional.of(ContentJson.MAPPER.readValue(file.toFile(), UploadDescription.class))
+                ? Optional.of(Json.MAPPER.readValue(file.toFile(), UploadDescription.class))
                 : Optional.empty();
     }
 

@@ -1,5 +1,7 @@
 package org.bowline.content.sync;
 
+import org.bowline.base.json.Json;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -68,7 +70,7 @@ class ContentSourcesTest {
         group.commit(Commit.of(Listed.ADMIN, new Change.Admit(member)));
         ContentReport report =
                 new ContentReport(revision, HostContentStatus.State.SYNCED, 100, "", "", Map.of(), 0, "");
-        new MemoryPresence(board, identity.id(), "boot").say(ContentReport.KEY, OwnContentReport.bytes(report));
+        new MemoryPresence(board, identity.id(), "boot").say(ContentReport.KEY, Json.bytes(report));
         return identity.id();
     }
 

@@ -1,5 +1,9 @@
 package org.bowline.content.sync;
 
+import org.bowline.base.json.Json;
+
+import org.bowline.base.json.Json;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.charset.StandardCharsets;
@@ -17,7 +21,6 @@ import org.bowline.api.group.Entry;
 import org.bowline.api.group.Member;
 import org.bowline.api.peers.Presence;
 import org.bowline.content.catalog.WantedContent;
-import org.bowline.content.store.ContentJson;
 import org.bowline.testkit.Fuzz;
 import org.bowline.testkit.MemoryGroup;
 import org.bowline.testkit.TestHost;
@@ -43,11 +46,11 @@ class HostContentReportsTest {
     }
 
     private Optional<ContentReport> read(byte[] report) {
-        return HostContentReports.parse(new String(report, StandardCharsets.UTF_8));
+        return Json.parse(new String(report, StandardCharsets.UTF_8, ContentReport.class));
     }
 
     private List<HostContentStatus> asRead(ContentReport report, WantedContent wanted) {
-        ContentReport read = read(OwnContentReport.bytes(report)).orElseThrow();
+        ContentReport read = read(Json.bytes(report)).orElseThrow();
         List<HostContentStatus> holdings = new ArrayList<>();
         wanted.entries().values().forEach(entry -> holdings.add(read.status(entry.value(), entry.revision())));
         return holdings;
@@ -70,7 +73,7 @@ class HostContentReportsTest {
         ContentReport report =
                 OwnContentReport.of(wanted, item -> item.name().endsWith("1") ? HostContentStatus.SYNCED : STUCK);
 
-        assertThat(OwnContentReport.bytes(report).length).isLessThanOrEqualTo(Presence.MAX_VALUE);
+        assertThat(Json.bytes(report).length).isLessThanOrEqualTo(Presence.MAX_VALUE);
         assertThat(report.state()).isEqualTo(HostContentStatus.State.NOT_SYNCED);
         assertThat(report.reason()).isEqualTo("The store is full");
         assertThat(report.missing()).isNotEmpty();
@@ -88,7 +91,7 @@ class HostContentReportsTest {
         ContentReport report =
                 OwnContentReport.of(wanted, item -> stuck.contains(item.name()) ? STUCK : HostContentStatus.SYNCED);
 
-        assertThat(OwnContentReport.bytes(report).length).isLessThanOrEqualTo(Presence.MAX_VALUE);
+        assertThat(Json.bytes(report).length).isLessThanOrEqualTo(Presence.MAX_VALUE);
         assertThat(report.missing()).hasSizeBetween(1, 4);
         List<HostContentStatus> seen = asRead(report, wanted);
         for (int i = 0; i < 30; i++) {
@@ -101,7 +104,7 @@ class HostContentReportsTest {
     void anOlderReleaseTakesNothingForSyncedThatIsNotNamed() throws Exception {
         ContentReport report = OwnContentReport.of(wanted(9), item -> STUCK);
 
-        ContentReport read = ContentJson.MAPPER.readValue(OwnContentReport.bytes(report), ContentReport.class);
+        ContentReport read = Json.MAPPER.readValue(Json.bytes(report), ContentReport.class);
 
         assertThat(read).isEqualTo(report);
         assertThat(read.revision()).isLessThan(10 * (read.missing().size() + 1));
@@ -118,7 +121,7 @@ class HostContentReportsTest {
     @Test
     void whatCameLaterThanTheReportIsOnItsWay() throws Exception {
         ContentReport told = new ContentReport(20, HostContentStatus.State.SYNCED, 100, "", "", Map.of(), 0, "");
-        ContentReport old = read(OwnContentReport.bytes(told)).orElseThrow();
+        ContentReport old = read(Json.bytes(told)).orElseThrow();
         List<CatalogItem> items =
                 wanted(3).entries().values().stream().map(Entry::value).toList();
 
@@ -136,6 +139,6 @@ class HostContentReportsTest {
                     read.ifPresent(told -> told.status(Listed.entry(1).value(), 1));
                     return read.orElse(null);
                 },
-                OwnContentReport.bytes(report));
+                Json.bytes(report));
     }
 }

@@ -1,5 +1,6 @@
 package org.bowline.pairing.token;
 
+import org.bowline.base.json.StrictJson;
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
@@ -46,12 +47,6 @@ public final class TokenCodec {
     private static final int VERSION = 1;
     static final int MAX_ADDRESSES = 4;
 
-    private final ObjectMapper json = new ObjectMapper(JsonFactory.builder()
-                    .streamReadConstraints(
-                            StreamReadConstraints.builder().maxNestingDepth(3).build())
-                    .build())
-            .enable(JsonParser.Feature.STRICT_DUPLICATE_DETECTION)
-            .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS);
 
     /** The same token with as many of its addresses, first ones first, as fit into its text. */
     PairingToken fit(PairingToken token) {
@@ -67,7 +62,7 @@ public final class TokenCodec {
 
     /** The text of a token. */
     public String write(PairingToken token) {
-        ObjectNode root = json.createObjectNode().put("v", VERSION);
+        ObjectNode root = StrictJson.MAPPER.createObjectNode().put("v", VERSION);
         token.addresses().forEach(root.putArray("ip")::add);
         token.ports().forEach(root.putObject("port")::put);
         root.put("group", token.group())
@@ -142,7 +137,7 @@ public final class TokenCodec {
                     Refusal.TOKEN_NOT_BASE64, "It has characters or a length that base64 has not", e);
         }
         try {
-            JsonNode root = json.readTree(bytes);
+            JsonNode root = StrictJson.MAPPER.readTree(bytes);
             if (root instanceof ObjectNode) {
                 return root;
             }

@@ -1,5 +1,6 @@
 package org.bowline.peers.presence;
 
+import org.bowline.base.json.Json;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.json.JsonMapper;
@@ -34,14 +35,11 @@ final class PresenceMessageCodec {
     private static final int MAX_FRAME = 1 << 20; // bytes, also after inflating
     private static final byte COMPRESSED = 0;
 
-    private final ObjectMapper json = JsonMapper.builder()
-            .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
-            .build();
 
     /** A whole frame. */
     byte[] encode(PresenceMessage message) {
         try {
-            byte[] frame = frame(json.writeValueAsBytes(message));
+            byte[] frame = frame(Json.bytes(message));
             return message.hosts().isEmpty() ? frame : frame(deflate(frame));
         } catch (IOException e) {
             throw new IllegalStateException("a message is always JSON", e);
@@ -84,10 +82,8 @@ final class PresenceMessageCodec {
         if (text.isEmpty()) {
             return Optional.empty();
         }
-        PresenceMessage message = json.readValue(inflate(channel, text.get()), PresenceMessage.class);
-        if (message == null) {
-            throw new IOException("null is no message");
-        }
+        PresenceMessage message = Json.read(inflate(channel, text.get()), PresenceMessage.class);
+        
         if (message.boot().isEmpty()) { // passed on, its entries would look like deltas
             throw new IOException("a message without a boot id");
         }

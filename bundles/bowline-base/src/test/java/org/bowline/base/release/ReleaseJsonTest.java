@@ -9,12 +9,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-class StrictJsonTest {
+class ReleaseJsonTest {
     /** Of the kinds that releases are made of. */
     record Sample(List<Long> a, boolean b, String c) {}
 
     private static Sample read(String json) throws ReleaseFormatException {
-        return StrictJson.read(json.getBytes(StandardCharsets.UTF_8), Sample.class);
+        return ReleaseJson.read(json.getBytes(StandardCharsets.UTF_8), Sample.class);
     }
 
     @Test
@@ -57,7 +57,7 @@ class StrictJsonTest {
 
     @Test
     void refusesBytesThatAreNoText() {
-        assertThatThrownBy(() -> StrictJson.read(new byte[] {'"', (byte) 0xff, '"'}, String.class))
+        assertThatThrownBy(() -> ReleaseJson.read(new byte[] {'"', (byte) 0xff, '"'}, String.class))
                 .isInstanceOf(ReleaseFormatException.class);
     }
 
@@ -65,6 +65,6 @@ class StrictJsonTest {
     void whatIsWrittenIsReadBack() throws Exception {
         Sample odd = new Sample(List.of(), false, "\"\\\n\u0001 é");
 
-        assertThat(StrictJson.read(StrictJson.write(odd), Sample.class)).isEqualTo(odd);
+        assertThat(ReleaseJson.read(ReleaseJson.write(odd), Sample.class)).isEqualTo(odd);
     }
 }
