@@ -1,7 +1,6 @@
 package org.bowline.itests.hostile;
 
 import java.io.ByteArrayOutputStream;
-import java.io.DataOutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -119,10 +118,8 @@ final class HostileMember implements AutoCloseable {
         valid.put("raft/1", new byte[][] {framed("\1" + "x".repeat(40)), framed("\5" + "x".repeat(60))});
         valid.put("content/1", new byte[][] {question(1, hash), question(2, hash)});
         valid.put("audit/1", new byte[][] {framed("\1{\"most\":100}"), framed("\2{}")});
-        ByteArrayOutputStream cluster = new ByteArrayOutputStream();
-        new DataOutputStream(cluster).writeUTF("edge");
-        valid.put("cluster/1", new byte[][] {cluster.toByteArray()});
-        valid.put("node/1", new byte[][] {framed("{\"driver\":\"process\",\"logs\":{\"lines\":5,\"after\":\"\"}}")});
+        valid.put("cluster/1", new byte[][] {framed("edge")});
+valid.put("node/1", new byte[][] {framed("{\"driver\":\"process\",\"logs\":{\"lines\":5,\"after\":\"\"}}")});
         valid.put("update/1", new byte[][] {{1}});
         return valid;
     }

@@ -70,19 +70,13 @@ record AuditFrame(byte kind, byte[] payload) {
         return new AuditFrame(kind, Json.MAPPER.writeValueAsBytes(payload));
     }
 
-    <T> T as(Class<T> type) throws IOException {
-        T value = Json.MAPPER.readValue(payload, type);
-        if (value == null) {
-            throw new IOException("frame without a value");
-        }
-        return value;
-    }
+<T> T as(Class<T> type) throws IOException {
+return Json.read(payload, type);
+}
 
     /** Writes the frame; the stream buffers, so that many lines become one record. */
     void write(OutputStream out) throws IOException {
-        int length = 1 + payload.length;
-        out.write(new byte[] {(byte) (length >> 24), (byte) (length >> 16), (byte) (length >> 8), (byte) length, kind});
-        out.write(payload);
+        out.write(Frames.of(kind, payload));
     }
 
     /** Reads the next frame; null at the end of the stream. */

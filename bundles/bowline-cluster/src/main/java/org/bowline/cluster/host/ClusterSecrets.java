@@ -1,5 +1,6 @@
 package org.bowline.cluster.host;
 
+import org.bowline.api.transport.Frames;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
@@ -23,8 +24,7 @@ import org.bowline.cluster.state.ClusterSlices;
 
 /**
  * The secret of a cluster: made where it is created, handed by its nodes to its nodes alone, over {@code cluster/1}.
- * The log knows its hash only. The asker sends the cluster's id, the answer is the secret or nothing, both as
- * {@link DataOutputStream#writeUTF}. Who is no node is not listened to.
+ * The log knows its hash only. The asker sends the cluster's id, the answer is the secret or nothing, both as {@link Frames}. Who is no node is not listened to.
  */
 public final class ClusterSecrets {
     /** The protocol's name. */
@@ -83,10 +83,8 @@ public final class ClusterSecrets {
     /** What that host answers, if it is the secret. */
     Optional<String> ask(HostId host, Cluster cluster) {
         try (Channel channel = peers.open(host, PROTOCOL)) {
-            DataOutputStream out = new DataOutputStream(channel.output());
-            out.writeUTF(cluster.id());
-            out.flush();
-            String secret = read(channel);
+            Frames.send(channel, cluster.id().getBytes(StandardCharsets.US_ASCII));
+String secret = read(channel);
             return Optional.of(secret).filter(told -> hash(told).equals(cluster.secretHash()));
         } catch (IOException e) {
             return Optional.empty(); // away, or without it: the next one is asked
@@ -99,23 +97,17 @@ public final class ClusterSecrets {
                 .cluster()
                 .filter(now -> now.node(channel.peer()).isPresent())
                 .orElseThrow(() -> new IOException(channel.peer() + " is no node"));
-        boolean mayKnow = read(channel).equals(cluster.id());
-        DataOutputStream out = new DataOutputStream(channel.output());
-        out.writeUTF(mayKnow ? kept(cluster.id()).orElse("") : "");
-        out.flush();
-        new DeadlineInput(channel, PATIENCE).read(); // until the asker has read it
+        Optional<String> secret = read(channel).equals(cluster.id()) ? kept(cluster.id()) : Optional.empty();
+if (secret.isEmpty()) {
+return;
+}
+Frames.send(channel, secret.get().getBytes(StandardCharsets.US_ASCII));
+new DeadlineInput(channel, PATIENCE).read(); // until the asker has read it
     }
 
-    private static String read(Channel channel) throws IOException {
-        DataInputStream in = new DataInputStream(new DeadlineInput(channel, PATIENCE));
-        int length = in.readUnsignedShort();
-        if (length > LONGEST) {
-            throw new IOException("a text of " + length + " bytes, expected " + LONGEST);
-        }
-        byte[] text = new byte[length];
-        in.readFully(text);
-        return new String(text, StandardCharsets.US_ASCII);
-    }
+private static String read(Channel channel) throws IOException {
+return new String(Frames.receive(channel, LONGEST, PATIENCE), StandardCharsets.US_ASCII);
+}
 
     private Optional<String> kept(String cluster) throws IOException {
         return file(cluster).readOrDrop(ClusterSecrets::secret);

@@ -108,20 +108,8 @@ final class NodeProtocol {
         }
     }
 
-    static void send(Channel channel, Object message) throws IOException {
-        byte[] json = Json.bytes(message);
-        channel.output()
-                .write(ByteBuffer.allocate(Integer.BYTES + json.length)
-                        .putInt(json.length)
-                        .put(json)
-                        .array());
-        channel.output().flush();
-    }
 
-    static <T> T receive(Channel channel, Class<T> type, int most) throws IOException {
-        byte[] json = Frames.read(channel, new DeadlineInput(channel, TIMEOUT), most)
-                .orElseThrow(() -> new EOFException("it closed the connection"));
-        return Json.parse(new String(json, StandardCharsets.UTF_8), type)
-                .orElseThrow(() -> new IOException("its message cannot be read"));
-    }
+static <T> T receive(Channel channel, Class<T> type, int most) throws IOException {
+return Json.read(Frames.receive(channel, most, TIMEOUT), type);
+}
 }

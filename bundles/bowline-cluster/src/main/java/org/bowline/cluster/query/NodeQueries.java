@@ -1,5 +1,7 @@
 package org.bowline.cluster.query;
 
+import org.bowline.api.transport.Frames;
+import org.bowline.base.json.Json;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.util.LinkedHashMap;
@@ -89,7 +91,7 @@ public record NodeQueries(Peers peers, RoleDrivers drivers) {
             return NodeQueryHandler.answer(drivers, question);
         }
         try (Channel channel = peers.open(host, NodeProtocol.NAME)) {
-            NodeProtocol.send(channel, question);
+            Frames.send(channel, Json.bytes(question));
             return NodeProtocol.receive(channel, Answer.class, NodeProtocol.MAX_ANSWER);
         } catch (IOException e) {
             return Answer.refused(Refusal.PEER_UNREACHABLE, view.name(host) + " does not answer: " + e.getMessage());

@@ -1,5 +1,7 @@
 package org.bowline.cluster.query;
 
+import org.bowline.api.transport.Frames;
+import org.bowline.base.json.Json;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -54,7 +56,7 @@ public final class NodeQueryHandler implements ProtocolHandler {
             throw new IOException(channel.peer() + " does not lead");
         }
         Question question = NodeProtocol.receive(channel, Question.class, NodeProtocol.MAX_QUESTION);
-        NodeProtocol.send(channel, answer(new RoleDrivers(() -> drivers), question));
+        Frames.send(channel, Json.bytes(answer(new RoleDrivers(() -> drivers), question)));
         new DeadlineInput(channel, NodeProtocol.TIMEOUT).read(); // until the asker has read it
     }
 

@@ -82,9 +82,7 @@ record FeedFrame(byte kind, byte[] payload) {
 
     /** Writes the frame; the stream buffers, so that many small frames become one record. */
     void write(OutputStream out) throws IOException {
-        int length = 1 + payload.length;
-        out.write(new byte[] {(byte) (length >> 24), (byte) (length >> 16), (byte) (length >> 8), (byte) length, kind});
-        out.write(payload);
+        out.write(Frames.of(kind, payload));
     }
 
     /** Waits for the next frame of a voter; empty at the end of the stream. */

@@ -67,10 +67,8 @@ record RaftFrame(byte kind, byte[] payload) {
 
     /** Writes the frame in one go. */
     void write(OutputStream out) throws IOException {
-        ByteBuffer frame = ByteBuffer.allocate(5 + payload.length);
-        frame.putInt(1 + payload.length).put(kind).put(payload);
-        out.write(frame.array());
-        out.flush();
+        out.write(Frames.of(kind, payload));
+out.flush();
     }
 
     /** Waits for the next frame; empty at the end of the stream. */

@@ -1,5 +1,8 @@
 package org.bowline.monitoring.support;
 
+import org.bowline.api.transport.Frames;
+import org.bowline.base.json.Json;
+import org.bowline.api.transport.DeadlineInput;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
@@ -33,12 +36,11 @@ public final class DiagHandler implements ProtocolHandler {
     @Override
     public void handle(Channel channel) throws IOException {
         while (group.view().voters().contains(channel.peer())) {
-            Optional<DiagProtocol.Question> question =
-                    DiagProtocol.receive(channel, DiagProtocol.Question.class, DiagProtocol.MAX_QUESTION, IDLE);
-            if (question.isEmpty()) {
+            Optional<byte[]> question = Frames.read(channel, new DeadlineInput(channel, IDLE), DiagProtocol.MAX_QUESTION);
+if (question.isEmpty()) {
                 return;
             }
-            DiagProtocol.send(channel, local.answer(question.get()));
+            Frames.send(channel, Json.bytes(local.answer(Json.read(question.get(), DiagProtocol.Question.class))));
         }
         throw new IOException(channel.peer() + " does not lead");
     }

@@ -53,27 +53,10 @@ final class DiagProtocol {
         }
     }
 
-    static void send(Channel channel, Object message) throws IOException {
-        byte[] json = Json.bytes(message);
-        channel.output()
-                .write(ByteBuffer.allocate(Integer.BYTES).putInt(json.length).array());
-        channel.output().write(json);
-        channel.output().flush();
-    }
 
-    /** Waits for the next message; empty if the peer has closed the channel. */
-    static <T> Optional<T> receive(Channel channel, Class<T> type, int most, Duration limit) throws IOException {
-        Optional<byte[]> json = Frames.read(channel, new DeadlineInput(channel, limit), most);
-        if (json.isEmpty()) {
-            return Optional.empty();
-        }
-        return Optional.of(Json.parse(new String(json.get(), StandardCharsets.UTF_8), type)
-                .orElseThrow(() -> new IOException("its message cannot be read")));
-    }
 
-    static Answer ask(Channel channel, Question question) throws IOException {
-        send(channel, question);
-        return receive(channel, Answer.class, MAX_ANSWER, TIMEOUT)
-                .orElseThrow(() -> new EOFException("it closed the connection"));
-    }
+static Answer ask(Channel channel, Question question) throws IOException {
+Frames.send(channel, Json.bytes(question));
+return Json.read(Frames.receive(channel, MAX_ANSWER, TIMEOUT), Answer.class);
+}
 }

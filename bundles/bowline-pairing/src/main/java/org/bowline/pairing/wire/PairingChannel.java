@@ -79,8 +79,8 @@ public final class PairingChannel implements Closeable {
     private PairingMessages.Envelope receive(InputStream from, int most) throws IOException {
         byte[] bytes = Frames.read(channel, from, most)
                 .orElseThrow(() -> new EOFException("the other side closed the channel"));
-        PairingMessages.Envelope envelope = Json.MAPPER.readValue(bytes, PairingMessages.Envelope.class);
-        if (envelope == null || envelope.kind() == null || envelope.body() == null || envelope.mac() == null) {
+        PairingMessages.Envelope envelope = Json.read(bytes, PairingMessages.Envelope.class);
+        if ( envelope.kind() == null || envelope.body() == null || envelope.mac() == null) {
             throw new IOException("pairing message without kind, body or MAC");
         }
         return envelope;
@@ -108,23 +108,16 @@ public final class PairingChannel implements Closeable {
 
     /** Reads a body. */
     public <T> T body(PairingMessages.Envelope envelope, Class<T> type) throws IOException {
-        T body = Json.MAPPER.readValue(envelope.body(), type);
-        if (body == null) { // the JSON text null
-            throw new IOException(envelope.kind() + " without a body");
-        }
-        return body;
-    }
+        return Json.read(envelope.body().getBytes(StandardCharsets.UTF_8), type);
+}
 
     private void write(PairingMessages.Envelope envelope) throws IOException {
         byte[] bytes = Json.MAPPER.writeValueAsBytes(envelope);
         if (bytes.length > MAX_MESSAGE) {
             throw new IOException("pairing message of " + bytes.length + " bytes is too long");
         }
-        ByteBuffer frame =
-                ByteBuffer.allocate(4 + bytes.length).putInt(bytes.length).put(bytes);
-        channel.output().write(frame.array());
-        channel.output().flush();
-    }
+        Frames.send(channel, bytes);
+}
 
     @Override
     public void close() {

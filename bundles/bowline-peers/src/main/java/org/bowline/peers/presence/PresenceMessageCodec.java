@@ -39,19 +39,13 @@ final class PresenceMessageCodec {
     /** A whole frame. */
     byte[] encode(PresenceMessage message) {
         try {
-            byte[] frame = frame(Json.bytes(message));
-            return message.hosts().isEmpty() ? frame : frame(deflate(frame));
+            byte[] frame = Frames.of(Json.bytes(message));
+            return message.hosts().isEmpty() ? frame : Frames.of(deflate(frame));
         } catch (IOException e) {
             throw new IllegalStateException("a message is always JSON", e);
         }
     }
 
-    private static byte[] frame(byte[] body) {
-        return ByteBuffer.allocate(4 + body.length)
-                .putInt(body.length)
-                .put(body)
-                .array();
-    }
 
     private static byte[] deflate(byte[] frame) throws IOException {
         ByteArrayOutputStream body = new ByteArrayOutputStream();

@@ -78,23 +78,13 @@ public final class Inventories implements ProtocolHandler {
         try (Channel channel = peers.open(host, PROTOCOL)) {
             channel.output().write(INVENTORY);
             channel.output().flush();
-            return read(channel);
+            return Json.read(Frames.receive(channel, LONGEST, PATIENCE), Inventory.class);
         } catch (IOException e) {
             String name = view.name(host);
             throw new RefusedException(Refusal.PEER_UNREACHABLE, name + " does not answer: " + e.getMessage(), e);
         }
     }
 
-    private static Inventory read(Channel channel) throws IOException {
-        byte[] json = Frames.read(channel, new DeadlineInput(channel, PATIENCE), LONGEST)
-                .orElseThrow(() -> new EOFException("no inventory"));
-        try {
-            return Optional.ofNullable(Json.MAPPER.readValue(json, Inventory.class))
-                    .orElseThrow(() -> new IOException("an inventory without a value"));
-        } catch (JsonProcessingException e) { // whose message holds what the host said
-            throw new IOException("an inventory that cannot be read", e);
-        }
-    }
 
     @Override
     public String protocol() {
@@ -119,11 +109,8 @@ public final class Inventories implements ProtocolHandler {
             if (json.length > LONGEST) {
                 throw new IOException(json.length + " bytes of inventory are too long to send");
             }
-            answer = ByteBuffer.allocate(4 + json.length)
-                    .putInt(json.length)
-                    .put(json)
-                    .array();
-            answeredAt = now;
+            answer = Frames.of(json);
+answeredAt = now;
         }
         return answer;
     }
