@@ -1,5 +1,6 @@
 package org.bowline.testkit;
 
+import java.util.stream.Collectors;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -103,7 +104,11 @@ final class MemoryReplicatedState {
         return List.copyOf(members.values());
     }
 
-    synchronized TreeMap<String, Stored> slice(String name) {
+    synchronized Set<String> sliceNames() {
+return slices.keySet().stream().filter(name -> !slices.get(name).isEmpty()).collect(Collectors.toSet());
+}
+
+synchronized TreeMap<String, Stored> slice(String name) {
         return new TreeMap<>(slices.getOrDefault(name, new TreeMap<>()));
     }
 

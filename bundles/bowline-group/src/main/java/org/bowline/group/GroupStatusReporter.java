@@ -1,5 +1,6 @@
 package org.bowline.group;
 
+import org.bowline.api.group.GroupReport;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Map;
@@ -16,15 +17,12 @@ import org.jspecify.annotations.Nullable;
  * by one thread at a time; any may read what others say.
  */
 final class GroupStatusReporter {
-    private static final String KEY = "group";
     private static final long PAUSE = Duration.ofSeconds(1).toNanos();
 
-    /** What is said, as JSON. */
-    private record Where(String id, long generation, long revision) {}
 
     private final Presence presence;
     private final LongSupplier nanos;
-    private @Nullable Where said;
+    private @Nullable GroupReport said;
     private long saidAt;
 
     GroupStatusReporter(Presence presence, LongSupplier nanos) {
@@ -35,15 +33,15 @@ final class GroupStatusReporter {
     /** Says it if it is news; a revision alone at most once a second. */
     void say(Membership now) throws IOException {
         CurrentGroup current = now.current();
-        Where where =
-                new Where(current.group(), current.generation(), now.state().revision());
-        Where before = said;
+        GroupReport where =
+                new GroupReport(current.group(), current.generation(), now.state().revision());
+        GroupReport before = said;
         if (where.equals(before)) {
             return;
         }
         long time = nanos.getAsLong();
         if (before == null || !before.id().equals(where.id()) || time - saidAt > PAUSE) {
-            presence.say(KEY, Json.MAPPER.writeValueAsBytes(where));
+            presence.say(GroupReport.KEY, Json.MAPPER.writeValueAsBytes(where));
             said = where;
             saidAt = time;
         }
@@ -54,8 +52,8 @@ final class GroupStatusReporter {
         return presence.heard().entrySet().stream()
                 .filter(host -> host.getValue().reachable())
                 .filter(host -> host.getValue()
-                        .text(KEY)
-                        .flatMap(text -> Json.parse(text, Where.class))
+                        .text(GroupReport.KEY)
+                        .flatMap(text -> Json.parse(text, GroupReport.class))
                         .filter(where -> group.equals(where.id()))
                         .isPresent())
                 .map(Map.Entry::getKey)

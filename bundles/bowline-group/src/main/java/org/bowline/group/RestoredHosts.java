@@ -1,5 +1,6 @@
 package org.bowline.group;
 
+import org.bowline.api.group.GroupReport;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -32,7 +33,7 @@ import org.slf4j.LoggerFactory;
  */
 final class RestoredHosts {
     /** The file in {@code group/}, and the key in presence. */
-    static final String NAME = "restored";
+    static final String NAME = GroupReport.RESTORED;
 
     private static final Logger LOG = LoggerFactory.getLogger(RestoredHosts.class);
 

@@ -1,5 +1,6 @@
 package org.bowline.pairing;
 
+import org.bowline.api.group.GroupReport;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -94,7 +95,7 @@ final class ActionPlanner {
     }
 
     private static String joins(GroupView view, GroupsInPresence groups, Member member) {
-        Optional<GroupsInPresence.HeardGroup> heardGroup = groups.of(member.id());
+        Optional<GroupReport> heardGroup = groups.of(member.id());
         if (!groups.reachable(member.id())) {
             return view.voters().contains(member.id())
                     ? "is lost; when it returns it follows, or asks its operator"

@@ -1,8 +1,9 @@
 package org.bowline.pairing;
 
+import org.bowline.api.group.GroupReport;
+
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
-
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import org.bowline.api.Refusal;
@@ -19,7 +20,7 @@ class CopiedHostTest extends TwoHosts {
     void aCopyOfAMemberIsNotLinkedBesideIt() throws IOException {
         b.link(a.lead());
         String heardGroup = "{\"id\":\"" + b.group.view().id() + "\",\"generation\":1,\"revision\":1}";
-        b.presence.say(GroupsInPresence.KEY, heardGroup.getBytes(StandardCharsets.US_ASCII));
+        b.presence.say(GroupReport.KEY, heardGroup.getBytes(StandardCharsets.US_ASCII));
         String before = a.state();
 
         try (LinkClientChannel copy = LinkClientChannel.dial(b.services(), Joiner.read(a.token()))) {

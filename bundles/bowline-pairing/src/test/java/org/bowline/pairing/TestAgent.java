@@ -1,7 +1,8 @@
 package org.bowline.pairing;
 
-import static org.awaitility.Awaitility.await;
+import org.bowline.api.group.GroupReport;
 
+import static org.awaitility.Awaitility.await;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -66,7 +67,7 @@ final class TestAgent implements Closeable {
                 lan.world, new Member(identity.id(), identity.key(), host.facts(), 0), trust, identity::sign);
         audit = new MemoryAudit(identity.id());
         presence = new MemoryPresence(lan.board, identity.id(), host.bootId());
-        presence.say(GroupsInPresence.KEY, new byte[] {'{', '}'}); // its group is open; tests name it where it matters
+        presence.say(GroupReport.KEY, new byte[] {'{', '}'}); // its group is open; tests name it where it matters
         peers = new LoopbackPeers(lan.network.join(at, identity, trust), trust);
         services = new PairingServices(
                 identity, host, group, new CountingPeers(), presence, audit, time, time::nanos, () -> online);

@@ -1,5 +1,6 @@
 package org.bowline.rest;
 
+import org.bowline.api.group.Slice;
 import com.fasterxml.jackson.annotation.JsonCreator;
 import com.fasterxml.jackson.annotation.JsonRawValue;
 import com.fasterxml.jackson.annotation.JsonValue;
@@ -31,12 +32,6 @@ import org.osgi.service.component.annotations.Reference;
 @Component
 @RoutePaths("/diagnostics/state")
 public final class DiagnosticsRoutes implements Routes {
-    /**
-     * Of every module that agrees on something with the group, also of those to come. Secrets and users have slices of
-     * their own, which are not among them.
-     */
-    private static final List<String> SLICES =
-            List.of("cluster", "content", "departures", "group", "pairing", "releases", "settings", "settings-journal");
 
     private record GroupState(
             String id,
@@ -77,8 +72,10 @@ public final class DiagnosticsRoutes implements Routes {
     private State state() {
         GroupView view = group.view();
         Map<String, Map<String, Entry<JsonText>>> slices = new TreeMap<>();
-        for (String name : SLICES) {
+        for (String name : group.slices()) {
+if (!Slice.isSecret(name)) {
             slices.put(name, new TreeMap<>(group.slice(name, JsonText.class).all()));
+}
         }
         List<Member> members =
                 view.members().stream().sorted(Comparator.comparing(Member::id)).toList();

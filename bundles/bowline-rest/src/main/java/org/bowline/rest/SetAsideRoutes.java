@@ -1,5 +1,6 @@
 package org.bowline.rest;
 
+import org.bowline.api.group.Slice;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.TextNode;
@@ -53,7 +54,7 @@ public final class SetAsideRoutes implements Routes, EventSource {
             Optional<HostId> host,
             Optional<Instant> time) {
         static SetAsideItem of(SetAsideChanges.Item item) {
-            byte[] value = Set.of(Settings.SECRETS, Accounts.SLICE).contains(item.slice()) ? null : item.value();
+            byte[] value = Slice.isSecret(item.slice()) ? null : item.value();
             return new SetAsideItem(
                     item.what(),
                     item.slice(),

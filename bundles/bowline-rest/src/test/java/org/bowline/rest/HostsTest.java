@@ -1,7 +1,10 @@
 package org.bowline.rest;
 
-import static org.assertj.core.api.Assertions.assertThat;
+import org.bowline.api.Actor;
+import org.bowline.api.group.Change;
+import org.bowline.api.group.Commit;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.util.List;
@@ -235,13 +238,16 @@ class HostsTest {
     }
 
     @Test
-    void dumpsTheStateTheSameEachTime() throws Exception {
-        var first = api.get("admin", "/diagnostics/state");
+    void dumpsTheStateWithoutSecretsTheSameEachTime() throws Exception {
+        byte[] value = {'1'};
+api.group.group.commit(Commit.of(Actor.SYSTEM, new Change.Put("notes", "a", value), new Change.Put("notes-secrets", "a", value)));
+
+var first = api.get("admin", "/diagnostics/state");
         var second = api.get("admin", "/diagnostics/state");
 
         assertThat(first.statusCode()).isEqualTo(200);
         assertThat(second.body()).isEqualTo(first.body());
         assertThat(TestApi.json(first).path("group").path("members")).hasSize(1);
-        assertThat(TestApi.json(first).path("slices").fieldNames()).toIterable().contains("content", "releases");
+        assertThat(TestApi.json(first).path("slices").fieldNames()).toIterable().contains("notes").doesNotContain("notes-secrets");
     }
 }

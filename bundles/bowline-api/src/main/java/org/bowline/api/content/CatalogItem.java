@@ -39,7 +39,10 @@ public record CatalogItem(
         List<Image> images,
         @JsonInclude(JsonInclude.Include.NON_DEFAULT) long precedence,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) String note) {
-    public CatalogItem {
+    /** The slice of the catalog; the keys are the digests. */
+public static final String SLICE = "content";
+
+public CatalogItem {
         note = Objects.requireNonNullElse(note, "");
         otherNames = List.copyOf(Objects.requireNonNullElse(otherNames, List.of())); // an older release
         images = List.copyOf(Objects.requireNonNullElse(images, List.of()));

@@ -54,7 +54,11 @@ public record ContentReport(
         if (named != null) {
             return named;
         }
-        boolean held = listed <= revision || listed <= upTo && !others.contains(prefix(item.digest()));
-        return held ? HostContentStatus.SYNCED : HostContentStatus.notStarted(item.size());
+        return holds(item.digest(), listed)? HostContentStatus.SYNCED : HostContentStatus.notStarted(item.size());
     }
+
+/** Whether the host has that content; {@code listed} as for {@link #status}. */
+public boolean holds(Digest digest, long listed) {
+return !missing.containsKey(digest.value()) && (listed <= revision || listed <= upTo && !others.contains(prefix(digest)));
+}
 }

@@ -30,13 +30,15 @@ public interface Group {
     /**
      * A module's slice, read as the given type.
      *
-     * @param name the module's name: 1 to 32 of {@code a-z} and dash
+     * @param name the module's name: 1 to 32 of {@code a-z} and dash; see {@link Slice#isSecret}
      * @param type a record that Jackson reads and writes
      */
     <T> Slice<T> slice(String name, Class<T> type);
 
-    /**
-     * Commits one atomic entry and waits until it is applied here.
+    /** The names of the slices that have values. */
+Set<String> slices();
+
+/** Commits one atomic entry and waits until it is applied here.
      *
      * @return the revision of the entry
      * @throws org.bowline.api.RefusedException {@code STALE_REVISION} if a precondition did not hold (what was changed
@@ -137,8 +139,10 @@ public interface Group {
      */
     void wantVoters(Set<HostId> voters) throws IOException;
 
-    /**
-     * The files for a backup of this host, by their paths in {@code data/group}: all that the group has agreed on, and
+    /** What {@link #wantVoters} was given last, on any host; empty if it was never called. */
+Set<HostId> wantedVoters();
+
+/** The files for a backup of this host, by their paths in {@code data/group}: all that the group has agreed on, and
      * no vote. An agent that starts from them follows the group, and joins as a new voter if it is wanted as one. If it
      * was the only voter, somebody has to {@link #takeOver}; a host that was on its own does so by itself. Does not
      * wait.

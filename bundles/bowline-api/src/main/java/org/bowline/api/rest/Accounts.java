@@ -22,7 +22,7 @@ import org.osgi.annotation.versioning.ProviderType;
 @ProviderType
 public interface Accounts {
     /** The slice of the group's users. It holds hashes of passwords, so its values must never be shown. */
-    String SLICE = "users";
+    String SLICE = "user-secrets";
 
     /** Where a user is kept. */
     enum UserScope {

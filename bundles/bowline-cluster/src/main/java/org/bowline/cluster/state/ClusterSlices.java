@@ -1,5 +1,6 @@
 package org.bowline.cluster.state;
 
+import org.bowline.api.content.CatalogItem;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.Map;
 import java.util.Optional;
@@ -25,21 +26,18 @@ import org.bowline.base.json.IgnoredJson;
  * thread; no call waits.
  */
 public final class ClusterSlices {
-    /** Where the group keeps who is to be a voter. */
-    private static final String WANTED = "wanted";
 
     private final Group group;
     private final Slice<Cluster> clusters;
     private final Slice<PendingRoleRemoval> removals;
-    private final Slice<JsonNode> voters;
     private final Slice<IgnoredJson> contents;
 
     public ClusterSlices(Group group) {
         this.group = group;
         this.clusters = group.slice(Cluster.SLICE, Cluster.class);
         this.removals = group.slice(PendingRoleRemoval.SLICE, PendingRoleRemoval.class);
-        this.voters = group.slice("group", JsonNode.class);
-        this.contents = group.slice("content", IgnoredJson.class);
+        
+        this.contents = group.slice(CatalogItem.SLICE, IgnoredJson.class);
     }
 
     /** As {@link Group#isRestoring}. */
@@ -106,16 +104,11 @@ public final class ClusterSlices {
         return contents.get(content.value()).map(entry -> contents.unchanged(content.value(), entry));
     }
 
-    /** Who is to decide in the group, as was asked for last; empty if nobody asked yet. */
-    public Optional<Set<HostId>> wantedVoters() {
-        return voters.get(WANTED).map(Entry::value).map(ClusterSlices::hosts);
-    }
+/** As {@link Group#wantedVoters}. */
+public Set<HostId> wantedVoters() {
+return group.wantedVoters();
+}
 
-    private static Set<HostId> hosts(JsonNode ids) {
-        Set<HostId> hosts = new TreeSet<>();
-        ids.forEach(id -> hosts.add(new HostId(id.asText())));
-        return hosts;
-    }
 
     public Change put(Cluster cluster) {
         return clusters.put(Cluster.KEY, cluster);

@@ -40,7 +40,7 @@ import org.osgi.service.component.annotations.Reference;
 @Component(immediate = true, service = ContentSlice.class)
 public final class ContentSlice {
     /** The slice's name. */
-    public static final String SLICE = "content";
+    public static final String SLICE = CatalogItem.SLICE;
 
     /** Names that the same bytes may have: they are one value in the log. */
     public static final int MAX_NAMES = 100;

@@ -46,7 +46,7 @@ class HostContentReportsTest {
     }
 
     private Optional<ContentReport> read(byte[] report) {
-        return Json.parse(new String(report, StandardCharsets.UTF_8, ContentReport.class));
+        return Json.parse(new String(report, StandardCharsets.UTF_8), ContentReport.class);
     }
 
     private List<HostContentStatus> asRead(ContentReport report, WantedContent wanted) {

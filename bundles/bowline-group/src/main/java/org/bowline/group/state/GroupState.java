@@ -1,5 +1,7 @@
 package org.bowline.group.state;
 
+import java.util.TreeSet;
+import java.util.Set;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
@@ -158,4 +160,15 @@ public record GroupState(
     private static Member linked(Member member, long link) {
         return new Member(member.id(), member.key(), member.facts(), link);
     }
+
+/** The names of the slices that have values. */
+public Set<String> sliceNames() {
+Set<String> names = new TreeSet<>();
+slices.forEach((name, values) -> {
+if (values.size() > 0) {
+names.add(name);
+}
+});
+return names;
+}
 }

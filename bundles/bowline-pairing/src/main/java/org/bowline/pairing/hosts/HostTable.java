@@ -1,5 +1,7 @@
 package org.bowline.pairing.hosts;
 
+import org.bowline.api.group.GroupReport;
+import org.bowline.api.content.CatalogItem;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -50,7 +52,7 @@ public final class HostTable {
         this.services = services;
         this.presence = services.presence();
         this.eligibility = eligibility;
-        this.catalog = services.group().slice("content", IgnoredJson.class);
+        this.catalog = services.group().slice(CatalogItem.SLICE, IgnoredJson.class);
         this.moves = services.group().slice(PairingSliceValue.SLICE, MovedHost.class);
     }
 
@@ -129,10 +131,10 @@ public final class HostTable {
         }
         // Health reports are up to five seconds old, so they may not mention the group yet.
         Set<String> keys = said.map(one -> one.values().keySet()).orElse(Set.of());
-        if (keys.contains(GroupsInPresence.RESTORED)) {
+        if (keys.contains(GroupReport.RESTORED)) {
             return new Cell("unhealthy", 100, "The host is recovering the state of its group", WAIT);
         }
-        if (!self && !keys.contains(GroupsInPresence.KEY)) {
+        if (!self && !keys.contains(GroupReport.KEY)) {
             return new Cell("unhealthy", 100, "The host has not opened the state of its group yet", WAIT);
         }
         return new Cell("healthy", 100, "", "");

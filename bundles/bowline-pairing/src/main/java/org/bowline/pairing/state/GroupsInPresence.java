@@ -1,5 +1,6 @@
 package org.bowline.pairing.state;
 
+import org.bowline.api.group.GroupReport;
 import java.util.Map;
 import java.util.Optional;
 import org.bowline.api.identity.HostId;
@@ -13,23 +14,17 @@ import org.bowline.base.json.Json;
  * @param heard what every host said last, at one moment
  */
 public record GroupsInPresence(Map<HostId, PresenceReport> heard) {
-    /** What the group says under this key in presence. */
-    public static final String KEY = "group";
 
-    /** A host has this key in presence while it waits to rejoin after a restore, or after its Raft log was damaged. */
-    public static final String RESTORED = "restored";
 
-    /** One host's group, its generation, and how far it holds what was decided there. */
-    public record HeardGroup(String id, long generation, long revision) {}
 
     /** Where that host is; empty if it has not said so. */
-    public static Optional<HeardGroup> of(PresenceReport said) {
-        return said.text(KEY)
-                .flatMap(text -> Json.parse(text, HeardGroup.class))
-                .filter(group -> group.id() != null);
+    public static Optional<GroupReport> of(PresenceReport said) {
+        return said.text(GroupReport.KEY)
+                .flatMap(text -> Json.parse(text, GroupReport.class))
+                ;
     }
 
-    public Optional<HeardGroup> of(HostId host) {
+    public Optional<GroupReport> of(HostId host) {
         return said(host).flatMap(GroupsInPresence::of);
     }
 

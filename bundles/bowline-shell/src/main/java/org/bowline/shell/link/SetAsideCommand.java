@@ -1,5 +1,6 @@
 package org.bowline.shell.link;
 
+import org.bowline.api.group.Slice;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
@@ -137,6 +138,6 @@ public final class SetAsideCommand extends ListingCommand {
     }
 
     private static boolean isSecret(SetAsideChanges.Item item) {
-        return item.slice().equals(Settings.SECRETS) || item.slice().equals(Accounts.SLICE);
+        return Slice.isSecret(item.slice());
     }
 }

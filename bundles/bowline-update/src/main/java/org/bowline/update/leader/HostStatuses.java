@@ -1,5 +1,7 @@
 package org.bowline.update.leader;
 
+import org.bowline.api.peers.HealthReport;
+import org.bowline.base.json.Json;
 import java.util.Optional;
 import org.bowline.api.identity.HostId;
 import org.bowline.api.peers.Presence;
@@ -27,8 +29,7 @@ public final class HostStatuses {
         return reachable(host)
                 && report(host).isPresent()
                 && said != null
-                && said.text("health")
-                        .filter(text -> text.contains("\"unhealthy\""))
+                && said.text(HealthReport.KEY).flatMap(text -> Json.parse(text, HealthReport.class)).filter(health -> health.state() == HealthReport.State.UNHEALTHY)
                         .isEmpty();
     }
 

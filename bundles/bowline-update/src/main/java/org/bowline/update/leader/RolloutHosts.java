@@ -1,5 +1,6 @@
 package org.bowline.update.leader;
 
+import org.bowline.api.content.HostContentStatus;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.time.Duration;
 import java.util.HashMap;
@@ -89,28 +90,17 @@ final class RolloutHosts {
     private boolean fetches(HostId host, Rollout run) {
         return Optional.ofNullable(heard.get(host))
                 .flatMap(said -> said.text(ContentReport.KEY))
-                .flatMap(text -> Json.parse(text, JsonNode.class))
+                .flatMap(text -> Json.parse(text, ContentReport.class))
                 .filter(report -> run.set().releases().anyMatch(one -> fetches(report, one)))
                 .isPresent();
     }
 
-    private boolean fetches(JsonNode said, Digest release) {
-        JsonNode named = said.path("missing").path(release.value());
-        boolean unnamed = named.isMissingNode() && lacks(said, release);
-        JsonNode there = unnamed ? said : named; // all that is missing counts for it
-        return there.path("state").asText().equals("syncing");
-    }
+/** A release that the report omits for lack of space has the state of all content together. */
+private boolean fetches(ContentReport said, Digest release) {
+HostContentStatus named = said.missing().get(release.value());
+return named != null ? named.state() == HostContentStatus.State.SYNCING : said.state() == HostContentStatus.State.SYNCING && !said.holds(release, listed.applyAsLong(release));
+}
 
-    /**
-     * Whether a report that does not name a release leaves it out for lack of space: then it is under {@code others} by
-     * the beginning of its digest, or not at all where those are too many.
-     */
-    private boolean lacks(JsonNode said, Digest release) {
-        long since = listed.applyAsLong(release);
-        boolean others = said.path("others").asText().contains(release.hex().substring(0, 6));
-        return since > said.path("revision").asLong()
-                && (since > said.path("upTo").asLong() || others);
-    }
 
     boolean reachable(HostId host) {
         PresenceReport said = heard.get(host);

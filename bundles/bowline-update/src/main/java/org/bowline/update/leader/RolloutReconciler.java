@@ -1,5 +1,6 @@
 package org.bowline.update.leader;
 
+import org.bowline.api.content.CatalogItem;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -59,7 +60,7 @@ public final class RolloutReconciler {
         this.group = group;
         this.slice = slice;
         this.millis = millis;
-        Slice<IgnoredJson> content = group.slice("content", IgnoredJson.class);
+        Slice<IgnoredJson> content = group.slice(CatalogItem.SLICE, IgnoredJson.class);
         hosts = new RolloutHosts(
                 presence,
                 group.view().self(),

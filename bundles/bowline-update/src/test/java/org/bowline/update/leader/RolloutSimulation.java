@@ -213,7 +213,7 @@ final class RolloutSimulation {
     /** From now on the release is on its way to that host, or not any more; other content is. */
     RolloutSimulation fetches(String name, boolean now) {
         String state = now ? "syncing" : "not-synced";
-        String report = "{\"missing\":{\"%s\":{\"state\":\"%s\"},\"%s\":{\"state\":\"syncing\"}}}"
+        String report = "{\"state\":\"syncing\",\"missing\":{\"%s\":{\"state\":\"%s\"},\"%s\":{\"state\":\"syncing\"}}}"
                 .formatted(RELEASE.value(), state, OTHER.value());
         presence.get(name).say(ContentReport.KEY, report.getBytes(StandardCharsets.UTF_8));
         return step();
