@@ -20,7 +20,7 @@ public interface ContentStore {
     Optional<Long> size(Digest content);
 
     /**
-     * Opens content for reading from an offset; the caller closes it.
+     * Opens content for reading from an offset; the caller closes it. Skipped bytes are not read from the disk.
      *
      * @throws org.bowline.api.RefusedException {@code CONTENT_NOT_HERE} if it is not held whole
      */

@@ -64,7 +64,7 @@ public final class ProviderStore {
      * @throws RefusedException {@code PROVIDER_INVALID}, {@code CONTENT_NOT_HERE}
      */
     public Provider read(Digest content) throws IOException {
-        try (InputStream in = new StoreInputStream(store, content)) {
+        try (InputStream in = store.open(content, 0)) {
             return store.parse(content, () -> read(in));
         } catch (IOException e) {
             if (e instanceof RefusedException || store.size(content).isPresent()) {
@@ -96,7 +96,7 @@ public final class ProviderStore {
                     ? Optional.of(parse(content, Files.readAllBytes(unpacked)))
                     : Optional.empty();
         }
-        try (InputStream in = new StoreInputStream(store, content)) {
+        try (InputStream in = store.open(content, 0)) {
             return Optional.of(parse(content, manifest(archive(in))));
         }
     }
