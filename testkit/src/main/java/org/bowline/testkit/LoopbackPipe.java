@@ -1,5 +1,7 @@
 package org.bowline.testkit;
 
+import org.bowline.base.io.BulkOutputStream;
+import org.bowline.base.io.BulkInputStream;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
@@ -21,12 +23,7 @@ final class LoopbackPipe {
     private boolean broken;
     private long timeoutMillis;
 
-    final InputStream input = new InputStream() {
-        @Override
-        public int read() throws IOException {
-            byte[] one = new byte[1];
-            return read(one, 0, 1) < 0 ? -1 : one[0] & 0xff;
-        }
+    final InputStream input = new BulkInputStream() {
 
         @Override
         public int read(byte[] into, int off, int len) throws IOException {
@@ -39,11 +36,7 @@ final class LoopbackPipe {
         }
     };
 
-    final OutputStream output = new OutputStream() {
-        @Override
-        public void write(int b) throws IOException {
-            write(new byte[] {(byte) b}, 0, 1);
-        }
+    final OutputStream output = new BulkOutputStream() {
 
         @Override
         public void write(byte[] from, int off, int len) throws IOException {

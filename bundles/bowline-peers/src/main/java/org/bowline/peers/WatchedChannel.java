@@ -1,5 +1,6 @@
 package org.bowline.peers;
 
+import org.bowline.base.io.BulkOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.time.Duration;
@@ -117,11 +118,7 @@ final class WatchedChannel extends ForwardingChannel {
         return protocol() + " with " + peer() + " at " + remote();
     }
 
-    private final class WatchedOutput extends OutputStream {
-        @Override
-        public void write(int b) throws IOException {
-            write(new byte[] {(byte) b}, 0, 1);
-        }
+    private final class WatchedOutput extends BulkOutputStream {
 
         @Override
         public void write(byte[] from, int off, int len) throws IOException {

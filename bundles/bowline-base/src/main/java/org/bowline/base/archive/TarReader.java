@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
+import org.bowline.base.io.BulkInputStream;
 
 /**
  * Reads a tar archive in the ustar, GNU or pax format from an untrusted source.
@@ -257,12 +258,7 @@ public final class TarReader {
         return new Content();
     }
 
-    private final class Content extends InputStream {
-        @Override
-        public int read() throws IOException {
-            byte[] one = new byte[1];
-            return read(one, 0, 1) < 0 ? -1 : one[0] & 0xff;
-        }
+    private final class Content extends BulkInputStream {
 
         @Override
         public int read(byte[] into, int offset, int length) throws IOException {

@@ -1,10 +1,11 @@
 package org.bowline.content.image;
 
+import org.bowline.base.io.BulkInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 
 /** The next so many bytes of a stream; closing closes that stream. */
-public final class LimitedInput extends InputStream {
+public final class LimitedInput extends BulkInputStream {
 
     private final InputStream in;
     private long left;
@@ -14,11 +15,6 @@ public final class LimitedInput extends InputStream {
         this.left = length;
     }
 
-    @Override
-    public int read() throws IOException {
-        byte[] one = new byte[1];
-        return read(one, 0, 1) < 0 ? -1 : one[0] & 0xff;
-    }
 
     @Override
     public int read(byte[] into, int off, int len) throws IOException {

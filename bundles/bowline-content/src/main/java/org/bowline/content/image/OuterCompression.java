@@ -1,5 +1,6 @@
 package org.bowline.content.image;
 
+import org.bowline.base.io.BulkInputStream;
 import com.github.luben.zstd.ZstdInputStreamNoFinalizer;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -76,7 +77,7 @@ public final class OuterCompression {
     }
 
     /** Skipping also goes through {@link #read(byte[], int, int)}, so the limit covers skipped bytes. */
-    private static final class Decompressed extends InputStream {
+    private static final class Decompressed extends BulkInputStream {
 
         private final String name;
         private final Compressed compressed;
@@ -91,11 +92,6 @@ public final class OuterCompression {
             this.limit = limit;
         }
 
-        @Override
-        public int read() throws IOException {
-            byte[] one = new byte[1];
-            return read(one, 0, 1) < 0 ? -1 : one[0] & 0xff;
-        }
 
         @Override
         public int read(byte[] into, int off, int len) throws IOException {

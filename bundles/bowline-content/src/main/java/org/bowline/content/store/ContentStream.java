@@ -1,5 +1,6 @@
 package org.bowline.content.store;
 
+import org.bowline.base.io.BulkInputStream;
 import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.io.InputStream;
@@ -12,7 +13,7 @@ import org.bowline.content.chunk.Digests;
  * Reads a content's chunks as one stream, each checked before any of its bytes is given. Holds one chunk file open, and
  * none in memory: hundreds may read at once.
  */
-final class ContentStream extends InputStream {
+final class ContentStream extends BulkInputStream {
     private final ChunkFiles files;
     private final ChunkVerifier checks;
     private final ChunkList chunks;
@@ -85,11 +86,6 @@ final class ContentStream extends InputStream {
         return found.get();
     }
 
-    @Override
-    public int read() throws IOException {
-        byte[] one = new byte[1];
-        return read(one, 0, 1) < 0 ? -1 : one[0] & 0xff;
-    }
 
     @Override
     public int read(byte[] into, int off, int len) throws IOException {

@@ -1,5 +1,6 @@
 package org.bowline.transport.ssh;
 
+import org.bowline.base.io.BulkInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.SocketTimeoutException;
@@ -15,7 +16,7 @@ import org.slf4j.LoggerFactory;
  * What a channel has received and nobody has read: a ring that grows up to the window that the peer was given, never
  * further, however small the packets are.
  */
-final class ReceiveBuffer extends InputStream {
+final class ReceiveBuffer extends BulkInputStream {
     private static final Logger LOG = LoggerFactory.getLogger(ReceiveBuffer.class);
     private static final int FIRST_SIZE = 4 << 10; // bytes
 
@@ -92,11 +93,6 @@ final class ReceiveBuffer extends InputStream {
         }
     }
 
-    @Override
-    public int read() throws IOException {
-        byte[] one = new byte[1];
-        return read(one, 0, 1) < 0 ? -1 : one[0] & 0xff;
-    }
 
     @Override
     public int read(byte[] into, int offset, int length) throws IOException {

@@ -1,5 +1,6 @@
 package org.bowline.transport.ssh;
 
+import org.bowline.base.io.BulkOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.time.Duration;
@@ -19,7 +20,7 @@ import org.slf4j.LoggerFactory;
  * way to the kernel: the peer alone says how large its window is, and one that reads nothing would else fill this
  * host's memory.
  */
-final class SendStream extends OutputStream {
+final class SendStream extends BulkOutputStream {
     private static final Logger LOG = LoggerFactory.getLogger(SendStream.class);
     private static final Duration FOR_EVER = Duration.ofDays(3650);
     private static final int HEADER = 16; // bytes, rounded up
@@ -47,10 +48,6 @@ final class SendStream extends OutputStream {
         this.window = channel.getRemoteWindow();
     }
 
-    @Override
-    public void write(int one) throws IOException {
-        write(new byte[] {(byte) one}, 0, 1);
-    }
 
     @Override
     public void write(byte[] from, int offset, int length) throws IOException {

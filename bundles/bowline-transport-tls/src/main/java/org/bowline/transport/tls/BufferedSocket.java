@@ -1,5 +1,7 @@
 package org.bowline.transport.tls;
 
+import org.bowline.base.io.BulkOutputStream;
+import org.bowline.base.io.BulkInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -57,17 +59,12 @@ final class BufferedSocket extends Socket {
     }
 
     /** JSSE lets one thread read at a time. */
-    private final class Input extends InputStream {
+    private final class Input extends BulkInputStream {
 
         private byte[] buffer = NONE;
         private int start;
         private int end;
 
-        @Override
-        public int read() throws IOException {
-            byte[] one = new byte[1];
-            return read(one, 0, 1) < 0 ? -1 : one[0] & 0xff;
-        }
 
         @Override
         public int read(byte[] into, int offset, int length) throws IOException {
@@ -104,7 +101,7 @@ final class BufferedSocket extends Socket {
     }
 
     /** Does nothing on a flush, which JSSE calls after each record. */
-    private final class Output extends OutputStream {
+    private final class Output extends BulkOutputStream {
 
         // Guarded by this.
         private byte[] buffer = NONE;
@@ -129,10 +126,6 @@ final class BufferedSocket extends Socket {
             }
         }
 
-        @Override
-        public void write(int one) throws IOException {
-            write(new byte[] {(byte) one}, 0, 1);
-        }
 
         @Override
         public synchronized void write(byte[] from, int offset, int length) throws IOException {

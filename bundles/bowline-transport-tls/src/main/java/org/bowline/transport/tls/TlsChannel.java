@@ -1,5 +1,7 @@
 package org.bowline.transport.tls;
 
+import org.bowline.base.io.BulkOutputStream;
+import org.bowline.base.io.BulkInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -118,18 +120,13 @@ final class TlsChannel implements Channel {
         }
     }
 
-    private final class Input extends InputStream {
+    private final class Input extends BulkInputStream {
         private final InputStream tls;
 
         Input(InputStream tls) {
             this.tls = tls;
         }
 
-        @Override
-        public int read() throws IOException {
-            byte[] one = new byte[1];
-            return read(one, 0, 1) < 0 ? -1 : one[0] & 0xff;
-        }
 
         @Override
         public int read(byte[] into, int offset, int length) throws IOException {
@@ -157,17 +154,13 @@ final class TlsChannel implements Channel {
         }
     }
 
-    private final class Output extends OutputStream {
+    private final class Output extends BulkOutputStream {
         private final OutputStream tls;
 
         Output(OutputStream tls) {
             this.tls = tls;
         }
 
-        @Override
-        public void write(int one) throws IOException {
-            write(new byte[] {(byte) one}, 0, 1);
-        }
 
         @Override
         public void write(byte[] from, int offset, int length) throws IOException {
