@@ -159,7 +159,7 @@ public final class ContentLinkParticipant implements LinkParticipant {
                 host,
                 item.addedAt(),
                 List.of(),
-                item.images());
+                item.images(), 0, "");
     }
 
     private static boolean isPossible(CatalogItem item) {

@@ -190,7 +190,7 @@ public final class GroupJoinTokens implements JoinTokens, TokenAuthority {
             return group.commit(
                     new Commit(List.of(tokens.remove(name)), List.of(tokens.unchanged(name, token)), actor));
         };
-        audit.run(actor, "link.join-token-revoke", name, () -> Attempt.untilFresh(remove));
+        audit.run(actor, "link.join-token-revoke", name, "", () -> Attempt.untilFresh(remove));
     }
 
     @Override

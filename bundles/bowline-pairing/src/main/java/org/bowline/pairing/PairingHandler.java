@@ -131,12 +131,8 @@ final class PairingHandler {
             throw new RefusedException(Refusal.HOST_COPIED, "It is a copy, and would take the other machine out");
         }
         Actor actor = PairingServices.actor(peer);
-        Audit.Action<HostId> expel = () -> {
-            admission.expel(peer, member.link(), actor);
-            return peer;
-        };
-        services.audit().during(actor, "link.left", peer.value(), expel, done -> "It has unlinked itself");
-        incoming.gone(peer);
+        services.audit().run(actor, "link.left", peer.value(), "It has unlinked itself", () -> admission.expel(peer, member.link(), actor));
+incoming.gone(peer);
     }
 
     private void requireThisGroup(String groupId) throws RefusedException {

@@ -368,7 +368,7 @@ public final class TokenPairing implements Pairing, ProtocolHandler {
     }
 
     private void audited(Actor actor, String action, HostId subject, Audit.Work work) throws IOException {
-        services.audit().run(actor, action, subject.value(), work);
+        services.audit().run(actor, action, subject.value(), "", work);
         changed();
     }
 

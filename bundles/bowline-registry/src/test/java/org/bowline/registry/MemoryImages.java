@@ -44,7 +44,7 @@ final class MemoryImages implements Images {
                 host.id(),
                 Instant.EPOCH,
                 List.of(),
-                List.of(image)));
+                List.of(image), 0, ""));
         return digest;
     }
 

@@ -329,12 +329,8 @@ public final class GroupUpdates implements Updates, HealthCheck {
     @Override
     public void freeze(String reason, Actor actor) throws IOException {
         String text = reason.strip();
-        Audit.Action<String> command = () -> {
-            commands.freeze(text, actor);
-            return text;
-        };
-        audit.during(actor, text.isEmpty() ? "update.unfreeze" : "update.freeze", "", command, Function.identity());
-    }
+        audit.run(actor, text.isEmpty() ? "update.unfreeze" : "update.freeze", "", text, () -> commands.freeze(text, actor));
+}
 
     @Override
     public Inventory inventory(HostId other) throws IOException {

@@ -67,13 +67,13 @@ public interface Audit {
      */
     AuditVerdict verify(HostId host) throws IOException;
 
-    /** As {@link #during}, for work that has no result and needs no detail. */
-    default void run(Actor actor, String action, String subject, Work work) throws IOException {
+    /** As {@link #during}, for work that has no result. */
+    default void run(Actor actor, String action, String subject, String detail, Work work) throws IOException {
         Action<String> withResult = () -> {
             work.run();
-            return "";
+            return detail;
         };
-        during(actor, action, subject, withResult, detail -> detail);
+        during(actor, action, subject, withResult, Function.identity());
     }
 
     /** Work without a result. */

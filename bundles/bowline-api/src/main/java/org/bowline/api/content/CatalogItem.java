@@ -48,52 +48,6 @@ public CatalogItem {
         images = List.copyOf(Objects.requireNonNullElse(images, List.of()));
     }
 
-    /** An item without a note. */
-    public CatalogItem(
-            Digest digest,
-            String name,
-            int revision,
-            long size,
-            Kind kind,
-            Digest manifest,
-            Actor addedBy,
-            HostId addedOn,
-            Instant addedAt,
-            List<OtherName> otherNames,
-            List<Image> images,
-            long precedence) {
-        this(
-                digest,
-                name,
-                revision,
-                size,
-                kind,
-                manifest,
-                addedBy,
-                addedOn,
-                addedAt,
-                otherNames,
-                images,
-                precedence,
-                "");
-    }
-
-    /** An item with the precedence 0. */
-    public CatalogItem(
-            Digest digest,
-            String name,
-            int revision,
-            long size,
-            Kind kind,
-            Digest manifest,
-            Actor addedBy,
-            HostId addedOn,
-            Instant addedAt,
-            List<OtherName> otherNames,
-            List<Image> images) {
-        this(digest, name, revision, size, kind, manifest, addedBy, addedOn, addedAt, otherNames, images, 0);
-    }
-
     /** An item without images. */
     public CatalogItem(
             Digest digest,
@@ -106,7 +60,7 @@ public CatalogItem {
             HostId addedOn,
             Instant addedAt,
             List<OtherName> otherNames) {
-        this(digest, name, revision, size, kind, manifest, addedBy, addedOn, addedAt, otherNames, List.of());
+        this(digest, name, revision, size, kind, manifest, addedBy, addedOn, addedAt, otherNames, List.of(), 0, "");
     }
 
     /**

@@ -1,6 +1,6 @@
 /** What this host's disk holds, and what the group wants every disk to hold. */
 @NullMarked
-@Version("3.3.0")
+@Version("4.0.0")
 package org.bowline.api.content;
 
 import org.jspecify.annotations.NullMarked;

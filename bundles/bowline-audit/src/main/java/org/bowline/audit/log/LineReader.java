@@ -20,7 +20,6 @@ public final class LineReader implements Closeable {
     private final ByteBuffer block = ByteBuffer.allocate(64 << 10).limit(0);
     private final ByteArrayOutputStream line = new ByteArrayOutputStream();
     private long read; // bytes of the file that went into the block
-    private boolean feed;
 
     /** Reads what is part of the log. */
     public LineReader(LogFileSnapshot extent) throws IOException {
@@ -36,7 +35,7 @@ public final class LineReader implements Closeable {
     /** The next line without its line feed; null at the end. */
     public byte @Nullable [] next() throws IOException {
         line.reset();
-        feed = false;
+        
         boolean any = false;
         while (block.hasRemaining() || fill()) {
             any = true;
@@ -47,7 +46,7 @@ public final class LineReader implements Closeable {
             }
             int space = LineCodec.LONGEST - line.size();
             line.write(block.array(), from, Math.min(space, to - from));
-            feed = to < block.limit();
+            boolean feed = to < block.limit();
             block.position(feed ? to + 1 : to);
             if (feed) {
                 break;
@@ -61,10 +60,6 @@ public final class LineReader implements Closeable {
         return read - block.remaining();
     }
 
-    /** Whether the line that was given last had a line feed. */
-    boolean finished() {
-        return feed;
-    }
 
     private boolean fill() throws IOException {
         block.clear().limit((int) Math.min(block.capacity(), end - read));

@@ -34,7 +34,7 @@ class MetricsTest {
                 new TestIdentity().id(),
                 Instant.EPOCH,
                 List.of(),
-                List.of());
+                List.of(), 0, "");
     }
 
     @Test

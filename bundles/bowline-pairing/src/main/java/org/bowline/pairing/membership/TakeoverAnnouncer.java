@@ -210,12 +210,8 @@ public final class TakeoverAnnouncer {
     /** On a challenged leader: follows who took over. */
     public void follow(Takeover challenge, Actor actor, String why) throws IOException {
         String detail = "It follows in generation " + challenge.generation() + ": " + why;
-        Audit.Action<Takeover> yield = () -> {
-            services.group().yieldTo(challenge);
-            return challenge;
-        };
-        services.audit().during(actor, "leader.yield", challenge.by().value(), yield, done -> detail);
-        LOG.info("This host leads no more and follows {}: {}", challenge.by(), why);
+        services.audit().run(actor, "leader.yield", challenge.by().value(), detail, () -> services.group().yieldTo(challenge));
+LOG.info("This host leads no more and follows {}: {}", challenge.by(), why);
     }
 
     /** Another host shows a takeover. */
