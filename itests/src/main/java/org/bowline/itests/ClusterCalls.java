@@ -1,5 +1,7 @@
 package org.bowline.itests;
 
+import org.bowline.base.json.Json;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
@@ -13,7 +15,6 @@ import java.util.stream.StreamSupport;
 
 /** A group's cluster as a script makes and watches it, over REST. */
 public final class ClusterCalls {
-    private static final ObjectMapper JSON = new ObjectMapper();
 
     private ClusterCalls() {}
 
@@ -108,7 +109,7 @@ public final class ClusterCalls {
     public static long process(Agent agent) throws IOException {
         Path note = agent.base().resolve("data/process/run/process.json");
         return Files.exists(note)
-                ? JSON.readTree(note.toFile()).at("/fingerprint/pid").asLong()
+                ? Json.MAPPER.readTree(note.toFile()).at("/fingerprint/pid").asLong()
                 : 0;
     }
 

@@ -1,5 +1,7 @@
 package org.bowline.itests;
 
+import org.bowline.base.json.Json;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
@@ -162,8 +164,7 @@ public final class Demo {
     }
 
     private void writeJson(Path file) throws IOException {
-        ObjectMapper json = new ObjectMapper();
-        ObjectNode root = json.createObjectNode();
+        ObjectNode root = Json.MAPPER.createObjectNode();
         ArrayNode list = root.putArray("agents");
         for (Agent agent : site.agents()) {
             list.addObject()
@@ -174,7 +175,7 @@ public final class Demo {
                     .put("base", agent.base().toString());
         }
         Path written = Files.createTempFile(file.toAbsolutePath().getParent(), "demo", ".json");
-        json.writerWithDefaultPrettyPrinter().writeValue(written.toFile(), root);
+        Json.MAPPER.writerWithDefaultPrettyPrinter().writeValue(written.toFile(), root);
         Files.move(written, file, StandardCopyOption.REPLACE_EXISTING);
     }
 

@@ -1,5 +1,7 @@
 package org.bowline.itests;
 
+import org.bowline.base.json.Json;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
@@ -27,7 +29,6 @@ import org.bowline.base.connection.AcceptAnyCertificate;
  * <p>Safe for use by any thread. Every call waits for the answer, at most two minutes unless told otherwise.
  */
 public final class Rest {
-    private static final ObjectMapper JSON = new ObjectMapper();
     private static final Duration LIMIT = Duration.ofMinutes(2);
 
     private final HttpClient client;
@@ -162,7 +163,7 @@ public final class Rest {
 
     /** A body of JSON. */
     public static BodyPublisher json(Object body) throws IOException {
-        return BodyPublishers.ofByteArray(JSON.writeValueAsBytes(body));
+        return BodyPublishers.ofByteArray(Json.MAPPER.writeValueAsBytes(body));
     }
 
     private JsonNode ok(String method, String path, BodyPublisher body) throws IOException {
@@ -204,9 +205,9 @@ public final class Rest {
 
     private static JsonNode read(byte[] body) {
         try {
-            return body.length == 0 ? JSON.nullNode() : JSON.readTree(body);
+            return body.length == 0 ? JSON.nullNode() : Json.MAPPER.readTree(body);
         } catch (IOException e) {
-            return JSON.getNodeFactory().textNode(new String(body));
+            return Json.MAPPER.getNodeFactory().textNode(new String(body));
         }
     }
 

@@ -1,5 +1,7 @@
 package org.bowline.itests;
 
+import org.bowline.base.json.Json;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -172,7 +174,7 @@ class LinkIT {
     void theShellDoesTheSameWithoutATerminal() throws Exception {
         Shell.Outcome hosts = Shell.run(c, "", "link:hosts", "-o", "json");
         assertThat(hosts.exitCode()).as(hosts.errors()).isZero();
-        JsonNode rows = new ObjectMapper().readTree(hosts.output()).path("items");
+        JsonNode rows = Json.MAPPER.readTree(hosts.output()).path("items");
         assertThat(rows).extracting(row -> row.path("name").asText()).containsExactly("gamma", "alpha");
 
         Shell.Outcome token = Shell.run(c, "", "link:token", "--no-format");
@@ -246,7 +248,7 @@ class LinkIT {
     }
 
     private static JsonNode decoded(String token) throws IOException {
-        return new ObjectMapper().readTree(Base64.getDecoder().decode(token));
+        return Json.MAPPER.readTree(Base64.getDecoder().decode(token));
     }
 
     private static String withPort(String token, int port) {

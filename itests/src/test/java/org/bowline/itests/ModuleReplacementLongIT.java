@@ -1,5 +1,7 @@
 package org.bowline.itests;
 
+import org.bowline.base.json.Json;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -26,7 +28,6 @@ import org.junit.jupiter.api.io.TempDir;
  */
 class ModuleReplacementLongIT {
     private static final Duration ROLLOUT = Duration.ofSeconds(180);
-    private static final ObjectMapper JSON = new ObjectMapper();
 
     @TempDir
     private static Path files;
@@ -131,7 +132,7 @@ class ModuleReplacementLongIT {
     }
 
     private static JsonNode listed() throws IOException {
-        return JSON.readTree(shell("update:list", "-o", "json")).path("items");
+        return Json.MAPPER.readTree(shell("update:list", "-o", "json")).path("items");
     }
 
     private static String shell(String... command) throws IOException {

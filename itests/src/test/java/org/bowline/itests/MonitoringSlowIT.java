@@ -1,5 +1,7 @@
 package org.bowline.itests;
 
+import org.bowline.base.json.Json;
+
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -96,7 +98,7 @@ class MonitoringSlowIT {
     }
 
     private static void receive(HttpExchange exchange) throws IOException {
-        JsonNode message = new ObjectMapper().readTree(exchange.getRequestBody());
+        JsonNode message = Json.MAPPER.readTree(exchange.getRequestBody());
         for (JsonNode alert : message.path("alerts")) {
             ALERTS.add(String.join(
                     " ",
@@ -328,7 +330,7 @@ class MonitoringSlowIT {
             for (String text : List.of(texts.get("alpha/" + file), texts.get("beta/" + file))) {
                 assertThat(
                                 file.endsWith(".json")
-                                        ? new ObjectMapper().readTree(text).toString()
+                                        ? Json.MAPPER.readTree(text).toString()
                                         : text)
                         .isNotEmpty();
             }

@@ -1,5 +1,7 @@
 package org.bowline.itests;
 
+import org.bowline.base.json.Json;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -30,7 +32,6 @@ import org.junit.jupiter.api.io.TempDir;
  */
 class RegistrySlowIT {
 
-    private static final ObjectMapper JSON = new ObjectMapper();
     private static final HttpClient HTTP =
             HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
     private static final String APP = "/v2/quay.io/team/app";
@@ -99,7 +100,7 @@ class RegistrySlowIT {
     private static JsonNode json(String path) throws Exception {
         HttpResponse<byte[]> answer = send("GET", path);
         assertThat(answer.statusCode()).as(path).isEqualTo(200);
-        return JSON.readTree(answer.body());
+        return Json.MAPPER.readTree(answer.body());
     }
 
     private static String header(HttpResponse<?> answer, String name) {
@@ -109,7 +110,7 @@ class RegistrySlowIT {
     private static void assertError(String method, String path, int status, String code) throws Exception {
         HttpResponse<byte[]> answer = send(method, path);
         assertThat(answer.statusCode()).as(path).isEqualTo(status);
-        assertThat(JSON.readTree(answer.body()).at("/errors/0/code").asText()).isEqualTo(code);
+        assertThat(Json.MAPPER.readTree(answer.body()).at("/errors/0/code").asText()).isEqualTo(code);
     }
 
     @Test

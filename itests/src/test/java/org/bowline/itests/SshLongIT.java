@@ -1,5 +1,7 @@
 package org.bowline.itests;
 
+import org.bowline.base.json.Json;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -234,8 +236,7 @@ class SshLongIT {
 
     /** The same token without any port but that of SSH. */
     private static String overSshAlone(String token) throws IOException {
-        ObjectMapper json = new ObjectMapper();
-        ObjectNode content = (ObjectNode) json.readTree(Base64.getDecoder().decode(token));
+        ObjectNode content = (ObjectNode) Json.MAPPER.readTree(Base64.getDecoder().decode(token));
         ((ObjectNode) content.path("port")).retain("ssh");
         assertThat(content.path("port").path("ssh").asInt()).isPositive();
         return Base64.getEncoder().encodeToString(content.toString().getBytes(StandardCharsets.UTF_8));

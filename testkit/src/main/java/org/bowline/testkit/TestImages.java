@@ -1,5 +1,7 @@
 package org.bowline.testkit;
 
+import org.bowline.base.json.Json;
+
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -24,7 +26,6 @@ public final class TestImages {
     public static final String MANIFEST = "application/vnd.oci.image.manifest.v1+json";
     public static final String INDEX = "application/vnd.oci.image.index.v1+json";
 
-    private static final ObjectMapper JSON = new ObjectMapper();
 
     private final Map<String, byte[]> files = new LinkedHashMap<>();
     private final List<ObjectNode> listed = new ArrayList<>();
@@ -54,7 +55,7 @@ public final class TestImages {
     /** Adds a blob; answers its descriptor. */
     public ObjectNode blob(String mediaType, byte[] bytes) {
         files.put(path(digest(bytes)), bytes);
-        return JSON.createObjectNode()
+        return Json.MAPPER.createObjectNode()
                 .put("mediaType", mediaType)
                 .put("digest", digest(bytes))
                 .put("size", bytes.length);
@@ -98,7 +99,7 @@ public final class TestImages {
     /** Lists a manifest in {@code index.json} with these annotations, and returns its digest. */
     public String list(Map<String, String> annotations, ObjectNode descriptor) {
         ObjectNode named = descriptor.deepCopy();
-        named.set("annotations", JSON.valueToTree(annotations));
+        named.set("annotations", Json.MAPPER.valueToTree(annotations));
         listed.add(named);
         return descriptor.path("digest").asText();
     }
@@ -119,7 +120,7 @@ public final class TestImages {
     }
 
     private static byte[] config(String architecture, byte[]... layers) {
-        ObjectNode config = JSON.createObjectNode().put("os", "linux").put("architecture", architecture);
+        ObjectNode config = Json.MAPPER.createObjectNode().put("os", "linux").put("architecture", architecture);
         ArrayNode digests = config.putObject("rootfs").put("type", "layers").putArray("diff_ids");
         Stream.of(layers).forEach(layer -> digests.add(digest(layer)));
         return json(config);
@@ -165,6 +166,6 @@ public final class TestImages {
     }
 
     private static byte[] json(Object value) {
-        return JSON.valueToTree(value).toString().getBytes(StandardCharsets.UTF_8);
+        return Json.MAPPER.valueToTree(value).toString().getBytes(StandardCharsets.UTF_8);
     }
 }

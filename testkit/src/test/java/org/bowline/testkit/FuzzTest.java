@@ -1,5 +1,7 @@
 package org.bowline.testkit;
 
+import org.bowline.base.json.Json;
+
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -16,7 +18,7 @@ class FuzzTest {
     record Person(String name, int age) {}
 
     private static Object person(byte[] message) throws IOException {
-        Person person = new ObjectMapper().readValue(message, Person.class);
+        Person person = Json.MAPPER.readValue(message, Person.class);
         if (person == null || person.name() == null) {
             throw new IOException("nobody");
         }

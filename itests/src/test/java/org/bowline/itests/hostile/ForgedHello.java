@@ -1,5 +1,7 @@
 package org.bowline.itests.hostile;
 
+import org.bowline.base.json.Json;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
@@ -11,7 +13,6 @@ import org.bowline.itests.Agent;
 
 /** Says hello on {@code pair/1} for a token whose one-time password it does not know. */
 record ForgedHello(SSLContext context, Agent leader, StolenToken token, String from) {
-    private static final ObjectMapper JSON = new ObjectMapper();
 
     /** The named cause of the refusal; empty if it was let in. */
     String refusal() throws IOException {
@@ -29,8 +30,8 @@ record ForgedHello(SSLContext context, Agent leader, StolenToken token, String f
             if (line.read() != RawTlsConnection.SERVED) {
                 throw new IOException("the leader serves no pairing");
             }
-            JsonNode answer = line.ask(Map.of("kind", "hello", "body", JSON.writeValueAsString(hello), "mac", mac));
-            return JSON.readTree(answer.path("body").asText()).path("refusal").asText();
+            JsonNode answer = line.ask(Map.of("kind", "hello", "body", Json.MAPPER.writeValueAsString(hello), "mac", mac));
+            return Json.MAPPER.readTree(answer.path("body").asText()).path("refusal").asText();
         }
     }
 

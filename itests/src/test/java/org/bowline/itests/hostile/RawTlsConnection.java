@@ -1,5 +1,7 @@
 package org.bowline.itests.hostile;
 
+import org.bowline.base.json.Json;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.DataInputStream;
@@ -21,7 +23,6 @@ final class RawTlsConnection implements AutoCloseable {
     /** An agent's first byte on a channel that it serves. */
     static final int SERVED = 0;
 
-    private static final ObjectMapper JSON = new ObjectMapper();
     private static final int PATIENCE_MS = 30_000;
 
     private final SSLSocket socket;
@@ -91,9 +92,9 @@ final class RawTlsConnection implements AutoCloseable {
 
     /** Says something on {@code pair/1} and answers what comes back. */
     JsonNode ask(Object envelope) throws IOException {
-        send(JSON.writeValueAsBytes(envelope));
+        send(Json.MAPPER.writeValueAsBytes(envelope));
         DataInputStream in = new DataInputStream(socket.getInputStream());
-        return JSON.readTree(in.readNBytes(in.readInt()));
+        return Json.MAPPER.readTree(in.readNBytes(in.readInt()));
     }
 
     /** Reads on to the end; completes with the time of it, as of {@link System#nanoTime}. */

@@ -1,5 +1,7 @@
 package org.bowline.itests.hostile;
 
+import org.bowline.base.json.Json;
+
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -233,6 +235,6 @@ class SshScanSlowIT {
             process.destroyForcibly();
             throw new IOException("ssh-audit did not end in 2 min; see " + output);
         }
-        return new ObjectMapper().readTree(output.toFile());
+        return Json.MAPPER.readTree(output.toFile());
     }
 }

@@ -1,5 +1,7 @@
 package org.bowline.itests.hostile;
 
+import org.bowline.base.json.Json;
+
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
@@ -11,10 +13,9 @@ import java.util.Map;
 
 /** A pairing token that an attacker has seen, and changed copies of it. */
 record StolenToken(ObjectNode json) {
-    private static final ObjectMapper JSON = new ObjectMapper();
 
     static StolenToken of(String text) throws IOException {
-        return new StolenToken((ObjectNode) JSON.readTree(Base64.getDecoder().decode(text)));
+        return new StolenToken((ObjectNode) Json.MAPPER.readTree(Base64.getDecoder().decode(text)));
     }
 
     /** As an operator pastes it. */

@@ -1,5 +1,7 @@
 package org.bowline.itests.hostile;
 
+import org.bowline.base.json.Json;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -90,7 +92,7 @@ class TlsScanSlowIT {
                 List.of("--jsonfile", json.toString(), "127.0.0.1:" + port));
         Map<String, String> found = new TreeMap<>();
         Map<String, String> all = new TreeMap<>();
-        for (JsonNode finding : new ObjectMapper().readTree(json.toFile())) {
+        for (JsonNode finding : Json.MAPPER.readTree(json.toFile())) {
             String id = finding.path("id").asText().replaceFirst(" .*", "");
             String severity = finding.path("severity").asText();
             String text = severity + ": " + finding.path("finding").asText();

@@ -1,5 +1,7 @@
 package org.bowline.ui.check;
 
+import org.bowline.base.json.Json;
+
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -31,7 +33,7 @@ class TypeScriptTest {
         try (V8Runtime runtime = v8.createV8Runtime()) {
             runtime.getExecutor(Files.readString(TYPESCRIPT.resolve("typescript.js")))
                     .executeVoid();
-            runtime.getGlobalObject().set("files", new ObjectMapper().writeValueAsString(files()));
+            runtime.getGlobalObject().set("files", Json.MAPPER.writeValueAsString(files()));
 
             assertThat(runtime.getExecutor(script()).executeString()).matches("[0-9]{3} files\n");
         }
