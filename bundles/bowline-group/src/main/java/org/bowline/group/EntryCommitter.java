@@ -18,16 +18,10 @@ import org.bowline.group.raft.RaftVoter;
 import org.bowline.group.state.LogEntry;
 
 /** Brings entries into the log, whichever voter leads, and waits until they are applied here. */
-final class EntryCommitter {
+record EntryCommitter(HostId self, ChangeSignal changes) {
     private static final Duration LIMIT = Duration.ofSeconds(10);
 
-    private final HostId self;
-    private final ChangeSignal changes;
 
-    EntryCommitter(HostId self, ChangeSignal changes) {
-        this.self = self;
-        this.changes = changes;
-    }
 
     /** Whether a module may ask for that. */
     static void check(Change change) {

@@ -20,24 +20,15 @@ import org.bowline.group.state.GroupState;
 /**
  * Who may take a group over, and whose takeover is followed: the rules alone. They see to it that a host follows one
  * generation at a time and only ever a higher one.
+ *
+ * @param lost for so long a follower must have lost its leader
+ * @param fed whether this host feeds that one, or did so lately
  */
-final class TakeoverRules {
+record TakeoverRules(Identity identity, Duration lost, BiPredicate<HostId, Duration> fed) {
     /** So many generations a host may have slept through; one by one, no attacker runs out. */
     static final long LONGEST_STEP = 1000;
 
-    private final Identity identity;
-    private final Duration lost;
-    private final BiPredicate<HostId, Duration> fed;
 
-    /**
-     * @param lost for so long a follower must have lost its leader
-     * @param fed whether this host feeds that one, or did so lately
-     */
-    TakeoverRules(Identity identity, Duration lost, BiPredicate<HostId, Duration> fed) {
-        this.identity = identity;
-        this.lost = lost;
-        this.fed = fed;
-    }
 
     /**
      * A takeover by this host of the group that it is in.

@@ -19,16 +19,10 @@ import org.bowline.pairing.state.LinkEligibility;
 import org.bowline.pairing.state.PairingServices;
 
 /** Tells what an action would change on which host, and what stays. Never waits. */
-final class ActionPlanner {
+record ActionPlanner(PairingServices services, LinkEligibility eligibility) {
     private static final String CONTENT_STAYS = "All content stays on every host that has it";
 
-    private final PairingServices services;
-    private final LinkEligibility eligibility;
 
-    ActionPlanner(PairingServices services, LinkEligibility eligibility) {
-        this.services = services;
-        this.eligibility = eligibility;
-    }
 
     ActionPlan plan(Action action, Optional<HostId> host) throws RefusedException {
         return switch (action) {

@@ -42,18 +42,8 @@ import org.bowline.update.state.RolloutHistoryEntry;
 import org.bowline.update.state.WantedReleases;
 
 /** What people are shown. Safe for use by any thread; no call waits. */
-final class UpdateViews {
-    private final ReleaseSlice slice;
-    private final HostStatuses hosts;
-    private final RolloutChecks checks;
-    private final InstalledProduct product;
+record UpdateViews(ReleaseSlice slice, HostStatuses hosts, RolloutChecks checks, InstalledProduct product) {
 
-    UpdateViews(ReleaseSlice slice, HostStatuses hosts, RolloutChecks checks, InstalledProduct product) {
-        this.slice = slice;
-        this.hosts = hosts;
-        this.checks = checks;
-        this.product = product;
-    }
 
     UpdatesView all(List<VerifiedRelease> known, Publishers publishers) {
         ReleaseSlice.Snapshot now = slice.snapshot();

@@ -12,8 +12,10 @@ import org.bowline.api.content.Images;
 /**
  * Reads an archive with the OCI Image Layout (image-spec 1.1), as podman, skopeo, ctr and Docker from 25 on write it.
  * One thread.
+ *
+ * @param folder of the layout in the archive: empty text, or with a trailing slash
  */
-final class OciLayout {
+record OciLayout(ArchiveFiles files, String folder) {
 
     static final String LIST = "index.json";
     static final String MANIFEST = "application/vnd.oci.image.manifest.v1+json";
@@ -24,8 +26,6 @@ final class OciLayout {
     private static final Pattern MEDIA_TYPE = Pattern.compile("[\\w!#$&^.+-]{1,127}/[\\w!#$&^.+;= -]{1,127}");
     private static final int MAX_DEPTH = 4; // of indexes in indexes
 
-    private final ArchiveFiles files;
-    private final String folder;
 
     /** The archive lacks a blob. That is normal for the other platforms of an index. */
     private static final class MissingBlobException extends IOException {
@@ -37,11 +37,6 @@ final class OciLayout {
         }
     }
 
-    /** @param folder of the layout in the archive: empty text, or with a trailing slash */
-    OciLayout(ArchiveFiles files, String folder) {
-        this.files = files;
-        this.folder = folder;
-    }
 
     /**
      * Adds the images of the layout by their digests.

@@ -9,20 +9,12 @@ import org.bowline.api.RefusedException;
 import org.bowline.content.store.DiskContentStore;
 
 /** Limits how many uploads are open, and how much space they reserve. */
-final class UploadLimits {
+record UploadLimits(DiskContentStore store, Collection<OpenUpload> open, LongSupplier nanoTime) {
     private static final int MOST_OPEN = 64;
     private static final int MOST_OF_ONE = 32; // user
     private static final Duration PROMISED = Duration.ofHours(1); // what is to come
 
-    private final DiskContentStore store;
-    private final Collection<OpenUpload> open;
-    private final LongSupplier nanoTime;
 
-    UploadLimits(DiskContentStore store, Collection<OpenUpload> open, LongSupplier nanoTime) {
-        this.store = store;
-        this.open = open;
-        this.nanoTime = nanoTime;
-    }
 
     /**
      * Refuses what is one too many.

@@ -17,25 +17,19 @@ import org.bowline.base.process.LocalPorts;
 import org.bowline.driver.process.provider.Needs;
 import org.bowline.driver.process.run.PreparedCommand;
 
-/** Compares what a role needs with what this host has. Changes nothing, and starts no program. */
-final class NeedsCheck {
+/** Compares what a role needs with what this host has. Changes nothing, and starts no program.
+ *
+ * @param images empty while their module is away
+ * @param network the folder {@code /proc/net}
+ */
+record NeedsCheck(Optional<Images> images, Path network) {
     private static final String UDP = "/udp";
 
     // Lines of /proc/net/route and ipv6_route. Linux lists a default route through lo that rejects everything.
     private static final Pattern DEFAULT_IPV4 = Pattern.compile("\\S+\\s+0{8}(\\s+\\S+){5}\\s+0{8}\\s.*");
     private static final Pattern DEFAULT_IPV6 = Pattern.compile("0{32} 00 .*\\s(?!lo$)\\S+");
 
-    private final Optional<Images> images;
-    private final Path network;
 
-    /**
-     * @param images empty while their module is away
-     * @param network the folder {@code /proc/net}
-     */
-    NeedsCheck(Optional<Images> images, Path network) {
-        this.images = images;
-        this.network = network;
-    }
 
     /** All that is missing, apart from ports. */
     List<Reason> missing(Needs needs) throws IOException {

@@ -22,30 +22,18 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Gives prepared releases to the installer. Only the thread {@code bowline-update} uses it. */
-public final class InstallOrders {
-    private static final Logger LOG = LoggerFactory.getLogger(InstallOrders.class);
-
-    /** Bundles of a product that come with whatever features it has. */
-    private static final Set<String> ALWAYS = Set.of("bowline-api", "bowline-installer");
-
-    private final ReleaseStore releases;
-    private final RolloutTiming timing;
-    private final InstallerFiles installer;
-    private final PeerProbe probe;
-    private final UpdateStateStore state;
-
-    public InstallOrders(
+public record InstallOrders(
             ReleaseStore releases,
             RolloutTiming timing,
             InstallerFiles installer,
             PeerProbe probe,
             UpdateStateStore state) {
-        this.releases = releases;
-        this.timing = timing;
-        this.installer = installer;
-        this.probe = probe;
-        this.state = state;
-    }
+    private static final Logger LOG = LoggerFactory.getLogger(InstallOrders.class);
+
+    /** Bundles of a product that come with whatever features it has. */
+    private static final Set<String> ALWAYS = Set.of("bowline-api", "bowline-installer");
+
+
 
     /**
      * Records the attempt, and writes the order.

@@ -24,16 +24,8 @@ import org.bowline.update.state.ReleaseSlice;
 import org.bowline.update.state.WantedReleases;
 
 /** Gets the releases of a target ready to be installed, and deletes others. Waits for the disk. */
-public final class ReleasePreparation {
-    private final ContentStore content;
-    private final ReleaseStore releases;
-    private final ActiveHome homes;
+public record ReleasePreparation(ContentStore content, ReleaseStore releases, ActiveHome homes) {
 
-    public ReleasePreparation(ContentStore content, ReleaseStore releases, ActiveHome homes) {
-        this.content = content;
-        this.releases = releases;
-        this.homes = homes;
-    }
 
     /**
      * Releases that are ready to be installed.

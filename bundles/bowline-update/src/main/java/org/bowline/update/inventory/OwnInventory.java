@@ -18,7 +18,7 @@ import org.osgi.service.component.runtime.dto.ComponentConfigurationDTO;
 import org.osgi.service.component.runtime.dto.ComponentDescriptionDTO;
 
 /** What runs in this agent. Safe for use by any thread; no call waits. */
-final class OwnInventory {
+record OwnInventory(BundleContext context, ServiceComponentRuntime components) {
     private static final int LONGEST_REASON = 500;
 
     /** What the platform below brings; everything else is Bowline's or a plug-in's. */
@@ -39,13 +39,7 @@ final class OwnInventory {
             "bcpkix",
             "bcutil");
 
-    private final BundleContext context;
-    private final ServiceComponentRuntime components;
 
-    OwnInventory(BundleContext context, ServiceComponentRuntime components) {
-        this.context = context;
-        this.components = components;
-    }
 
     Inventory now() {
         Map<Long, List<ComponentRow>> rows = new HashMap<>();

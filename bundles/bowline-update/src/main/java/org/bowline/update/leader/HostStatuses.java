@@ -9,14 +9,8 @@ import org.bowline.api.peers.PresenceReport;
 import org.bowline.update.host.HostReport;
 
 /** Whether each host is reachable and healthy, and what it reports. Safe for use by any thread; no call waits. */
-public final class HostStatuses {
-    private final Presence presence;
-    private final HostId self;
+public record HostStatuses(Presence presence, HostId self) {
 
-    public HostStatuses(Presence presence, HostId self) {
-        this.presence = presence;
-        this.self = self;
-    }
 
     public boolean reachable(HostId host) {
         PresenceReport said = presence.heard().get(host);

@@ -31,22 +31,13 @@ import org.bowline.update.state.ReleaseSlice;
 import org.bowline.update.state.Rollout;
 import org.bowline.update.state.WantedReleases;
 
-/** Whether a rollout can be ordered, and why not. Safe for use by any thread; no call waits. */
-public final class RolloutChecks {
-    private final ReleaseSlice slice;
-    private final InstalledProduct product;
-    private final Catalog catalog;
-    private final HostStatuses hosts;
-    private final Function<Digest, Optional<VerifiedRelease>> known;
-    private final Supplier<List<BundleIdentity>> running;
-    private final LongSupplier millis;
-
-    /**
-     * @param known what this host found out about a release; empty if it has not verified it yet
-     * @param running the OSGi bundles of this agent
-     * @param millis the time, since 1970
-     */
-    public RolloutChecks(
+/** Whether a rollout can be ordered, and why not. Safe for use by any thread; no call waits.
+ *
+ * @param known what this host found out about a release; empty if it has not verified it yet
+ * @param running the OSGi bundles of this agent
+ * @param millis the time, since 1970
+ */
+public record RolloutChecks(
             ReleaseSlice slice,
             InstalledProduct product,
             Catalog catalog,
@@ -54,14 +45,7 @@ public final class RolloutChecks {
             Function<Digest, Optional<VerifiedRelease>> known,
             Supplier<List<BundleIdentity>> running,
             LongSupplier millis) {
-        this.slice = slice;
-        this.product = product;
-        this.catalog = catalog;
-        this.hosts = hosts;
-        this.known = known;
-        this.running = running;
-        this.millis = millis;
-    }
+
 
     /** A check that may refuse. */
     @FunctionalInterface

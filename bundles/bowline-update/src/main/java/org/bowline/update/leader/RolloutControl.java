@@ -39,25 +39,14 @@ import org.jspecify.annotations.Nullable;
 /**
  * Starts, pauses, resumes and rolls back rollouts. Each command is one commit, whose preconditions are all that it was
  * decided by. Safe for use by any thread.
+ *
+ * @param millis the time, since 1970
  */
-public final class RolloutControl {
+public record RolloutControl(
+            Group group, ReleaseSlice slice, RolloutChecks checks, HostStatuses hosts, LongSupplier millis) {
     private static final int ATTEMPTS = 10;
 
-    private final Group group;
-    private final ReleaseSlice slice;
-    private final RolloutChecks checks;
-    private final HostStatuses hosts;
-    private final LongSupplier millis;
 
-    /** @param millis the time, since 1970 */
-    public RolloutControl(
-            Group group, ReleaseSlice slice, RolloutChecks checks, HostStatuses hosts, LongSupplier millis) {
-        this.group = group;
-        this.slice = slice;
-        this.checks = checks;
-        this.hosts = hosts;
-        this.millis = millis;
-    }
 
     /** That this host can change the group now. */
     public void requireLeader() throws RefusedException {

@@ -13,19 +13,11 @@ import org.bowline.update.state.HostRolloutValue;
 import org.bowline.update.state.Rollout;
 
 /** The rules by which a rollout moves; they change nothing themselves. */
-final class RolloutTransitions {
+record RolloutTransitions(RolloutHosts hosts, CanaryTimer canary, RolloutTiming timing) {
     private static final String TOO_FEW_LEADERS =
             "Waits until the other leaders are there: without it they would be too few to decide";
 
-    private final RolloutHosts hosts;
-    private final CanaryTimer canary;
-    private final RolloutTiming timing;
 
-    RolloutTransitions(RolloutHosts hosts, CanaryTimer canary, RolloutTiming timing) {
-        this.hosts = hosts;
-        this.canary = canary;
-        this.timing = timing;
-    }
 
     /** What becomes of the rollout now. */
     Rollout move(Rollout run, GroupView view, boolean frozen, long now) {
