@@ -1,13 +1,13 @@
 package org.bowline.testkit;
 
-import org.bowline.base.io.BulkOutputStream;
-import org.bowline.base.io.BulkInputStream;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.net.SocketTimeoutException;
 import java.util.concurrent.TimeUnit;
+import org.bowline.base.io.BulkInputStream;
+import org.bowline.base.io.BulkOutputStream;
 
 /** One direction of a loopback channel: a bounded buffer that a reader or a writer waits on. */
 final class LoopbackPipe {

@@ -189,12 +189,12 @@ public final class MemoryGroup implements Group {
     }
 
     @Override
-public Set<String> slices() {
-return state.sliceNames();
-}
+    public Set<String> slices() {
+        return state.sliceNames();
+    }
 
-@Override
-public long commit(Commit commit) throws IOException {
+    @Override
+    public long commit(Commit commit) throws IOException {
         MemoryReplicatedState now = state;
         if (!now.voters().contains(self.id())) {
             throw new RefusedException(Refusal.USE_THE_LEADER, "This host follows " + now.leader());
@@ -356,12 +356,15 @@ public long commit(Commit commit) throws IOException {
     }
 
     @Override
-public Set<HostId> wantedVoters() {
-return slice("group", HostId[].class).get("wanted").map(entry -> Set.of(entry.value())).orElse(Set.of());
-}
+    public Set<HostId> wantedVoters() {
+        return slice("group", HostId[].class)
+                .get("wanted")
+                .map(entry -> Set.of(entry.value()))
+                .orElse(Set.of());
+    }
 
-@Override
-public boolean isRestoring() {
+    @Override
+    public boolean isRestoring() {
         return restoring;
     }
 

@@ -1,6 +1,5 @@
 package org.bowline.testkit;
 
-import java.util.stream.Collectors;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -11,6 +10,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Collectors;
 import org.bowline.api.Actor;
 import org.bowline.api.group.Change;
 import org.bowline.api.group.Commit;
@@ -105,10 +105,12 @@ final class MemoryReplicatedState {
     }
 
     synchronized Set<String> sliceNames() {
-return slices.keySet().stream().filter(name -> !slices.get(name).isEmpty()).collect(Collectors.toSet());
-}
+        return slices.keySet().stream()
+                .filter(name -> !slices.get(name).isEmpty())
+                .collect(Collectors.toSet());
+    }
 
-synchronized TreeMap<String, Stored> slice(String name) {
+    synchronized TreeMap<String, Stored> slice(String name) {
         return new TreeMap<>(slices.getOrDefault(name, new TreeMap<>()));
     }
 

@@ -1,8 +1,5 @@
 package org.bowline.testkit;
 
-import org.bowline.base.json.Json;
-
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.ByteArrayOutputStream;
@@ -19,13 +16,13 @@ import java.util.stream.Stream;
 import java.util.zip.GZIPOutputStream;
 import org.bowline.base.archive.TarHeader;
 import org.bowline.base.hash.Sha256;
+import org.bowline.base.json.Json;
 
 /** Writes archives of container images, file by file, so that a test can break them. One thread. */
 public final class TestImages {
 
     public static final String MANIFEST = "application/vnd.oci.image.manifest.v1+json";
     public static final String INDEX = "application/vnd.oci.image.index.v1+json";
-
 
     private final Map<String, byte[]> files = new LinkedHashMap<>();
     private final List<ObjectNode> listed = new ArrayList<>();
@@ -55,7 +52,8 @@ public final class TestImages {
     /** Adds a blob; answers its descriptor. */
     public ObjectNode blob(String mediaType, byte[] bytes) {
         files.put(path(digest(bytes)), bytes);
-        return Json.MAPPER.createObjectNode()
+        return Json.MAPPER
+                .createObjectNode()
                 .put("mediaType", mediaType)
                 .put("digest", digest(bytes))
                 .put("size", bytes.length);

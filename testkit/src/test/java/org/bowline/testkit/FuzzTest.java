@@ -1,14 +1,12 @@
 package org.bowline.testkit;
 
-import org.bowline.base.json.Json;
-
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.ByteArrayInputStream;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import org.bowline.base.json.Json;
 import org.junit.jupiter.api.Test;
 
 class FuzzTest {

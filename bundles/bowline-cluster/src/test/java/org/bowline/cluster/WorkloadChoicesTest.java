@@ -33,7 +33,8 @@ class WorkloadChoicesTest implements RoleDriver {
             Instant.EPOCH,
             List.of(),
             List.of(),
-            0, "");
+            0,
+            "");
 
     private final List<Digest> parsed = new ArrayList<>();
     private final WorkloadChoices choices = new WorkloadChoices(() -> List.of(this), () -> List.of(ITEM));

@@ -1,7 +1,5 @@
 package org.bowline.content;
 
-import org.bowline.base.json.Json;
-
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.MappingIterator;
 import java.io.ByteArrayInputStream;
@@ -26,6 +24,7 @@ import org.bowline.api.content.Digest;
 import org.bowline.api.identity.HostId;
 import org.bowline.api.pairing.LinkParticipant;
 import org.bowline.base.archive.BoundedGzipInputStream;
+import org.bowline.base.json.Json;
 import org.bowline.content.catalog.ContentSlice;
 import org.bowline.content.catalog.ImageBudget;
 import org.bowline.content.store.ContentReference;
@@ -159,7 +158,9 @@ public final class ContentLinkParticipant implements LinkParticipant {
                 host,
                 item.addedAt(),
                 List.of(),
-                item.images(), 0, "");
+                item.images(),
+                0,
+                "");
     }
 
     private static boolean isPossible(CatalogItem item) {

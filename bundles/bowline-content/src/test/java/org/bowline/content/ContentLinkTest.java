@@ -1,7 +1,5 @@
 package org.bowline.content;
 
-import org.bowline.base.json.Json;
-
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -20,6 +18,7 @@ import org.bowline.api.content.CatalogItem;
 import org.bowline.api.content.Digest;
 import org.bowline.api.content.Kind;
 import org.bowline.api.group.Member;
+import org.bowline.base.json.Json;
 import org.bowline.content.catalog.ContentSlice;
 import org.bowline.content.store.ContentReference;
 import org.bowline.content.store.DiskContentStore;
@@ -69,8 +68,7 @@ class ContentLinkTest {
                     Instant.EPOCH.plusNanos(i * 7_919L),
                     List.of());
             Files.write(
-                    references.resolve(digest.hex()),
-                    Json.MAPPER.writeValueAsBytes(ContentReference.unlisted(item)));
+                    references.resolve(digest.hex()), Json.MAPPER.writeValueAsBytes(ContentReference.unlisted(item)));
         }
         return DiskContentStore.at(data, 0);
     }

@@ -1,7 +1,5 @@
 package org.bowline.content;
 
-import org.bowline.base.json.Json;
-
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -21,6 +19,7 @@ import org.bowline.api.content.HostContentStatus;
 import org.bowline.api.group.Group;
 import org.bowline.api.group.SetAsideChanges;
 import org.bowline.api.group.Takeover;
+import org.bowline.base.json.Json;
 import org.bowline.content.catalog.ContentSlice;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;

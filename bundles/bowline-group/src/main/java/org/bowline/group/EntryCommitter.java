@@ -21,8 +21,6 @@ import org.bowline.group.state.LogEntry;
 record EntryCommitter(HostId self, ChangeSignal changes) {
     private static final Duration LIMIT = Duration.ofSeconds(10);
 
-
-
     /** Whether a module may ask for that. */
     static void check(Change change) {
         if (change instanceof Change.Put put && put.slice().equals(VoterSlice.SLICE)

@@ -1,12 +1,12 @@
 package org.bowline.group;
 
-import org.bowline.api.group.GroupReport;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
+import org.bowline.api.group.GroupReport;
 import org.bowline.api.identity.HostId;
 import org.bowline.api.peers.Presence;
 import org.bowline.base.json.Json;
@@ -18,7 +18,6 @@ import org.jspecify.annotations.Nullable;
  */
 final class GroupStatusReporter {
     private static final long PAUSE = Duration.ofSeconds(1).toNanos();
-
 
     private final Presence presence;
     private final LongSupplier nanos;
@@ -33,8 +32,8 @@ final class GroupStatusReporter {
     /** Says it if it is news; a revision alone at most once a second. */
     void say(Membership now) throws IOException {
         CurrentGroup current = now.current();
-        GroupReport where =
-                new GroupReport(current.group(), current.generation(), now.state().revision());
+        GroupReport where = new GroupReport(
+                current.group(), current.generation(), now.state().revision());
         GroupReport before = said;
         if (where.equals(before)) {
             return;

@@ -201,12 +201,12 @@ public final class ReplicatedGroup implements Group, Closeable {
     }
 
     @Override
-public Set<String> slices() {
-return current().state().sliceNames();
-}
+    public Set<String> slices() {
+        return current().state().sliceNames();
+    }
 
-@Override
-public long commit(Commit commit) throws IOException {
+    @Override
+    public long commit(Commit commit) throws IOException {
         commit.changes().forEach(EntryCommitter::check);
         checkOriginal();
         return memberships.stay(now -> {
@@ -350,12 +350,12 @@ public long commit(Commit commit) throws IOException {
     }
 
     @Override
-public Set<HostId> wantedVoters() {
-return voterSlice.wanted(current().state()).orElse(Set.of());
-}
+    public Set<HostId> wantedVoters() {
+        return voterSlice.wanted(current().state()).orElse(Set.of());
+    }
 
-@Override
-public Map<String, byte[]> backup() throws IOException {
+    @Override
+    public Map<String, byte[]> backup() throws IOException {
         Membership now = current();
         GroupState state = now.state();
         if (state.revision() == 0 || state.revision() < now.link() || !state.has(self.id())) {

@@ -28,8 +28,6 @@ record TakeoverRules(Identity identity, Duration lost, BiPredicate<HostId, Durat
     /** So many generations a host may have slept through; one by one, no attacker runs out. */
     static final long LONGEST_STEP = 1000;
 
-
-
     /**
      * A takeover by this host of the group that it is in.
      *

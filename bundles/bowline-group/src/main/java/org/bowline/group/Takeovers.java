@@ -18,10 +18,20 @@ import org.slf4j.LoggerFactory;
  * How this host takes its group over, or goes with who did; what it alone held is set aside. May it do so,
  * {@link TakeoverRules} says.
  */
-record Takeovers(HostId self, SetAsideStorage aside, TakeoverRules rules, MembershipHolder memberships) {
+final class Takeovers {
     private static final Logger LOG = LoggerFactory.getLogger(Takeovers.class);
 
+    private final HostId self;
+    private final SetAsideStorage aside;
+    private final TakeoverRules rules;
+    private final MembershipHolder memberships;
 
+    Takeovers(HostId self, SetAsideStorage aside, TakeoverRules rules, MembershipHolder memberships) {
+        this.self = self;
+        this.aside = aside;
+        this.rules = rules;
+        this.memberships = memberships;
+    }
 
     /** As {@link org.bowline.api.group.Group#takeOver}. */
     Takeover takeOver(Actor actor) throws IOException {

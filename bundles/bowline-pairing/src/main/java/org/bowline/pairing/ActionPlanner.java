@@ -1,12 +1,12 @@
 package org.bowline.pairing;
 
-import org.bowline.api.group.GroupReport;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.bowline.api.Reason;
 import org.bowline.api.Refusal;
 import org.bowline.api.RefusedException;
+import org.bowline.api.group.GroupReport;
 import org.bowline.api.group.GroupView;
 import org.bowline.api.group.Member;
 import org.bowline.api.group.Takeover;
@@ -21,8 +21,6 @@ import org.bowline.pairing.state.PairingServices;
 /** Tells what an action would change on which host, and what stays. Never waits. */
 record ActionPlanner(PairingServices services, LinkEligibility eligibility) {
     private static final String CONTENT_STAYS = "All content stays on every host that has it";
-
-
 
     ActionPlan plan(Action action, Optional<HostId> host) throws RefusedException {
         return switch (action) {

@@ -7,7 +7,6 @@ import java.util.concurrent.TimeUnit;
 import org.bowline.api.Actor;
 import org.bowline.api.Refusal;
 import org.bowline.api.RefusedException;
-import org.bowline.api.audit.Audit;
 import org.bowline.api.audit.AuditEvent;
 import org.bowline.api.group.Group;
 import org.bowline.api.group.MembershipStatus;
@@ -131,8 +130,14 @@ final class PairingHandler {
             throw new RefusedException(Refusal.HOST_COPIED, "It is a copy, and would take the other machine out");
         }
         Actor actor = PairingServices.actor(peer);
-        services.audit().run(actor, "link.left", peer.value(), "It has unlinked itself", () -> admission.expel(peer, member.link(), actor));
-incoming.gone(peer);
+        services.audit()
+                .run(
+                        actor,
+                        "link.left",
+                        peer.value(),
+                        "It has unlinked itself",
+                        () -> admission.expel(peer, member.link(), actor));
+        incoming.gone(peer);
     }
 
     private void requireThisGroup(String groupId) throws RefusedException {

@@ -1,16 +1,15 @@
 package org.bowline.pairing;
 
-import org.bowline.api.group.GroupReport;
-
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
+
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import org.bowline.api.Refusal;
 import org.bowline.api.RefusedException;
+import org.bowline.api.group.GroupReport;
 import org.bowline.api.peers.Presence;
 import org.bowline.pairing.join.LinkClientChannel;
-import org.bowline.pairing.state.GroupsInPresence;
 import org.bowline.pairing.wire.PairingMessages;
 import org.junit.jupiter.api.Test;
 

@@ -61,7 +61,10 @@ class MalformedTokenTest {
                 inside("a number", good -> "1", Refusal.TOKEN_NOT_JSON),
                 inside("null", good -> "null", Refusal.TOKEN_NOT_JSON),
                 inside("deeply nested", good -> "[".repeat(250), Refusal.TOKEN_NOT_JSON),
-                inside("a nested address", swap("\"192.0.2.10\"", "[[[[\"192.0.2.10\"]]]]"), Refusal.TOKEN_FIELD_INVALID),
+                inside(
+                        "a nested address",
+                        swap("\"192.0.2.10\"", "[[[[\"192.0.2.10\"]]]]"),
+                        Refusal.TOKEN_FIELD_INVALID),
                 inside("a field twice", swap("{\"v\":1,", "{\"v\":1,\"v\":1,"), Refusal.TOKEN_NOT_JSON),
                 inside("trailing bytes", good -> good + "x", Refusal.TOKEN_NOT_JSON),
                 inside("a second object", good -> good + "{}", Refusal.TOKEN_NOT_JSON),

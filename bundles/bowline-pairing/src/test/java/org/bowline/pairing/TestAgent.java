@@ -1,8 +1,7 @@
 package org.bowline.pairing;
 
-import org.bowline.api.group.GroupReport;
-
 import static org.awaitility.Awaitility.await;
+
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -14,6 +13,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.UnaryOperator;
 import org.bowline.api.Actor;
+import org.bowline.api.group.GroupReport;
 import org.bowline.api.group.Member;
 import org.bowline.api.identity.Endpoint;
 import org.bowline.api.identity.HostFacts;
@@ -23,7 +23,6 @@ import org.bowline.api.pairing.LinkView.Operation;
 import org.bowline.api.peers.Peers;
 import org.bowline.api.peers.ProtocolHandler;
 import org.bowline.api.transport.Channel;
-import org.bowline.pairing.state.GroupsInPresence;
 import org.bowline.pairing.state.PairingServices;
 import org.bowline.pairing.state.PairingSliceValue;
 import org.bowline.testkit.LoopbackPeers;

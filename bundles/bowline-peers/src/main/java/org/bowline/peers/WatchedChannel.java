@@ -1,6 +1,5 @@
 package org.bowline.peers;
 
-import org.bowline.base.io.BulkOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.time.Duration;
@@ -8,6 +7,7 @@ import java.util.function.Consumer;
 import org.bowline.api.transport.Channel;
 import org.bowline.api.transport.ForwardingChannel;
 import org.bowline.api.transport.Transport;
+import org.bowline.base.io.BulkOutputStream;
 
 /** A channel that measures how long its write has been waiting, and calls back when it closes. */
 final class WatchedChannel extends ForwardingChannel {

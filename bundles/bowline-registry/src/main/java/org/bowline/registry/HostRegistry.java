@@ -1,6 +1,5 @@
 package org.bowline.registry;
 
-import org.bowline.base.jetty.ConnectionLimiter;
 import java.io.IOException;
 import java.net.Inet4Address;
 import java.net.InetAddress;
@@ -26,6 +25,7 @@ import org.bowline.api.identity.Identity;
 import org.bowline.api.identity.IpLiteral;
 import org.bowline.api.identity.TokenCheck;
 import org.bowline.base.file.AtomicFiles;
+import org.bowline.base.jetty.ConnectionLimiter;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.ConfigurationPolicy;
@@ -94,8 +94,7 @@ public final class HostRegistry implements ImageRegistry {
                 : List.of(config.bind(), RegistryServer.LOOPBACK);
         BlobLookup lookup = new BlobLookup(images, store, catalog::watch, MAX_WAIT);
         ConnectionLimiter connections = RegistryServer.newLimiter();
-        RegistryHandler handler =
-                new RegistryHandler(images, lookup, new RegistryAccess(() -> tokens), connections);
+        RegistryHandler handler = new RegistryHandler(images, lookup, new RegistryAccess(() -> tokens), connections);
         server = new RegistryServer(addresses, config.port(), identity, connections, handler);
     }
 

@@ -1,8 +1,5 @@
 package org.bowline.registry;
 
-import org.bowline.base.json.Json;
-import org.bowline.base.jetty.ConnectionLimiter;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
@@ -10,11 +7,12 @@ import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.bowline.api.content.Digest;
 import org.bowline.api.content.Images;
+import org.bowline.base.jetty.ConnectionLimiter;
+import org.bowline.base.json.Json;
 import org.eclipse.jetty.http.ByteRange;
 import org.eclipse.jetty.http.HttpHeader;
 import org.eclipse.jetty.io.Content;
@@ -112,7 +110,9 @@ final class RegistryHandler extends Handler.Abstract {
             response.getHeaders().put(HttpHeader.CONNECTION, "close");
             throw e;
         }
-        ConnectionLimiter.socket(request).ifPresent(socket -> connections.protect(socket, RegistryAccess.isLocal(socket.getRemoteSocketAddress()) ? "local" : "remote"));
+        ConnectionLimiter.socket(request)
+                .ifPresent(socket -> connections.protect(
+                        socket, RegistryAccess.isLocal(socket.getRemoteSocketAddress()) ? "local" : "remote"));
     }
 
     private static Optional<String> query(Request request, String name) {

@@ -1,6 +1,5 @@
 package org.bowline.registry;
 
-import org.bowline.base.jetty.ConnectionLimiter;
 import java.security.GeneralSecurityException;
 import java.time.Duration;
 import java.util.List;
@@ -8,6 +7,7 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManager;
 import org.bowline.api.identity.Identity;
 import org.bowline.base.connection.HostKeyManagers;
+import org.bowline.base.jetty.ConnectionLimiter;
 import org.eclipse.jetty.server.DetectorConnectionFactory;
 import org.eclipse.jetty.server.Handler;
 import org.eclipse.jetty.server.HttpConfiguration;
@@ -26,8 +26,8 @@ final class RegistryServer {
     static final String LOOPBACK = "127.0.0.1";
 
     static final int MAX_ANONYMOUS = 128; // connections
-private static final int MAX_AUTHORIZED = 64; // local and remote connections each
-private static final int MAX_THREADS = 64;
+    private static final int MAX_AUTHORIZED = 64; // local and remote connections each
+    private static final int MAX_THREADS = 64;
     private static final int MAX_REMOTE = 32; // concurrent requests; they leave threads to the engine on this host
     private static final int IDLE = 30_000; // ms
 
@@ -66,10 +66,10 @@ private static final int MAX_THREADS = 64;
     }
 
     static ConnectionLimiter newLimiter() {
-return new ConnectionLimiter(MAX_ANONYMOUS, 2 * MAX_AUTHORIZED, MAX_AUTHORIZED);
-}
+        return new ConnectionLimiter(MAX_ANONYMOUS, 2 * MAX_AUTHORIZED, MAX_AUTHORIZED);
+    }
 
-private static SslContextFactory.Server tls(Identity identity) {
+    private static SslContextFactory.Server tls(Identity identity) {
         SslContextFactory.Server tls = new SslContextFactory.Server();
         try {
             SSLContext context = SSLContext.getInstance("TLSv1.3");

@@ -44,7 +44,9 @@ final class MemoryImages implements Images {
                 host.id(),
                 Instant.EPOCH,
                 List.of(),
-                List.of(image), 0, ""));
+                List.of(image),
+                0,
+                ""));
         return digest;
     }
 

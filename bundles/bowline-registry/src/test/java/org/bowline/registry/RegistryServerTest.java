@@ -1,8 +1,7 @@
 package org.bowline.registry;
 
-import org.bowline.base.jetty.ConnectionLimiter;
-
 import static org.assertj.core.api.Assertions.assertThat;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.BufferedReader;
@@ -21,6 +20,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import org.bowline.api.content.Digest;
+import org.bowline.base.jetty.ConnectionLimiter;
 import org.bowline.testkit.Fuzz;
 import org.bowline.testkit.TestIdentity;
 import org.junit.jupiter.api.AfterEach;

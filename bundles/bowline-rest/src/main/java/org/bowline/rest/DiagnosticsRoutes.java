@@ -1,6 +1,5 @@
 package org.bowline.rest;
 
-import org.bowline.api.group.Slice;
 import com.fasterxml.jackson.annotation.JsonCreator;
 import com.fasterxml.jackson.annotation.JsonRawValue;
 import com.fasterxml.jackson.annotation.JsonValue;
@@ -15,6 +14,7 @@ import org.bowline.api.group.Entry;
 import org.bowline.api.group.Group;
 import org.bowline.api.group.GroupView;
 import org.bowline.api.group.Member;
+import org.bowline.api.group.Slice;
 import org.bowline.api.identity.HostId;
 import org.bowline.rest.http.ServletExchange;
 import org.bowline.spi.rest.Role;
@@ -73,9 +73,9 @@ public final class DiagnosticsRoutes implements Routes {
         GroupView view = group.view();
         Map<String, Map<String, Entry<JsonText>>> slices = new TreeMap<>();
         for (String name : group.slices()) {
-if (!Slice.isSecret(name)) {
-            slices.put(name, new TreeMap<>(group.slice(name, JsonText.class).all()));
-}
+            if (!Slice.isSecret(name)) {
+                slices.put(name, new TreeMap<>(group.slice(name, JsonText.class).all()));
+            }
         }
         List<Member> members =
                 view.members().stream().sorted(Comparator.comparing(Member::id)).toList();

@@ -1,6 +1,5 @@
 package org.bowline.rest;
 
-import org.bowline.api.group.Slice;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.TextNode;
@@ -9,7 +8,6 @@ import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import org.bowline.api.Actor;
 import org.bowline.api.Reason;
 import org.bowline.api.Refusal;
@@ -19,9 +17,8 @@ import org.bowline.api.audit.AuditEvent;
 import org.bowline.api.group.Group;
 import org.bowline.api.group.GroupView;
 import org.bowline.api.group.SetAsideChanges;
+import org.bowline.api.group.Slice;
 import org.bowline.api.identity.HostId;
-import org.bowline.api.rest.Accounts;
-import org.bowline.api.settings.Settings;
 import org.bowline.rest.auth.SignInAudit;
 import org.bowline.spi.rest.ApiJson;
 import org.bowline.spi.rest.EventSource;

@@ -30,7 +30,9 @@ final class FakeImages implements Images {
             FakePairing.SELF,
             Instant.EPOCH,
             List.of(),
-            List.of(IMAGE), 0, "");
+            List.of(IMAGE),
+            0,
+            "");
 
     @Override
     public List<CatalogItem> archives() {

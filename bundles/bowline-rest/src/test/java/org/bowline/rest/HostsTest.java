@@ -1,16 +1,16 @@
 package org.bowline.rest;
 
-import org.bowline.api.Actor;
-import org.bowline.api.group.Change;
-import org.bowline.api.group.Commit;
-
 import static org.assertj.core.api.Assertions.assertThat;
+
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import org.bowline.api.Actor;
 import org.bowline.api.Reason;
 import org.bowline.api.Refusal;
+import org.bowline.api.group.Change;
+import org.bowline.api.group.Commit;
 import org.bowline.api.operation.Operation.Status;
 import org.bowline.api.pairing.LeaderView;
 import org.bowline.api.pairing.LinkPreview;
@@ -240,14 +240,18 @@ class HostsTest {
     @Test
     void dumpsTheStateWithoutSecretsTheSameEachTime() throws Exception {
         byte[] value = {'1'};
-api.group.group.commit(Commit.of(Actor.SYSTEM, new Change.Put("notes", "a", value), new Change.Put("notes-secrets", "a", value)));
+        api.group.group.commit(Commit.of(
+                Actor.SYSTEM, new Change.Put("notes", "a", value), new Change.Put("notes-secrets", "a", value)));
 
-var first = api.get("admin", "/diagnostics/state");
+        var first = api.get("admin", "/diagnostics/state");
         var second = api.get("admin", "/diagnostics/state");
 
         assertThat(first.statusCode()).isEqualTo(200);
         assertThat(second.body()).isEqualTo(first.body());
         assertThat(TestApi.json(first).path("group").path("members")).hasSize(1);
-        assertThat(TestApi.json(first).path("slices").fieldNames()).toIterable().contains("notes").doesNotContain("notes-secrets");
+        assertThat(TestApi.json(first).path("slices").fieldNames())
+                .toIterable()
+                .contains("notes")
+                .doesNotContain("notes-secrets");
     }
 }

@@ -8,7 +8,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Function;
 import java.util.function.LongSupplier;
 import org.bowline.api.Actor;
 import org.bowline.api.ChangeListeners;
@@ -329,8 +328,13 @@ public final class GroupUpdates implements Updates, HealthCheck {
     @Override
     public void freeze(String reason, Actor actor) throws IOException {
         String text = reason.strip();
-        audit.run(actor, text.isEmpty() ? "update.unfreeze" : "update.freeze", "", text, () -> commands.freeze(text, actor));
-}
+        audit.run(
+                actor,
+                text.isEmpty() ? "update.unfreeze" : "update.freeze",
+                "",
+                text,
+                () -> commands.freeze(text, actor));
+    }
 
     @Override
     public Inventory inventory(HostId other) throws IOException {

@@ -44,7 +44,6 @@ import org.bowline.update.state.WantedReleases;
 /** What people are shown. Safe for use by any thread; no call waits. */
 record UpdateViews(ReleaseSlice slice, HostStatuses hosts, RolloutChecks checks, InstalledProduct product) {
 
-
     UpdatesView all(List<VerifiedRelease> known, Publishers publishers) {
         ReleaseSlice.Snapshot now = slice.snapshot();
         Map<String, String> wanted = new TreeMap<>();

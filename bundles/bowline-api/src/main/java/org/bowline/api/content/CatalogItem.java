@@ -40,9 +40,9 @@ public record CatalogItem(
         @JsonInclude(JsonInclude.Include.NON_DEFAULT) long precedence,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) String note) {
     /** The slice of the catalog; the keys are the digests. */
-public static final String SLICE = "content";
+    public static final String SLICE = "content";
 
-public CatalogItem {
+    public CatalogItem {
         note = Objects.requireNonNullElse(note, "");
         otherNames = List.copyOf(Objects.requireNonNullElse(otherNames, List.of())); // an older release
         images = List.copyOf(Objects.requireNonNullElse(images, List.of()));

@@ -54,11 +54,12 @@ public record ContentReport(
         if (named != null) {
             return named;
         }
-        return holds(item.digest(), listed)? HostContentStatus.SYNCED : HostContentStatus.notStarted(item.size());
+        return holds(item.digest(), listed) ? HostContentStatus.SYNCED : HostContentStatus.notStarted(item.size());
     }
 
-/** Whether the host has that content; {@code listed} as for {@link #status}. */
-public boolean holds(Digest digest, long listed) {
-return !missing.containsKey(digest.value()) && (listed <= revision || listed <= upTo && !others.contains(prefix(digest)));
-}
+    /** Whether the host has that content; {@code listed} as for {@link #status}. */
+    public boolean holds(Digest digest, long listed) {
+        return !missing.containsKey(digest.value())
+                && (listed <= revision || listed <= upTo && !others.contains(prefix(digest)));
+    }
 }

@@ -36,9 +36,10 @@ public interface Group {
     <T> Slice<T> slice(String name, Class<T> type);
 
     /** The names of the slices that have values. */
-Set<String> slices();
+    Set<String> slices();
 
-/** Commits one atomic entry and waits until it is applied here.
+    /**
+     * Commits one atomic entry and waits until it is applied here.
      *
      * @return the revision of the entry
      * @throws org.bowline.api.RefusedException {@code STALE_REVISION} if a precondition did not hold (what was changed
@@ -140,9 +141,10 @@ Set<String> slices();
     void wantVoters(Set<HostId> voters) throws IOException;
 
     /** What {@link #wantVoters} was given last, on any host; empty if it was never called. */
-Set<HostId> wantedVoters();
+    Set<HostId> wantedVoters();
 
-/** The files for a backup of this host, by their paths in {@code data/group}: all that the group has agreed on, and
+    /**
+     * The files for a backup of this host, by their paths in {@code data/group}: all that the group has agreed on, and
      * no vote. An agent that starts from them follows the group, and joins as a new voter if it is wanted as one. If it
      * was the only voter, somebody has to {@link #takeOver}; a host that was on its own does so by itself. Does not
      * wait.

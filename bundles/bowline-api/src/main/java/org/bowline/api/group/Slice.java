@@ -15,13 +15,14 @@ import org.osgi.annotation.versioning.ProviderType;
 @ProviderType
 public interface Slice<T> {
     /**
- * Whether the slice of that name holds secrets, whose values no diagnostic output may show. A module declares that by ending the name with {@code -secrets}, so it also holds while the module is not running.
- */
-static boolean isSecret(String name) {
-return name.endsWith("-secrets");
-}
+     * Whether the slice of that name holds secrets, whose values no diagnostic output may show. A module declares that
+     * by ending the name with {@code -secrets}, so it also holds while the module is not running.
+     */
+    static boolean isSecret(String name) {
+        return name.endsWith("-secrets");
+    }
 
-/** The name, such as {@code content}. */
+    /** The name, such as {@code content}. */
     String name();
 
     /** All values by key, in the order of the keys; an unchanging copy of one revision. */

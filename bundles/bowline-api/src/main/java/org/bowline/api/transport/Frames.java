@@ -1,10 +1,10 @@
 package org.bowline.api.transport;
 
-import java.time.Duration;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.Optional;
 
@@ -14,31 +14,39 @@ public final class Frames {
 
     private Frames() {}
 
-/** The frame for a message. */
-public static byte[] of(byte[] message) {
-return ByteBuffer.allocate(Integer.BYTES + message.length).putInt(message.length).put(message).array();
-}
+    /** The frame for a message. */
+    public static byte[] of(byte[] message) {
+        return ByteBuffer.allocate(Integer.BYTES + message.length)
+                .putInt(message.length)
+                .put(message)
+                .array();
+    }
 
-/** The frame for a message that consists of one byte for its kind, and a payload. */
-public static byte[] of(byte kind, byte[] payload) {
-return ByteBuffer.allocate(Integer.BYTES + 1 + payload.length).putInt(1 + payload.length).put(kind).put(payload).array();
-}
+    /** The frame for a message that consists of one byte for its kind, and a payload. */
+    public static byte[] of(byte kind, byte[] payload) {
+        return ByteBuffer.allocate(Integer.BYTES + 1 + payload.length)
+                .putInt(1 + payload.length)
+                .put(kind)
+                .put(payload)
+                .array();
+    }
 
-/** Sends a message as one frame, and flushes. */
-public static void send(Channel channel, byte[] message) throws IOException {
-channel.output().write(of(message));
-channel.output().flush();
-}
+    /** Sends a message as one frame, and flushes. */
+    public static void send(Channel channel, byte[] message) throws IOException {
+        channel.output().write(of(message));
+        channel.output().flush();
+    }
 
-/**
- * As {@link #read}, for a frame that must come.
- *
- * @param limit for the whole frame
- * @throws EOFException if the peer has closed the channel
- */
-public static byte[] receive(Channel channel, int most, Duration limit) throws IOException {
-return read(channel, new DeadlineInput(channel, limit), most).orElseThrow(() -> new EOFException("it closed the connection"));
-}
+    /**
+     * As {@link #read}, for a frame that must come.
+     *
+     * @param limit for the whole frame
+     * @throws EOFException if the peer has closed the channel
+     */
+    public static byte[] receive(Channel channel, int most, Duration limit) throws IOException {
+        return read(channel, new DeadlineInput(channel, limit), most)
+                .orElseThrow(() -> new EOFException("it closed the connection"));
+    }
 
     /**
      * Waits for the next frame: four bytes of length, big endian, then so many bytes. Memory is taken as they arrive,

@@ -35,7 +35,7 @@ public final class LineReader implements Closeable {
     /** The next line without its line feed; null at the end. */
     public byte @Nullable [] next() throws IOException {
         line.reset();
-        
+
         boolean any = false;
         while (block.hasRemaining() || fill()) {
             any = true;
@@ -59,7 +59,6 @@ public final class LineReader implements Closeable {
     long position() {
         return read - block.remaining();
     }
-
 
     private boolean fill() throws IOException {
         block.clear().limit((int) Math.min(block.capacity(), end - read));

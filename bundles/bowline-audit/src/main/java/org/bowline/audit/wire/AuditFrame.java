@@ -70,9 +70,9 @@ record AuditFrame(byte kind, byte[] payload) {
         return new AuditFrame(kind, Json.MAPPER.writeValueAsBytes(payload));
     }
 
-<T> T as(Class<T> type) throws IOException {
-return Json.read(payload, type);
-}
+    <T> T as(Class<T> type) throws IOException {
+        return Json.read(payload, type);
+    }
 
     /** Writes the frame; the stream buffers, so that many lines become one record. */
     void write(OutputStream out) throws IOException {

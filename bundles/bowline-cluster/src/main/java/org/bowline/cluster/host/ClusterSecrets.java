@@ -1,8 +1,5 @@
 package org.bowline.cluster.host;
 
-import org.bowline.api.transport.Frames;
-import java.io.DataInputStream;
-import java.io.DataOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.DirectoryStream;
@@ -18,13 +15,15 @@ import org.bowline.api.identity.HostId;
 import org.bowline.api.peers.Peers;
 import org.bowline.api.transport.Channel;
 import org.bowline.api.transport.DeadlineInput;
+import org.bowline.api.transport.Frames;
 import org.bowline.base.file.StateFile;
 import org.bowline.base.hash.Sha256;
 import org.bowline.cluster.state.ClusterSlices;
 
 /**
  * The secret of a cluster: made where it is created, handed by its nodes to its nodes alone, over {@code cluster/1}.
- * The log knows its hash only. The asker sends the cluster's id, the answer is the secret or nothing, both as {@link Frames}. Who is no node is not listened to.
+ * The log knows its hash only. The asker sends the cluster's id, the answer is the secret or nothing, both as
+ * {@link Frames}. Who is no node is not listened to.
  */
 public final class ClusterSecrets {
     /** The protocol's name. */
@@ -84,7 +83,7 @@ public final class ClusterSecrets {
     Optional<String> ask(HostId host, Cluster cluster) {
         try (Channel channel = peers.open(host, PROTOCOL)) {
             Frames.send(channel, cluster.id().getBytes(StandardCharsets.US_ASCII));
-String secret = read(channel);
+            String secret = read(channel);
             return Optional.of(secret).filter(told -> hash(told).equals(cluster.secretHash()));
         } catch (IOException e) {
             return Optional.empty(); // away, or without it: the next one is asked
@@ -98,16 +97,16 @@ String secret = read(channel);
                 .filter(now -> now.node(channel.peer()).isPresent())
                 .orElseThrow(() -> new IOException(channel.peer() + " is no node"));
         Optional<String> secret = read(channel).equals(cluster.id()) ? kept(cluster.id()) : Optional.empty();
-if (secret.isEmpty()) {
-return;
-}
-Frames.send(channel, secret.get().getBytes(StandardCharsets.US_ASCII));
-new DeadlineInput(channel, PATIENCE).read(); // until the asker has read it
+        if (secret.isEmpty()) {
+            return;
+        }
+        Frames.send(channel, secret.get().getBytes(StandardCharsets.US_ASCII));
+        new DeadlineInput(channel, PATIENCE).read(); // until the asker has read it
     }
 
-private static String read(Channel channel) throws IOException {
-return new String(Frames.receive(channel, LONGEST, PATIENCE), StandardCharsets.US_ASCII);
-}
+    private static String read(Channel channel) throws IOException {
+        return new String(Frames.receive(channel, LONGEST, PATIENCE), StandardCharsets.US_ASCII);
+    }
 
     private Optional<String> kept(String cluster) throws IOException {
         return file(cluster).readOrDrop(ClusterSecrets::secret);

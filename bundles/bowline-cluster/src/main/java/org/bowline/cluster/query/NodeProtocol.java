@@ -1,9 +1,6 @@
 package org.bowline.cluster.query;
 
-import java.io.EOFException;
 import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -19,7 +16,6 @@ import org.bowline.api.cluster.Placement;
 import org.bowline.api.cluster.Preflight;
 import org.bowline.api.content.Digest;
 import org.bowline.api.transport.Channel;
-import org.bowline.api.transport.DeadlineInput;
 import org.bowline.api.transport.Frames;
 import org.bowline.base.json.Json;
 import org.jspecify.annotations.Nullable;
@@ -108,8 +104,7 @@ final class NodeProtocol {
         }
     }
 
-
-static <T> T receive(Channel channel, Class<T> type, int most) throws IOException {
-return Json.read(Frames.receive(channel, most, TIMEOUT), type);
-}
+    static <T> T receive(Channel channel, Class<T> type, int most) throws IOException {
+        return Json.read(Frames.receive(channel, most, TIMEOUT), type);
+    }
 }

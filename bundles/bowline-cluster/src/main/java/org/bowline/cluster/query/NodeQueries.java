@@ -1,7 +1,5 @@
 package org.bowline.cluster.query;
 
-import org.bowline.api.transport.Frames;
-import org.bowline.base.json.Json;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.util.LinkedHashMap;
@@ -20,6 +18,8 @@ import org.bowline.api.group.GroupView;
 import org.bowline.api.identity.HostId;
 import org.bowline.api.peers.Peers;
 import org.bowline.api.transport.Channel;
+import org.bowline.api.transport.Frames;
+import org.bowline.base.json.Json;
 import org.bowline.base.thread.ThreadPools;
 import org.bowline.cluster.host.RoleDrivers;
 import org.bowline.cluster.query.NodeProtocol.Answer;

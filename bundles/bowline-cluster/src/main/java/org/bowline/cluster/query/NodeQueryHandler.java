@@ -1,7 +1,5 @@
 package org.bowline.cluster.query;
 
-import org.bowline.api.transport.Frames;
-import org.bowline.base.json.Json;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -13,6 +11,8 @@ import org.bowline.api.group.Group;
 import org.bowline.api.peers.ProtocolHandler;
 import org.bowline.api.transport.Channel;
 import org.bowline.api.transport.DeadlineInput;
+import org.bowline.api.transport.Frames;
+import org.bowline.base.json.Json;
 import org.bowline.cluster.host.RoleDrivers;
 import org.bowline.cluster.query.NodeProtocol.Answer;
 import org.bowline.cluster.query.NodeProtocol.Question;

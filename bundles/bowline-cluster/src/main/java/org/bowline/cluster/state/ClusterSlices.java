@@ -1,15 +1,13 @@
 package org.bowline.cluster.state;
 
-import org.bowline.api.content.CatalogItem;
-import com.fasterxml.jackson.databind.JsonNode;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import org.bowline.api.cluster.Assignment;
 import org.bowline.api.cluster.Cluster;
 import org.bowline.api.cluster.PendingRoleRemoval;
+import org.bowline.api.content.CatalogItem;
 import org.bowline.api.content.Digest;
 import org.bowline.api.group.Change;
 import org.bowline.api.group.Entry;
@@ -36,7 +34,7 @@ public final class ClusterSlices {
         this.group = group;
         this.clusters = group.slice(Cluster.SLICE, Cluster.class);
         this.removals = group.slice(PendingRoleRemoval.SLICE, PendingRoleRemoval.class);
-        
+
         this.contents = group.slice(CatalogItem.SLICE, IgnoredJson.class);
     }
 
@@ -104,11 +102,10 @@ public final class ClusterSlices {
         return contents.get(content.value()).map(entry -> contents.unchanged(content.value(), entry));
     }
 
-/** As {@link Group#wantedVoters}. */
-public Set<HostId> wantedVoters() {
-return group.wantedVoters();
-}
-
+    /** As {@link Group#wantedVoters}. */
+    public Set<HostId> wantedVoters() {
+        return group.wantedVoters();
+    }
 
     public Change put(Cluster cluster) {
         return clusters.put(Cluster.KEY, cluster);

@@ -4,8 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.ByteArrayInputStream;
-import java.io.ByteArrayOutputStream;
-import java.io.DataOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -24,6 +22,7 @@ import org.bowline.api.group.Commit;
 import org.bowline.api.group.Member;
 import org.bowline.api.identity.HostId;
 import org.bowline.api.peers.PresenceReport;
+import org.bowline.api.transport.Frames;
 import org.bowline.cluster.state.ClusterSlices;
 import org.bowline.testkit.Fuzz;
 import org.bowline.testkit.MemoryGroup;
@@ -68,10 +67,8 @@ class ClusterSecretsTest {
         return new ClusterSecrets(folder, slices, ScriptedChannel.peers(answer));
     }
 
-    private static byte[] utf(String text) throws IOException {
-        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-        new DataOutputStream(bytes).writeUTF(text);
-        return bytes.toByteArray();
+    private static byte[] frame(String text) {
+        return Frames.of(text.getBytes(StandardCharsets.US_ASCII));
     }
 
     @Test
@@ -97,7 +94,7 @@ class ClusterSecretsTest {
                     secrets.serve(new ScriptedChannel(node, new ByteArrayInputStream(question)));
                     return null;
                 },
-                utf(ID));
+                frame(ID));
     }
 
     @Test
@@ -110,7 +107,7 @@ class ClusterSecretsTest {
                     assertThat(told.orElse(right)).isEqualTo(right);
                     return null;
                 },
-                utf(right));
+                frame(right));
     }
 
     @Test

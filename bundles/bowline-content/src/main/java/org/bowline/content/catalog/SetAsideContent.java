@@ -1,7 +1,5 @@
 package org.bowline.content.catalog;
 
-import org.bowline.base.json.Json;
-
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -12,6 +10,7 @@ import java.util.Set;
 import org.bowline.api.content.CatalogItem;
 import org.bowline.api.content.Digest;
 import org.bowline.api.group.SetAsideChanges;
+import org.bowline.base.json.Json;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

@@ -1,8 +1,8 @@
 package org.bowline.content.image;
 
-import org.bowline.base.io.BulkInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import org.bowline.base.io.BulkInputStream;
 
 /** The next so many bytes of a stream; closing closes that stream. */
 public final class LimitedInput extends BulkInputStream {
@@ -14,7 +14,6 @@ public final class LimitedInput extends BulkInputStream {
         this.in = in;
         this.left = length;
     }
-
 
     @Override
     public int read(byte[] into, int off, int len) throws IOException {

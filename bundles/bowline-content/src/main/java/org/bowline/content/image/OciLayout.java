@@ -26,7 +26,6 @@ record OciLayout(ArchiveFiles files, String folder) {
     private static final Pattern MEDIA_TYPE = Pattern.compile("[\\w!#$&^.+-]{1,127}/[\\w!#$&^.+;= -]{1,127}");
     private static final int MAX_DEPTH = 4; // of indexes in indexes
 
-
     /** The archive lacks a blob. That is normal for the other platforms of an index. */
     private static final class MissingBlobException extends IOException {
 
@@ -36,7 +35,6 @@ record OciLayout(ArchiveFiles files, String folder) {
             super(digest.value());
         }
     }
-
 
     /**
      * Adds the images of the layout by their digests.

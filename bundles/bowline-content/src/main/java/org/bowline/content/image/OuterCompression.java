@@ -1,6 +1,5 @@
 package org.bowline.content.image;
 
-import org.bowline.base.io.BulkInputStream;
 import com.github.luben.zstd.ZstdInputStreamNoFinalizer;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -10,6 +9,7 @@ import java.io.InputStream;
 import java.util.Arrays;
 import java.util.zip.GZIPInputStream;
 import org.bowline.base.archive.BoundedGzipInputStream;
+import org.bowline.base.io.BulkInputStream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -91,7 +91,6 @@ public final class OuterCompression {
             this.decoder = decoder;
             this.limit = limit;
         }
-
 
         @Override
         public int read(byte[] into, int off, int len) throws IOException {

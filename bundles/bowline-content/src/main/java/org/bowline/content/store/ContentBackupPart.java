@@ -1,7 +1,5 @@
 package org.bowline.content.store;
 
-import org.bowline.base.json.Json;
-
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,6 +12,7 @@ import org.bowline.api.content.CatalogItem;
 import org.bowline.api.identity.BackupPart;
 import org.bowline.api.identity.HostId;
 import org.bowline.base.file.StateFile;
+import org.bowline.base.json.Json;
 import org.osgi.service.component.annotations.Component;
 
 /** The content store in a backup. */

@@ -1,7 +1,5 @@
 package org.bowline.content.store;
 
-import org.bowline.base.json.Json;
-
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
@@ -15,6 +13,7 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import org.bowline.api.content.Digest;
 import org.bowline.base.file.AtomicFiles;
+import org.bowline.base.json.Json;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

@@ -1,10 +1,10 @@
 package org.bowline.content.store;
 
-import org.bowline.base.io.BulkInputStream;
 import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.Optional;
+import org.bowline.base.io.BulkInputStream;
 import org.bowline.content.chunk.Chunk;
 import org.bowline.content.chunk.ChunkList;
 import org.bowline.content.chunk.Digests;
@@ -85,7 +85,6 @@ final class ContentStream extends BulkInputStream {
         }
         return found.get();
     }
-
 
     @Override
     public int read(byte[] into, int off, int len) throws IOException {

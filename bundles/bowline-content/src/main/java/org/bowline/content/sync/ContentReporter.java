@@ -1,7 +1,5 @@
 package org.bowline.content.sync;
 
-import org.bowline.base.json.Json;
-
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
@@ -14,6 +12,7 @@ import org.bowline.api.content.CatalogItem;
 import org.bowline.api.content.ContentReport;
 import org.bowline.api.content.HostContentStatus;
 import org.bowline.api.peers.Presence;
+import org.bowline.base.json.Json;
 import org.bowline.base.thread.ReconcileLoop;
 import org.bowline.content.catalog.WantedContent;
 

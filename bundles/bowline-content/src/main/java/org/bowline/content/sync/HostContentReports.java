@@ -1,14 +1,10 @@
 package org.bowline.content.sync;
 
-import org.bowline.base.json.Json;
-
-import java.io.IOException;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.bowline.api.content.CatalogItem;
@@ -19,9 +15,8 @@ import org.bowline.api.group.Entry;
 import org.bowline.api.identity.HostId;
 import org.bowline.api.peers.Presence;
 import org.bowline.api.peers.PresenceParser;
+import org.bowline.base.json.Json;
 import org.bowline.content.catalog.ContentSlice;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** What the other hosts report about their content. Safe for use by any thread; no call waits. */
 public final class HostContentReports {
@@ -68,7 +63,6 @@ public final class HostContentReports {
                         .ifPresent(text -> free.put(host, Long.parseLong(text))));
         return free;
     }
-
 
     /** Reachable hosts that report the item as Synced. */
     Set<HostId> holders(CatalogItem item) {

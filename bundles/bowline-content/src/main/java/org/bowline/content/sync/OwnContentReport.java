@@ -1,11 +1,8 @@
 package org.bowline.content.sync;
 
-import org.bowline.base.json.Json;
-
 import static java.util.Comparator.comparing;
 import static java.util.Comparator.comparingLong;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -18,6 +15,7 @@ import org.bowline.api.content.HostContentStatus;
 import org.bowline.api.content.HostContentStatus.State;
 import org.bowline.api.group.Entry;
 import org.bowline.api.peers.Presence;
+import org.bowline.base.json.Json;
 import org.bowline.content.catalog.WantedContent;
 
 /**
@@ -83,5 +81,4 @@ final class OwnContentReport {
                 .map(one -> ContentReport.prefix(one.item().digest()))
                 .collect(Collectors.joining(" "));
     }
-
 }

@@ -1,7 +1,5 @@
 package org.bowline.content.upload;
 
-import org.bowline.base.json.Json;
-
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -14,6 +12,7 @@ import java.util.Optional;
 import org.bowline.api.Refusal;
 import org.bowline.api.RefusedException;
 import org.bowline.base.file.AtomicFiles;
+import org.bowline.base.json.Json;
 import org.bowline.content.chunk.Chunk;
 import org.bowline.content.chunk.ChunkList;
 import org.bowline.content.chunk.Digests;

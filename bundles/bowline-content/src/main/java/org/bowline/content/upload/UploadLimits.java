@@ -14,8 +14,6 @@ record UploadLimits(DiskContentStore store, Collection<OpenUpload> open, LongSup
     private static final int MOST_OF_ONE = 32; // user
     private static final Duration PROMISED = Duration.ofHours(1); // what is to come
 
-
-
     /**
      * Refuses what is one too many.
      *

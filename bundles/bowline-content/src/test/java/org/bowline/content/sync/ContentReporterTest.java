@@ -12,6 +12,7 @@ import org.bowline.api.content.HostContentStatus;
 import org.bowline.api.group.Change;
 import org.bowline.api.group.Commit;
 import org.bowline.api.group.Member;
+import org.bowline.base.json.Json;
 import org.bowline.content.catalog.WantedContent;
 import org.bowline.testkit.MemoryGroup;
 import org.bowline.testkit.MemoryPresence;
@@ -101,7 +102,7 @@ class ContentReporterTest {
 
     private HostContentStatus said() {
         return said(ContentReport.KEY)
-                .flatMap(HostContentReports::parse)
+                .flatMap(text -> Json.parse(text, ContentReport.class))
                 .orElseThrow()
                 .status(Listed.entry(1).value(), Listed.entry(1).revision());
     }

@@ -1,7 +1,5 @@
 package org.bowline.content.sync;
 
-import org.bowline.base.json.Json;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -26,6 +24,7 @@ import org.bowline.api.identity.HostId;
 import org.bowline.api.peers.Peers;
 import org.bowline.api.peers.Presence;
 import org.bowline.api.transport.Channel;
+import org.bowline.base.json.Json;
 import org.bowline.content.catalog.ContentSlice;
 import org.bowline.content.wire.ContentClient;
 import org.bowline.content.wire.TransferRateLimit;

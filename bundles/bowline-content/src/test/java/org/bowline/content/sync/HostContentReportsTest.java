@@ -1,9 +1,5 @@
 package org.bowline.content.sync;
 
-import org.bowline.base.json.Json;
-
-import org.bowline.base.json.Json;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.charset.StandardCharsets;
@@ -20,6 +16,7 @@ import org.bowline.api.content.HostContentStatus;
 import org.bowline.api.group.Entry;
 import org.bowline.api.group.Member;
 import org.bowline.api.peers.Presence;
+import org.bowline.base.json.Json;
 import org.bowline.content.catalog.WantedContent;
 import org.bowline.testkit.Fuzz;
 import org.bowline.testkit.MemoryGroup;

@@ -17,7 +17,8 @@ import org.bowline.base.process.LocalPorts;
 import org.bowline.driver.process.provider.Needs;
 import org.bowline.driver.process.run.PreparedCommand;
 
-/** Compares what a role needs with what this host has. Changes nothing, and starts no program.
+/**
+ * Compares what a role needs with what this host has. Changes nothing, and starts no program.
  *
  * @param images empty while their module is away
  * @param network the folder {@code /proc/net}
@@ -28,8 +29,6 @@ record NeedsCheck(Optional<Images> images, Path network) {
     // Lines of /proc/net/route and ipv6_route. Linux lists a default route through lo that rejects everything.
     private static final Pattern DEFAULT_IPV4 = Pattern.compile("\\S+\\s+0{8}(\\s+\\S+){5}\\s+0{8}\\s.*");
     private static final Pattern DEFAULT_IPV6 = Pattern.compile("0{32} 00 .*\\s(?!lo$)\\S+");
-
-
 
     /** All that is missing, apart from ports. */
     List<Reason> missing(Needs needs) throws IOException {

@@ -67,7 +67,11 @@ class K3sProviderTest {
         Files.writeString(
                 folder.resolve("k3s"), standIn.replace("@VERSION@", version).replace("@SHARED@", shared.toString()));
         Process pack = new ProcessBuilder(
-                        Path.of("../../examples/providers/k3s/pack.sh").toAbsolutePath().toString(), "k3s", images)
+                        Path.of("../../examples/providers/k3s/pack.sh")
+                                .toAbsolutePath()
+                                .toString(),
+                        "k3s",
+                        images)
                 .directory(folder.toFile())
                 .redirectErrorStream(true)
                 .start();

@@ -68,7 +68,7 @@ record RaftFrame(byte kind, byte[] payload) {
     /** Writes the frame in one go. */
     void write(OutputStream out) throws IOException {
         out.write(Frames.of(kind, payload));
-out.flush();
+        out.flush();
     }
 
     /** Waits for the next frame; empty at the end of the stream. */

@@ -1,12 +1,12 @@
 package org.bowline.group.state;
 
-import java.util.TreeSet;
-import java.util.Set;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 import org.bowline.api.group.Change;
 import org.bowline.api.group.Member;
 import org.bowline.api.group.Precondition;
@@ -161,14 +161,14 @@ public record GroupState(
         return new Member(member.id(), member.key(), member.facts(), link);
     }
 
-/** The names of the slices that have values. */
-public Set<String> sliceNames() {
-Set<String> names = new TreeSet<>();
-slices.forEach((name, values) -> {
-if (values.size() > 0) {
-names.add(name);
-}
-});
-return names;
-}
+    /** The names of the slices that have values. */
+    public Set<String> sliceNames() {
+        Set<String> names = new TreeSet<>();
+        slices.forEach((name, values) -> {
+            if (values.size() > 0) {
+                names.add(name);
+            }
+        });
+        return names;
+    }
 }

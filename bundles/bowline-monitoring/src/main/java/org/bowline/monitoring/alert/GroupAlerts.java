@@ -66,7 +66,7 @@ public final class GroupAlerts implements Alerts {
     private final ConnectionDeadlines deadlines = new ConnectionDeadlines("bowline-alerts-deadline");
     private final ReconcileLoop loop = new ReconcileLoop("bowline-alerts", this::round);
     private @Nullable Subscription watch;
-private @Nullable WebhookReceiver webhook; // guarded by this
+    private @Nullable WebhookReceiver webhook; // guarded by this
 
     @Activate // wiring only
     public GroupAlerts(
@@ -122,7 +122,7 @@ private @Nullable WebhookReceiver webhook; // guarded by this
         String url = value(PID, "webhook");
         if (!url.isEmpty()) {
             receivers.add(webhook(url, value(PID, "token"), value("bowline.certificates", "pem")));
-}
+        }
         String program = value(PID, "command");
         if (!program.isEmpty()) {
             receivers.add(new CommandReceiver(program, runsCommands, COMMAND_LIMIT, deadlines));
@@ -131,13 +131,13 @@ private @Nullable WebhookReceiver webhook; // guarded by this
     }
 
     private synchronized WebhookReceiver webhook(String url, String token, String authorities) {
-if (webhook == null || !webhook.hasSettings(url, token, authorities)) {
-webhook = new WebhookReceiver(url, token, authorities, WEBHOOK_LIMIT);
-}
-return webhook;
-}
+        if (webhook == null || !webhook.hasSettings(url, token, authorities)) {
+            webhook = new WebhookReceiver(url, token, authorities, WEBHOOK_LIMIT);
+        }
+        return webhook;
+    }
 
-private String value(String pid, String field) throws RefusedException {
+    private String value(String pid, String field) throws RefusedException {
         return settings.effective(pid).getOrDefault(field, List.of()).stream()
                 .findFirst()
                 .orElse("");

@@ -1,89 +1,112 @@
 package org.bowline.monitoring.alert;
 
-import java.net.http.HttpResponse.BodyHandlers;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.InterruptedIOException;
+import java.net.URI;
+import java.net.URLEncoder;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
-import org.jspecify.annotations.Nullable;
-import java.io.InputStream;
-import java.io.InterruptedIOException;
 import java.net.http.HttpResponse;
+import java.net.http.HttpResponse.BodyHandlers;
 import java.net.http.HttpTimeoutException;
+import java.nio.charset.StandardCharsets;
+import java.security.GeneralSecurityException;
+import java.security.KeyStore;
 import java.security.cert.Certificate;
+import java.security.cert.CertificateFactory;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
 import javax.net.ssl.X509TrustManager;
+import org.bowline.base.json.Json;
+import org.jspecify.annotations.Nullable;
 
 /** Posts messages to a URL, without a proxy and without following redirects. Thread-safe. */
 final class WebhookReceiver implements AlertReceiver {
-private static final String PLACEHOLDER = "{token}";
+    private static final String PLACEHOLDER = "{token}";
 
-private final String url;
-private final String token;
-private final String authorities;
-private final Duration limit;
-private @Nullable HttpClient client; // guarded by this
+    private final String url;
+    private final String token;
+    private final String authorities;
+    private final Duration limit;
+    private @Nullable HttpClient client; // guarded by this
 
-/**
- * Keep the instance while its settings are the same: in Java 17 the thread of a client ends only when the client is garbage collected.
- *
- * @param authorities PEM text of the certificates that the group trusts, beside those of Java; may be empty
- * @param limit from connecting until the status has arrived
- */
-WebhookReceiver(String url, String token, String authorities, Duration limit) {
-this.url = url;
-this.token = token;
-this.authorities = authorities;
-this.limit = limit;
-}
+    /**
+     * Keep the instance while its settings are the same: in Java 17 the thread of a client ends only when the client is
+     * garbage collected.
+     *
+     * @param authorities PEM text of the certificates that the group trusts, beside those of Java; may be empty
+     * @param limit from connecting until the status has arrived
+     */
+    WebhookReceiver(String url, String token, String authorities, Duration limit) {
+        this.url = url;
+        this.token = token;
+        this.authorities = authorities;
+        this.limit = limit;
+    }
 
-boolean hasSettings(String url, String token, String authorities) {
-return this.url.equals(url) && this.token.equals(token) && this.authorities.equals(authorities);
-}
+    boolean hasSettings(String url, String token, String authorities) {
+        return this.url.equals(url) && this.token.equals(token) && this.authorities.equals(authorities);
+    }
 
-@Override
-public String name() {
-return "webhook";
-}
+    @Override
+    public String name() {
+        return "webhook";
+    }
 
-@Override
-public void deliver(AlertMessage message) throws IOException {
-HttpRequest request = request(message);
-String host = request.uri().getHost();
-HttpResponse<InputStream> response;
-try {
-response = client().send(request, BodyHandlers.ofInputStream());
-response.body().close(); // unread, so that it cannot take memory or time
-} catch (IOException | IllegalArgumentException e) { // the latter for some malformed headers
-throw new IOException(host + " does not answer: " + (e instanceof HttpTimeoutException ? "it is too slow" : e), e);
-} catch (InterruptedException e) {
-Thread.currentThread().interrupt();
-throw new InterruptedIOException("interrupted while waiting for " + host);
-}
-if (response.statusCode() / 100 != 2) {
-throw new IOException(host + " answers with the status " + response.statusCode());
-}
-}
+    @Override
+    public void deliver(AlertMessage message) throws IOException {
+        HttpRequest request = request(message);
+        String host = request.uri().getHost();
+        HttpResponse<InputStream> response;
+        try {
+            response = client().send(request, BodyHandlers.ofInputStream());
+            response.body().close(); // unread, so that it cannot take memory or time
+        } catch (IOException | IllegalArgumentException e) { // the latter for some malformed headers
+            throw new IOException(
+                    host + " does not answer: " + (e instanceof HttpTimeoutException ? "it is too slow" : e), e);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new InterruptedIOException("interrupted while waiting for " + host);
+        }
+        if (response.statusCode() / 100 != 2) {
+            throw new IOException(host + " answers with the status " + response.statusCode());
+        }
+    }
 
-private HttpRequest request(AlertMessage message) throws IOException {
-String encoded = URLEncoder.encode(token, StandardCharsets.UTF_8).replace("%2F", "/").replace("+", "%20");
-try {
-HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(url.replace(PLACEHOLDER, encoded)))
-.timeout(limit).headers("User-Agent", "Bowline", "Content-Type", "application/json").POST(BodyPublishers.ofByteArray(Json.bytes(message)));
-if (!token.isEmpty() && !url.contains(PLACEHOLDER)) {
-request.header("Authorization", "Bearer " + token);
-}
-return request.build();
-} catch (IllegalArgumentException e) { // not the cause: its message shows the token
-throw new IOException("The URL or the token of the webhook has characters that HTTP does not allow");
-}
-}
+    private HttpRequest request(AlertMessage message) throws IOException {
+        String encoded = URLEncoder.encode(token, StandardCharsets.UTF_8)
+                .replace("%2F", "/")
+                .replace("+", "%20");
+        try {
+            HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(url.replace(PLACEHOLDER, encoded)))
+                    .timeout(limit)
+                    .headers("User-Agent", "Bowline", "Content-Type", "application/json")
+                    .POST(BodyPublishers.ofByteArray(Json.bytes(message)));
+            if (!token.isEmpty() && !url.contains(PLACEHOLDER)) {
+                request.header("Authorization", "Bearer " + token);
+            }
+            return request.build();
+        } catch (IllegalArgumentException e) { // not the cause: its message shows the token
+            throw new IOException("The URL or the token of the webhook has characters that HTTP does not allow");
+        }
+    }
 
-private synchronized HttpClient client() throws IOException {
-if (client == null) {
-client = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).proxy(HttpClient.Builder.NO_PROXY).sslContext(trusting()).build();
-}
-return client;
-}
+    private synchronized HttpClient client() throws IOException {
+        if (client == null) {
+            client = HttpClient.newBuilder()
+                    .version(HttpClient.Version.HTTP_1_1)
+                    .proxy(HttpClient.Builder.NO_PROXY)
+                    .sslContext(trusting())
+                    .build();
+        }
+        return client;
+    }
 
     private SSLContext trusting() throws IOException {
         try {

@@ -1,14 +1,14 @@
 package org.bowline.monitoring.support;
 
-import org.bowline.api.transport.Frames;
-import org.bowline.base.json.Json;
-import org.bowline.api.transport.DeadlineInput;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
 import org.bowline.api.group.Group;
 import org.bowline.api.peers.ProtocolHandler;
 import org.bowline.api.transport.Channel;
+import org.bowline.api.transport.DeadlineInput;
+import org.bowline.api.transport.Frames;
+import org.bowline.base.json.Json;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
@@ -36,8 +36,9 @@ public final class DiagHandler implements ProtocolHandler {
     @Override
     public void handle(Channel channel) throws IOException {
         while (group.view().voters().contains(channel.peer())) {
-            Optional<byte[]> question = Frames.read(channel, new DeadlineInput(channel, IDLE), DiagProtocol.MAX_QUESTION);
-if (question.isEmpty()) {
+            Optional<byte[]> question =
+                    Frames.read(channel, new DeadlineInput(channel, IDLE), DiagProtocol.MAX_QUESTION);
+            if (question.isEmpty()) {
                 return;
             }
             Frames.send(channel, Json.bytes(local.answer(Json.read(question.get(), DiagProtocol.Question.class))));

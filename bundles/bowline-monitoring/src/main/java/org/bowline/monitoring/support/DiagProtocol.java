@@ -1,17 +1,12 @@
 package org.bowline.monitoring.support;
 
-import java.io.EOFException;
 import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.regex.Pattern;
 import org.bowline.api.UntrustedText;
 import org.bowline.api.cluster.LogPage;
 import org.bowline.api.transport.Channel;
-import org.bowline.api.transport.DeadlineInput;
 import org.bowline.api.transport.Frames;
 import org.bowline.base.json.Json;
 
@@ -53,10 +48,8 @@ final class DiagProtocol {
         }
     }
 
-
-
-static Answer ask(Channel channel, Question question) throws IOException {
-Frames.send(channel, Json.bytes(question));
-return Json.read(Frames.receive(channel, MAX_ANSWER, TIMEOUT), Answer.class);
-}
+    static Answer ask(Channel channel, Question question) throws IOException {
+        Frames.send(channel, Json.bytes(question));
+        return Json.read(Frames.receive(channel, MAX_ANSWER, TIMEOUT), Answer.class);
+    }
 }

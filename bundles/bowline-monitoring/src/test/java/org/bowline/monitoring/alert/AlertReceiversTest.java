@@ -86,13 +86,16 @@ class AlertReceiversTest {
     }
 
     @Test
-void aTokenThatFitsInNoHeaderIsNotShown() {
-AlertReceiver webhook = new WebhookReceiver("http://127.0.0.1:1", "hunter2\r\nX: y", "", SHORT);
+    void aTokenThatFitsInNoHeaderIsNotShown() {
+        AlertReceiver webhook = new WebhookReceiver("http://127.0.0.1:1", "hunter2\r\nX: y", "", SHORT);
 
-assertThatThrownBy(() -> webhook.deliver(MESSAGE)).isInstanceOf(IOException.class).hasNoCause().hasMessageNotContaining("hunter2");
-}
+        assertThatThrownBy(() -> webhook.deliver(MESSAGE))
+                .isInstanceOf(IOException.class)
+                .hasNoCause()
+                .hasMessageNotContaining("hunter2");
+    }
 
-@ParameterizedTest
+    @ParameterizedTest
     @ValueSource(ints = {307, 401, 404, 500})
     void anotherStatusThanSuccessFailsWithoutTheToken(int answered) {
         status = answered;
@@ -105,8 +108,7 @@ assertThatThrownBy(() -> webhook.deliver(MESSAGE)).isInstanceOf(IOException.clas
     void aWebhookThatAnswersByteByByteIsGivenUp() throws IOException {
         try (ServerSocket slow = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"))) {
             CompletableFuture.runAsync(() -> trickle(slow), work -> new Thread(work).start());
-            AlertReceiver webhook =
-                    new WebhookReceiver("http://127.0.0.1:" + slow.getLocalPort(), "", "", SHORT);
+            AlertReceiver webhook = new WebhookReceiver("http://127.0.0.1:" + slow.getLocalPort(), "", "", SHORT);
 
             assertThatThrownBy(() -> webhook.deliver(MESSAGE)).hasMessage("127.0.0.1 does not answer: it is too slow");
         }

@@ -34,7 +34,9 @@ class MetricsTest {
                 new TestIdentity().id(),
                 Instant.EPOCH,
                 List.of(),
-                List.of(), 0, "");
+                List.of(),
+                0,
+                "");
     }
 
     @Test

@@ -1,7 +1,5 @@
 package org.bowline.pairing.hosts;
 
-import org.bowline.api.group.GroupReport;
-import org.bowline.api.content.CatalogItem;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -11,8 +9,10 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import org.bowline.api.cluster.NodeRole;
+import org.bowline.api.content.CatalogItem;
 import org.bowline.api.content.ContentReport;
 import org.bowline.api.content.HostContentStatus;
+import org.bowline.api.group.GroupReport;
 import org.bowline.api.group.GroupView;
 import org.bowline.api.group.Member;
 import org.bowline.api.group.Slice;

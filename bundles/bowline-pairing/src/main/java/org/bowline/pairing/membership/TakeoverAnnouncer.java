@@ -15,7 +15,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.bowline.api.Actor;
 import org.bowline.api.Refusal;
 import org.bowline.api.RefusedException;
-import org.bowline.api.audit.Audit;
 import org.bowline.api.audit.AuditEvent;
 import org.bowline.api.group.Group;
 import org.bowline.api.group.GroupView;
@@ -210,8 +209,14 @@ public final class TakeoverAnnouncer {
     /** On a challenged leader: follows who took over. */
     public void follow(Takeover challenge, Actor actor, String why) throws IOException {
         String detail = "It follows in generation " + challenge.generation() + ": " + why;
-        services.audit().run(actor, "leader.yield", challenge.by().value(), detail, () -> services.group().yieldTo(challenge));
-LOG.info("This host leads no more and follows {}: {}", challenge.by(), why);
+        services.audit()
+                .run(
+                        actor,
+                        "leader.yield",
+                        challenge.by().value(),
+                        detail,
+                        () -> services.group().yieldTo(challenge));
+        LOG.info("This host leads no more and follows {}: {}", challenge.by(), why);
     }
 
     /** Another host shows a takeover. */

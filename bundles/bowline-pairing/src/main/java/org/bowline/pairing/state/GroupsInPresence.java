@@ -1,8 +1,8 @@
 package org.bowline.pairing.state;
 
-import org.bowline.api.group.GroupReport;
 import java.util.Map;
 import java.util.Optional;
+import org.bowline.api.group.GroupReport;
 import org.bowline.api.identity.HostId;
 import org.bowline.api.peers.Presence;
 import org.bowline.api.peers.PresenceReport;
@@ -15,13 +15,9 @@ import org.bowline.base.json.Json;
  */
 public record GroupsInPresence(Map<HostId, PresenceReport> heard) {
 
-
-
     /** Where that host is; empty if it has not said so. */
     public static Optional<GroupReport> of(PresenceReport said) {
-        return said.text(GroupReport.KEY)
-                .flatMap(text -> Json.parse(text, GroupReport.class))
-                ;
+        return said.text(GroupReport.KEY).flatMap(text -> Json.parse(text, GroupReport.class));
     }
 
     public Optional<GroupReport> of(HostId host) {

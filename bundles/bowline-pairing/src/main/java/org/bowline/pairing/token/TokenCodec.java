@@ -1,13 +1,7 @@
 package org.bowline.pairing.token;
 
-import org.bowline.base.json.StrictJson;
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.core.StreamReadConstraints;
-import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -22,6 +16,7 @@ import org.bowline.api.Refusal;
 import org.bowline.api.RefusedException;
 import org.bowline.api.identity.HostId;
 import org.bowline.api.identity.IpLiteral;
+import org.bowline.base.json.StrictJson;
 
 /**
  * A token as text: standard base64 (RFC 4648) of compact JSON, at most {@value #MAX_LENGTH} characters.
@@ -46,7 +41,6 @@ public final class TokenCodec {
 
     private static final int VERSION = 1;
     static final int MAX_ADDRESSES = 4;
-
 
     /** The same token with as many of its addresses, first ones first, as fit into its text. */
     PairingToken fit(PairingToken token) {

@@ -4,7 +4,6 @@ import java.io.Closeable;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -80,7 +79,7 @@ public final class PairingChannel implements Closeable {
         byte[] bytes = Frames.read(channel, from, most)
                 .orElseThrow(() -> new EOFException("the other side closed the channel"));
         PairingMessages.Envelope envelope = Json.read(bytes, PairingMessages.Envelope.class);
-        if ( envelope.kind() == null || envelope.body() == null || envelope.mac() == null) {
+        if (envelope.kind() == null || envelope.body() == null || envelope.mac() == null) {
             throw new IOException("pairing message without kind, body or MAC");
         }
         return envelope;
@@ -109,7 +108,7 @@ public final class PairingChannel implements Closeable {
     /** Reads a body. */
     public <T> T body(PairingMessages.Envelope envelope, Class<T> type) throws IOException {
         return Json.read(envelope.body().getBytes(StandardCharsets.UTF_8), type);
-}
+    }
 
     private void write(PairingMessages.Envelope envelope) throws IOException {
         byte[] bytes = Json.MAPPER.writeValueAsBytes(envelope);
@@ -117,7 +116,7 @@ public final class PairingChannel implements Closeable {
             throw new IOException("pairing message of " + bytes.length + " bytes is too long");
         }
         Frames.send(channel, bytes);
-}
+    }
 
     @Override
     public void close() {

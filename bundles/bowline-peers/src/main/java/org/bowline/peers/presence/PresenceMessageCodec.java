@@ -1,16 +1,11 @@
 package org.bowline.peers.presence;
 
-import org.bowline.base.json.Json;
-import com.fasterxml.jackson.databind.DeserializationFeature;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
-import java.nio.ByteBuffer;
 import java.util.Map;
 import java.util.Optional;
 import java.util.zip.DeflaterOutputStream;
@@ -18,6 +13,7 @@ import java.util.zip.InflaterInputStream;
 import org.bowline.api.peers.Presence;
 import org.bowline.api.transport.Channel;
 import org.bowline.api.transport.Frames;
+import org.bowline.base.json.Json;
 
 /**
  * Messages on the wire: four bytes of length, then JSON with values in base64. What a later release adds is ignored. A
@@ -35,7 +31,6 @@ final class PresenceMessageCodec {
     private static final int MAX_FRAME = 1 << 20; // bytes, also after inflating
     private static final byte COMPRESSED = 0;
 
-
     /** A whole frame. */
     byte[] encode(PresenceMessage message) {
         try {
@@ -45,7 +40,6 @@ final class PresenceMessageCodec {
             throw new IllegalStateException("a message is always JSON", e);
         }
     }
-
 
     private static byte[] deflate(byte[] frame) throws IOException {
         ByteArrayOutputStream body = new ByteArrayOutputStream();
@@ -77,7 +71,7 @@ final class PresenceMessageCodec {
             return Optional.empty();
         }
         PresenceMessage message = Json.read(inflate(channel, text.get()), PresenceMessage.class);
-        
+
         if (message.boot().isEmpty()) { // passed on, its entries would look like deltas
             throw new IOException("a message without a boot id");
         }

@@ -1,35 +1,19 @@
 package org.bowline.rest.http;
 
-import org.bowline.base.jetty.ConnectionLimiter;
-import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.SocketAddress;
-import java.nio.channels.SelectableChannel;
-import java.nio.channels.SocketChannel;
 import java.time.Duration;
-import java.util.Collections;
-import java.util.HashMap;
-import java.util.LinkedHashSet;
-import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import org.bowline.api.Subscription;
-import org.bowline.base.connection.HalfOpenConnections;
+import org.bowline.base.jetty.ConnectionLimiter;
 import org.eclipse.jetty.http.HttpFields;
-import org.eclipse.jetty.io.Connection;
-import org.eclipse.jetty.io.EndPoint;
-import org.eclipse.jetty.io.SelectorManager;
 import org.eclipse.jetty.io.SocketChannelEndPoint;
 import org.eclipse.jetty.server.HttpConfiguration;
 import org.eclipse.jetty.server.Request;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Limits the connections of REST. One over which a user has signed in stays until it ends. Thread-safe. */
 final class ConnectionCap implements HttpConfiguration.Customizer {
-static final int MOST_ANONYMOUS = 200;
+    static final int MOST_ANONYMOUS = 200;
     static final int MOST_SIGNED_IN = 200;
 
     /** Further ones of a user count as anonymous; a browser needs seven. */
@@ -37,15 +21,15 @@ static final int MOST_ANONYMOUS = 200;
 
     final ConnectionLimiter limiter = new ConnectionLimiter(MOST_ANONYMOUS, MOST_SIGNED_IN, MOST_OF_USER);
 
-/** Lets {@code AuthenticationFilter} say who uses the connection. */
+    /** Lets {@code AuthenticationFilter} say who uses the connection. */
     @Override
     public Request customize(Request request, HttpFields.Mutable headers) {
         ConnectionLimiter.socket(request).ifPresent(socket -> {
-if (socket.getRemoteSocketAddress() instanceof InetSocketAddress remote) {
-request.setAttribute(Client.CONNECTION, new SocketConnection(limiter, socket, remote.getAddress()));
-}
-});
-return request;
+            if (socket.getRemoteSocketAddress() instanceof InetSocketAddress remote) {
+                request.setAttribute(Client.CONNECTION, new SocketConnection(limiter, socket, remote.getAddress()));
+            }
+        });
+        return request;
     }
 
     private record SocketConnection(ConnectionLimiter limiter, SocketChannelEndPoint end, InetAddress source)
@@ -58,7 +42,7 @@ return request;
         @Override
         public Optional<Subscription> keepOpen() {
             Subscription kept = limiter.keepOpen(end.getChannel(), source)::run;
-return end.getChannel().isOpen() ? Optional.of(kept) : Optional.empty();
+            return end.getChannel().isOpen() ? Optional.of(kept) : Optional.empty();
         }
 
         @Override
@@ -73,6 +57,4 @@ return end.getChannel().isOpen() ? Optional.of(kept) : Optional.empty();
             return Duration.ofMillis(before);
         }
     }
-
-
 }

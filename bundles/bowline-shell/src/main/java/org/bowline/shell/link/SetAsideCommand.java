@@ -1,6 +1,5 @@
 package org.bowline.shell.link;
 
-import org.bowline.api.group.Slice;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
@@ -20,8 +19,7 @@ import org.bowline.api.RefusedException;
 import org.bowline.api.audit.AuditEvent;
 import org.bowline.api.group.Group;
 import org.bowline.api.group.SetAsideChanges;
-import org.bowline.api.rest.Accounts;
-import org.bowline.api.settings.Settings;
+import org.bowline.api.group.Slice;
 import org.bowline.shell.command.Completers;
 import org.bowline.spi.rest.ApiJson;
 import org.bowline.spi.shell.CommandOutput;

@@ -1,14 +1,13 @@
 package org.bowline.transport.ssh;
 
-import org.bowline.base.io.BulkInputStream;
 import java.io.IOException;
-import java.io.InputStream;
 import java.net.SocketTimeoutException;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 import org.apache.sshd.common.channel.LocalWindow;
+import org.bowline.base.io.BulkInputStream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -92,7 +91,6 @@ final class ReceiveBuffer extends BulkInputStream {
             lock.unlock();
         }
     }
-
 
     @Override
     public int read(byte[] into, int offset, int length) throws IOException {

@@ -1,8 +1,6 @@
 package org.bowline.transport.ssh;
 
-import org.bowline.base.io.BulkOutputStream;
 import java.io.IOException;
-import java.io.OutputStream;
 import java.time.Duration;
 import org.apache.sshd.common.SshConstants;
 import org.apache.sshd.common.channel.Channel;
@@ -11,6 +9,7 @@ import org.apache.sshd.common.future.SshFutureListener;
 import org.apache.sshd.common.io.IoWriteFuture;
 import org.apache.sshd.common.session.Session;
 import org.apache.sshd.common.util.buffer.Buffer;
+import org.bowline.base.io.BulkOutputStream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -47,7 +46,6 @@ final class SendStream extends BulkOutputStream {
         this.session = channel.getSession();
         this.window = channel.getRemoteWindow();
     }
-
 
     @Override
     public void write(byte[] from, int offset, int length) throws IOException {

@@ -1,12 +1,12 @@
 package org.bowline.transport.tls;
 
-import org.bowline.base.io.BulkOutputStream;
-import org.bowline.base.io.BulkInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.net.ServerSocket;
 import java.net.Socket;
+import org.bowline.base.io.BulkInputStream;
+import org.bowline.base.io.BulkOutputStream;
 
 /**
  * The TCP socket under TLS. JSSE makes one system call to write each record of 16 KiB, and two to read it; this socket
@@ -64,7 +64,6 @@ final class BufferedSocket extends Socket {
         private byte[] buffer = NONE;
         private int start;
         private int end;
-
 
         @Override
         public int read(byte[] into, int offset, int length) throws IOException {
@@ -125,7 +124,6 @@ final class BufferedSocket extends Socket {
                 BufferedSocket.super.getOutputStream().write(buffer, 0, length);
             }
         }
-
 
         @Override
         public synchronized void write(byte[] from, int offset, int length) throws IOException {

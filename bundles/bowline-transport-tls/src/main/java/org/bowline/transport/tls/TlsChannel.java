@@ -1,7 +1,5 @@
 package org.bowline.transport.tls;
 
-import org.bowline.base.io.BulkOutputStream;
-import org.bowline.base.io.BulkInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -16,6 +14,8 @@ import org.bowline.api.identity.HostId;
 import org.bowline.api.identity.IpLiteral;
 import org.bowline.api.transport.Channel;
 import org.bowline.api.transport.ExpectedPeer;
+import org.bowline.base.io.BulkInputStream;
+import org.bowline.base.io.BulkOutputStream;
 
 /**
  * One TLS connection after its handshake.
@@ -127,7 +127,6 @@ final class TlsChannel implements Channel {
             this.tls = tls;
         }
 
-
         @Override
         public int read(byte[] into, int offset, int length) throws IOException {
             requireOpen();
@@ -160,7 +159,6 @@ final class TlsChannel implements Channel {
         Output(OutputStream tls) {
             this.tls = tls;
         }
-
 
         @Override
         public void write(byte[] from, int offset, int length) throws IOException {

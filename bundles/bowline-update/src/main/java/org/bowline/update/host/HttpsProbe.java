@@ -1,22 +1,17 @@
 package org.bowline.update.host;
 
-import java.util.Optional;
-import javax.net.ssl.HttpsURLConnection;
-import java.net.Proxy;
-import java.net.URISyntaxException;
-import java.net.URI;
 import java.io.IOException;
-import java.io.OutputStream;
-import java.net.InetSocketAddress;
-import java.net.Socket;
+import java.net.Proxy;
+import java.net.URI;
+import java.net.URISyntaxException;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
-import java.security.SecureRandom;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import javax.net.ssl.HttpsURLConnection;
 import javax.net.ssl.SSLContext;
-import javax.net.ssl.SSLSocket;
 import javax.net.ssl.TrustManager;
 import org.bowline.api.identity.Endpoint;
 import org.bowline.api.identity.HostFacts;
@@ -68,30 +63,33 @@ public final class HttpsProbe {
         return addresses.get().stream().map(ip -> get(ip, path)).flatMap(Optional::stream);
     }
 
-/** The beginning of the body; empty unless the status is 200. */
-private Optional<String> get(String ip, String path) {
-try {
-HttpsURLConnection request = (HttpsURLConnection) new URI("https", null, ip, port, path, null, null).toURL().openConnection(Proxy.NO_PROXY);
-request.setSSLSocketFactory(anyone().getSocketFactory());
-request.setHostnameVerifier((name, session) -> true);
-request.setConnectTimeout(LIMIT);
-request.setReadTimeout(LIMIT);
-request.setInstanceFollowRedirects(false);
-request.setRequestProperty("Accept", "*/*");
-request.setRequestProperty("Connection", "close");
-try {
-return request.getResponseCode() == HttpsURLConnection.HTTP_OK ? Optional.of(new String(request.getInputStream().readNBytes(LONGEST), StandardCharsets.UTF_8)) : Optional.empty();
-} finally {
-request.disconnect();
-}
-} catch (IOException | URISyntaxException | GeneralSecurityException e) {
-return Optional.empty(); // not yet
-}
-}
+    /** The beginning of the body; empty unless the status is 200. */
+    private Optional<String> get(String ip, String path) {
+        try {
+            HttpsURLConnection request = (HttpsURLConnection)
+                    new URI("https", null, ip, port, path, null, null).toURL().openConnection(Proxy.NO_PROXY);
+            request.setSSLSocketFactory(anyone().getSocketFactory());
+            request.setHostnameVerifier((name, session) -> true);
+            request.setConnectTimeout(LIMIT);
+            request.setReadTimeout(LIMIT);
+            request.setInstanceFollowRedirects(false);
+            request.setRequestProperty("Accept", "*/*");
+            request.setRequestProperty("Connection", "close");
+            try {
+                return request.getResponseCode() == HttpsURLConnection.HTTP_OK
+                        ? Optional.of(new String(request.getInputStream().readNBytes(LONGEST), StandardCharsets.UTF_8))
+                        : Optional.empty();
+            } finally {
+                request.disconnect();
+            }
+        } catch (IOException | URISyntaxException | GeneralSecurityException e) {
+            return Optional.empty(); // not yet
+        }
+    }
 
-private static SSLContext anyone() throws GeneralSecurityException {
-SSLContext context = SSLContext.getInstance("TLS");
-context.init(null, new TrustManager[] {new AcceptAnyCertificate()}, null);
-return context;
-}
+    private static SSLContext anyone() throws GeneralSecurityException {
+        SSLContext context = SSLContext.getInstance("TLS");
+        context.init(null, new TrustManager[] {new AcceptAnyCertificate()}, null);
+        return context;
+    }
 }

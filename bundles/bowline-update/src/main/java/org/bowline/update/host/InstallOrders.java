@@ -23,17 +23,15 @@ import org.slf4j.LoggerFactory;
 
 /** Gives prepared releases to the installer. Only the thread {@code bowline-update} uses it. */
 public record InstallOrders(
-            ReleaseStore releases,
-            RolloutTiming timing,
-            InstallerFiles installer,
-            PeerProbe probe,
-            UpdateStateStore state) {
+        ReleaseStore releases,
+        RolloutTiming timing,
+        InstallerFiles installer,
+        PeerProbe probe,
+        UpdateStateStore state) {
     private static final Logger LOG = LoggerFactory.getLogger(InstallOrders.class);
 
     /** Bundles of a product that come with whatever features it has. */
     private static final Set<String> ALWAYS = Set.of("bowline-api", "bowline-installer");
-
-
 
     /**
      * Records the attempt, and writes the order.

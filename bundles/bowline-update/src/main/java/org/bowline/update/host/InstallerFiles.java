@@ -12,12 +12,12 @@ import org.bowline.base.installer.InstallRequest;
 import org.bowline.base.installer.InstallerState;
 import org.bowline.base.installer.TrialVerdict;
 
-/** The folder {@code data/update}, through which this module orders installations and hears what became of them.
+/**
+ * The folder {@code data/update}, through which this module orders installations and hears what became of them.
  *
  * @param wake tells the installer, if it is there, that a file has changed
  */
 public record InstallerFiles(Path folder, Runnable wake) {
-
 
     /** What the installer says; empty if there never was one. */
     Optional<InstallerState> state() throws IOException {

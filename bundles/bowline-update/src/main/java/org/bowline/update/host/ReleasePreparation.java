@@ -26,7 +26,6 @@ import org.bowline.update.state.WantedReleases;
 /** Gets the releases of a target ready to be installed, and deletes others. Waits for the disk. */
 public record ReleasePreparation(ContentStore content, ReleaseStore releases, ActiveHome homes) {
 
-
     /**
      * Releases that are ready to be installed.
      *

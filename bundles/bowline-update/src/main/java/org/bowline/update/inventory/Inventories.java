@@ -1,11 +1,7 @@
 package org.bowline.update.inventory;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import java.io.EOFException;
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.time.Duration;
-import java.util.Optional;
 import java.util.function.Supplier;
 import org.bowline.api.Refusal;
 import org.bowline.api.RefusedException;
@@ -15,7 +11,6 @@ import org.bowline.api.identity.HostId;
 import org.bowline.api.peers.Peers;
 import org.bowline.api.peers.ProtocolHandler;
 import org.bowline.api.transport.Channel;
-import org.bowline.api.transport.DeadlineInput;
 import org.bowline.api.transport.Frames;
 import org.bowline.api.update.Inventory;
 import org.bowline.base.json.Json;
@@ -85,7 +80,6 @@ public final class Inventories implements ProtocolHandler {
         }
     }
 
-
     @Override
     public String protocol() {
         return PROTOCOL;
@@ -110,7 +104,7 @@ public final class Inventories implements ProtocolHandler {
                 throw new IOException(json.length + " bytes of inventory are too long to send");
             }
             answer = Frames.of(json);
-answeredAt = now;
+            answeredAt = now;
         }
         return answer;
     }

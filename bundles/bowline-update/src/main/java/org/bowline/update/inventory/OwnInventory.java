@@ -39,8 +39,6 @@ record OwnInventory(BundleContext context, ServiceComponentRuntime components) {
             "bcpkix",
             "bcutil");
 
-
-
     Inventory now() {
         Map<Long, List<ComponentRow>> rows = new HashMap<>();
         for (ComponentDescriptionDTO description : components.getComponentDescriptionDTOs()) {

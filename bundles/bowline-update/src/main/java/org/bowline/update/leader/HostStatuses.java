@@ -1,16 +1,15 @@
 package org.bowline.update.leader;
 
-import org.bowline.api.peers.HealthReport;
-import org.bowline.base.json.Json;
 import java.util.Optional;
 import org.bowline.api.identity.HostId;
+import org.bowline.api.peers.HealthReport;
 import org.bowline.api.peers.Presence;
 import org.bowline.api.peers.PresenceReport;
+import org.bowline.base.json.Json;
 import org.bowline.update.host.HostReport;
 
 /** Whether each host is reachable and healthy, and what it reports. Safe for use by any thread; no call waits. */
 public record HostStatuses(Presence presence, HostId self) {
-
 
     public boolean reachable(HostId host) {
         PresenceReport said = presence.heard().get(host);
@@ -23,7 +22,9 @@ public record HostStatuses(Presence presence, HostId self) {
         return reachable(host)
                 && report(host).isPresent()
                 && said != null
-                && said.text(HealthReport.KEY).flatMap(text -> Json.parse(text, HealthReport.class)).filter(health -> health.state() == HealthReport.State.UNHEALTHY)
+                && said.text(HealthReport.KEY)
+                        .flatMap(text -> Json.parse(text, HealthReport.class))
+                        .filter(health -> health.state() == HealthReport.State.UNHEALTHY)
                         .isEmpty();
     }
 

@@ -31,21 +31,21 @@ import org.bowline.update.state.ReleaseSlice;
 import org.bowline.update.state.Rollout;
 import org.bowline.update.state.WantedReleases;
 
-/** Whether a rollout can be ordered, and why not. Safe for use by any thread; no call waits.
+/**
+ * Whether a rollout can be ordered, and why not. Safe for use by any thread; no call waits.
  *
  * @param known what this host found out about a release; empty if it has not verified it yet
  * @param running the OSGi bundles of this agent
  * @param millis the time, since 1970
  */
 public record RolloutChecks(
-            ReleaseSlice slice,
-            InstalledProduct product,
-            Catalog catalog,
-            HostStatuses hosts,
-            Function<Digest, Optional<VerifiedRelease>> known,
-            Supplier<List<BundleIdentity>> running,
-            LongSupplier millis) {
-
+        ReleaseSlice slice,
+        InstalledProduct product,
+        Catalog catalog,
+        HostStatuses hosts,
+        Function<Digest, Optional<VerifiedRelease>> known,
+        Supplier<List<BundleIdentity>> running,
+        LongSupplier millis) {
 
     /** A check that may refuse. */
     @FunctionalInterface

@@ -43,10 +43,8 @@ import org.jspecify.annotations.Nullable;
  * @param millis the time, since 1970
  */
 public record RolloutControl(
-            Group group, ReleaseSlice slice, RolloutChecks checks, HostStatuses hosts, LongSupplier millis) {
+        Group group, ReleaseSlice slice, RolloutChecks checks, HostStatuses hosts, LongSupplier millis) {
     private static final int ATTEMPTS = 10;
-
-
 
     /** That this host can change the group now. */
     public void requireLeader() throws RefusedException {

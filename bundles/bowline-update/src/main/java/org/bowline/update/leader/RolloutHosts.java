@@ -1,7 +1,5 @@
 package org.bowline.update.leader;
 
-import org.bowline.api.content.HostContentStatus;
-import com.fasterxml.jackson.databind.JsonNode;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
@@ -10,6 +8,7 @@ import java.util.function.LongSupplier;
 import java.util.function.ToLongFunction;
 import org.bowline.api.content.ContentReport;
 import org.bowline.api.content.Digest;
+import org.bowline.api.content.HostContentStatus;
 import org.bowline.api.identity.HostId;
 import org.bowline.api.peers.Presence;
 import org.bowline.api.peers.PresenceReport;
@@ -95,12 +94,13 @@ final class RolloutHosts {
                 .isPresent();
     }
 
-/** A release that the report omits for lack of space has the state of all content together. */
-private boolean fetches(ContentReport said, Digest release) {
-HostContentStatus named = said.missing().get(release.value());
-return named != null ? named.state() == HostContentStatus.State.SYNCING : said.state() == HostContentStatus.State.SYNCING && !said.holds(release, listed.applyAsLong(release));
-}
-
+    /** A release that the report omits for lack of space has the state of all content together. */
+    private boolean fetches(ContentReport said, Digest release) {
+        HostContentStatus named = said.missing().get(release.value());
+        return named != null
+                ? named.state() == HostContentStatus.State.SYNCING
+                : said.state() == HostContentStatus.State.SYNCING && !said.holds(release, listed.applyAsLong(release));
+    }
 
     boolean reachable(HostId host) {
         PresenceReport said = heard.get(host);

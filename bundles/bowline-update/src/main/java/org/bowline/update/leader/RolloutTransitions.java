@@ -17,8 +17,6 @@ record RolloutTransitions(RolloutHosts hosts, CanaryTimer canary, RolloutTiming 
     private static final String TOO_FEW_LEADERS =
             "Waits until the other leaders are there: without it they would be too few to decide";
 
-
-
     /** What becomes of the rollout now. */
     Rollout move(Rollout run, GroupView view, boolean frozen, long now) {
         List<HostRolloutValue> seen =
