@@ -1,5 +1,7 @@
 package org.bowline.settings.files;
 
+import java.io.InputStream;
+import java.nio.channels.Channels;
 import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 
 import java.io.Closeable;
@@ -23,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  * A folder that was opened without following any link on the way. All is done within what was opened, so a user who
  * swaps a folder for a link cannot lead root to other files. The caller closes it.
  */
-final class SecureFolder implements Closeable {
+public final class SecureFolder implements Closeable {
     private final SecureDirectoryStream<Path> stream;
 
     private SecureFolder(SecureDirectoryStream<Path> stream) {
@@ -37,7 +39,7 @@ final class SecureFolder implements Closeable {
      * @param path absolute
      * @throws NotDirectoryException if a part of the path is missing, or is a link or a file
      */
-    static SecureFolder open(Path root, Path path) throws IOException {
+    public static SecureFolder open(Path root, Path path) throws IOException {
         return open(root, path, null);
     }
 
@@ -71,7 +73,7 @@ final class SecureFolder implements Closeable {
     }
 
     /** What has that name, or the link that has it; empty if nothing has. */
-    Optional<BasicFileAttributes> stat(Path name) throws IOException {
+    public Optional<BasicFileAttributes> stat(Path name) throws IOException {
         try {
             return Optional.of(attributes(name).readAttributes());
         } catch (NoSuchFileException e) {
@@ -79,20 +81,25 @@ final class SecureFolder implements Closeable {
         }
     }
 
-    PosixFileAttributeView attributes(Path name) {
+    public PosixFileAttributeView attributes(Path name) {
         return stream.getFileAttributeView(name, PosixFileAttributeView.class, NOFOLLOW_LINKS);
     }
 
     /** Makes a file that only the agent can read, under a name that must be free; the caller closes it. */
-    FileChannel create(Path name) throws IOException {
+    public FileChannel create(Path name) throws IOException {
         return (FileChannel) stream.newByteChannel(
                 name,
                 Set.of(StandardOpenOption.WRITE, StandardOpenOption.CREATE_NEW),
                 PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
     }
 
+    /** Opens a file that is not a link; the caller closes it. */
+    public InputStream read(Path name) throws IOException {
+        return Channels.newInputStream(stream.newByteChannel(name, Set.of(StandardOpenOption.READ, NOFOLLOW_LINKS)));
+    }
+
     /** Atomic; the new name is on the disk when this returns. */
-    void rename(Path from, Path to) throws IOException {
+    public void rename(Path from, Path to) throws IOException {
         stream.move(from, stream, to);
         try (FileChannel self = (FileChannel) stream.newByteChannel(Path.of("."), Set.of(StandardOpenOption.READ))) {
             self.force(true);
@@ -100,7 +107,7 @@ final class SecureFolder implements Closeable {
     }
 
     /** No effect if there is no such file. */
-    void deleteFile(Path name) throws IOException {
+    public void deleteFile(Path name) throws IOException {
         if (stat(name).isPresent()) {
             stream.deleteFile(name);
         }

@@ -1,5 +1,10 @@
 package org.bowline.settings.system;
 
+import java.io.InputStream;
+import java.nio.channels.FileChannel;
+import java.util.Optional;
+import java.nio.file.attribute.BasicFileAttributes;
+import org.bowline.settings.files.SecureFolder;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -37,10 +42,10 @@ final class SshFolder implements Closeable {
     /** Of others' lines no byte changes, whatever they are written in. */
     private static final Charset BYTES = StandardCharsets.ISO_8859_1;
 
-    private final SecureDirectoryStream<Path> folder;
+    private final SecureFolder folder;
     private final Account account;
 
-    private SshFolder(SecureDirectoryStream<Path> folder, Account account) {
+    private SshFolder(SecureFolder folder, Account account) {
         this.folder = folder;
         this.account = account;
     }
@@ -61,14 +66,10 @@ final class SshFolder implements Closeable {
         if (fresh) {
             Files.createDirectory(home.resolve(NAME));
         }
-        try (DirectoryStream<Path> above = Files.newDirectoryStream(home)) {
-            if (!(above instanceof SecureDirectoryStream<Path> secure)) {
-                throw new IOException("The file system of " + home + " is not safe to write keys");
-            }
-            SshFolder opened =
-                    new SshFolder(secure.newDirectoryStream(Path.of(NAME), LinkOption.NOFOLLOW_LINKS), account);
+        try {
+            SshFolder opened = new SshFolder(SecureFolder.open(home, Path.of("/", NAME)), account);
             if (fresh) {
-                opened.give(opened.folder.getFileAttributeView(PosixFileAttributeView.class), "rwx------");
+                opened.give(opened.folder.attributes(Path.of(".")), "rwx------");
             }
             return opened;
         } catch (FileSystemException e) {
@@ -78,20 +79,15 @@ final class SshFolder implements Closeable {
 
     /** The text of {@code authorized_keys}; empty if there is none. */
     String read() throws IOException {
-        try {
-            if (!attributes(FILE).readAttributes().isRegularFile()) { // a pipe may never open
-                throw new IOException("The authorized_keys of " + account.name() + " are no file");
-            }
-            return text();
-        } catch (NoSuchFileException e) {
+        Optional<BasicFileAttributes> found = folder.stat(FILE);
+        if (found.isEmpty()) {
             return "";
         }
-    }
-
-    private String text() throws IOException {
-        Set<? extends OpenOption> options = Set.of(StandardOpenOption.READ, LinkOption.NOFOLLOW_LINKS);
-        try (SeekableByteChannel file = folder.newByteChannel(FILE, options)) {
-            byte[] bytes = Channels.newInputStream(file).readNBytes(LONGEST + 1);
+        if (!found.get().isRegularFile()) { // a pipe may never open
+            throw new IOException("The authorized_keys of " + account.name() + " are no file");
+        }
+        try (InputStream in = folder.read(FILE)) {
+            byte[] bytes = in.readNBytes(LONGEST + 1);
             if (bytes.length > LONGEST) {
                 throw new IOException("The authorized_keys of " + account.name() + " are too long");
             }
@@ -105,39 +101,19 @@ final class SshFolder implements Closeable {
             folder.deleteFile(FILE);
             return;
         }
-        deleteNext();
-        Set<? extends OpenOption> options = Set.of(
-                StandardOpenOption.WRITE,
-                StandardOpenOption.CREATE_NEW,
-                StandardOpenOption.SYNC, // else a power cut may leave an empty file
-                LinkOption.NOFOLLOW_LINKS);
-        try (SeekableByteChannel file = folder.newByteChannel(NEXT, options)) {
-            ByteBuffer left = BYTES.encode(text);
-            while (left.hasRemaining()) {
-                file.write(left);
-            }
+        folder.deleteFile(NEXT); // left by an agent that was killed
+        try (FileChannel file = folder.create(NEXT)) {
+            Channels.newOutputStream(file).write(text.getBytes(BYTES));
+            file.force(true); // else a power cut may leave an empty file
         }
-        giveLikeBefore(attributes(NEXT));
-        folder.move(NEXT, folder, FILE);
-    }
-
-    /** It may be left of an agent that was killed. */
-    private void deleteNext() throws IOException {
-        try {
-            folder.deleteFile(NEXT);
-        } catch (NoSuchFileException e) {
-            return; // the usual case
-        }
-    }
-
-    private PosixFileAttributeView attributes(Path file) {
-        return folder.getFileAttributeView(file, PosixFileAttributeView.class, LinkOption.NOFOLLOW_LINKS);
+        giveLikeBefore(folder.attributes(NEXT));
+        folder.rename(NEXT, FILE);
     }
 
     /** An operator may have given the file to root, so that its user adds no keys. */
     private void giveLikeBefore(PosixFileAttributeView next) throws IOException {
         try {
-            PosixFileAttributes before = attributes(FILE).readAttributes();
+            PosixFileAttributes before = folder.attributes(FILE).readAttributes();
             next.setGroup(before.group());
             next.setPermissions(before.permissions());
             next.setOwner(before.owner()); // last: it may be its owner's business alone then
