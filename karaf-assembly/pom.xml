@@ -54,43 +54,32 @@
           <useReferenceUrls>true</useReferenceUrls>
           <javase>17</javase>
           <!-- All features of Karaf are listed here: one that is installed later would restart running bundles. -->
-          <startupFeatures>
-            <feature>framework</feature>
-            <feature>scr</feature>
-            <feature>shell</feature>
-            <feature>bundle</feature>
-            <feature>log</feature>
-            <feature>eventadmin</feature>
-            <feature>bowline-installer</feature>
-            <feature>bowline-spi</feature>
-            <feature>bowline-identity</feature>
-            <feature>bowline-transport-tls</feature>
-            <feature>bowline-transport-ssh</feature>
-            <feature>bowline-peers</feature>
-            <feature>bowline-group</feature>
-            <feature>bowline-audit</feature>
-            <feature>bowline-pairing</feature>
-            <feature>bowline-content</feature>
-            <feature>bowline-settings</feature>
-            <feature>bowline-cluster</feature>
-            <feature>bowline-driver-process</feature>
-            <feature>bowline-driver-container</feature>
-            <feature>bowline-update</feature>
-            <feature>bowline-monitoring</feature>
-            <feature>bowline-backup</feature>
-            <feature>bowline-power</feature>
-            <feature>bowline-join-tokens</feature>
-            <feature>bowline-rest</feature>
-            <feature>bowline-local-ui</feature>
-            <feature>bowline-shell</feature>
-            <feature>bowline-registry</feature>
-          </startupFeatures>
+          <startupFeatures>${module.features}framework,scr,shell,bundle,log,eventadmin</startupFeatures>
         </configuration>
       </plugin>
-      <!-- Removes what Karaf's framework archive contains and an agent does not use. -->
       <plugin>
         <artifactId>maven-antrun-plugin</artifactId>
         <executions>
+          <!-- Each module is a boot feature of its own, so that it can be replaced alone. The api comes with them. -->
+          <execution>
+            <id>list-modules</id>
+            <phase>initialize</phase>
+            <goals>
+              <goal>run</goal>
+            </goals>
+            <configuration>
+              <exportAntProperties>true</exportAntProperties>
+              <target>
+                <loadfile property="module.features" srcFile="${maven.multiModuleProjectDirectory}/features/src/main/feature/features.xml">
+                  <filterchain>
+                    <containsregex pattern='.*feature name="(bowline-(?!api")[a-z-]+)" version="..project.version.".*' replace="\1," />
+                    <striplinebreaks />
+                  </filterchain>
+                </loadfile>
+              </target>
+            </configuration>
+          </execution>
+          <!-- Removes what Karaf's framework archive contains and an agent does not use. -->
           <execution>
             <id>remove-unused-files</id>
             <phase>prepare-package</phase>

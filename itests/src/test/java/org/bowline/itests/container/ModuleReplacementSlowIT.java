@@ -1,5 +1,7 @@
 package org.bowline.itests.container;
 
+import java.util.List;
+import org.apache.karaf.features.Feature;
 import static org.junit.Assert.assertEquals;
 import static org.junit.Assert.assertFalse;
 import static org.junit.Assert.assertTrue;
@@ -42,27 +44,8 @@ import org.osgi.service.component.runtime.dto.ComponentDescriptionDTO;
 @RunWith(PaxExam.class)
 @ExamReactorStrategy(PerClass.class)
 public class ModuleReplacementSlowIT {
-    private static final Set<String> SWAPPABLE = Set.of(
-            "bowline-identity",
-            "bowline-transport-tls",
-            "bowline-peers",
-            "bowline-group",
-            "bowline-audit",
-            "bowline-pairing",
-            "bowline-content",
-            "bowline-settings",
-            "bowline-cluster",
-            "bowline-driver-process",
-            "bowline-driver-container",
-            "bowline-update",
-            "bowline-monitoring",
-            "bowline-backup",
-            "bowline-power",
-            "bowline-join-tokens",
-            "bowline-rest",
-            "bowline-local-ui",
-            "bowline-registry",
-            "bowline-shell");
+    /** The installer never changes, others import from the spi, and SSH is not configured here. */
+    private static final Set<String> EXCLUDED = Set.of("bowline-installer", "bowline-spi", "bowline-transport-ssh");
 
     private static final int SATISFIED = ComponentConfigurationDTO.SATISFIED | ComponentConfigurationDTO.ACTIVE;
 
@@ -88,7 +71,7 @@ public class ModuleReplacementSlowIT {
 
     @Test
     public void eachFeatureIsInstalledAndSatisfied() throws Exception {
-        for (String feature : SWAPPABLE) {
+        for (String feature : modules()) {
             assertTrue(feature, features.isInstalled(features.getFeature(feature)));
             awaitSatisfied(bundle(feature));
         }
@@ -96,7 +79,7 @@ public class ModuleReplacementSlowIT {
 
     @Test
     public void eachFeatureIsRemovedAndRestoredAlone() throws Exception {
-        for (String feature : SWAPPABLE) {
+        for (String feature : modules()) {
             Map<String, String> others = othersThan(feature);
 
             features.uninstallFeature(feature, version(), EnumSet.noneOf(FeaturesService.Option.class));
@@ -112,7 +95,7 @@ public class ModuleReplacementSlowIT {
 
     @Test
     public void eachFeatureIsReplacedByItsNextVersionAndBack() throws Exception {
-        for (String feature : SWAPPABLE) {
+        for (String feature : modules()) {
             Map<String, String> others = othersThan(feature);
             String before = bundle(feature).getVersion().toString();
             URI repository = nextVersion(feature);
@@ -129,6 +112,15 @@ public class ModuleReplacementSlowIT {
             features.removeRepository(repository);
         }
         awaitAllSatisfied();
+    }
+
+    private List<String> modules() throws Exception {
+        List<String> modules = Stream.of(features.listRequiredFeatures())
+                .map(Feature::getName)
+                .filter(name -> name.startsWith("bowline-") && !EXCLUDED.contains(name))
+                .toList();
+        assertTrue(modules.toString(), modules.contains("bowline-content"));
+        return modules;
     }
 
     private void upgrade(String feature, String version) throws Exception {
@@ -152,7 +144,7 @@ public class ModuleReplacementSlowIT {
     }
 
     private void awaitAllSatisfied() throws InterruptedException {
-        for (String feature : SWAPPABLE) {
+        for (String feature : modules()) {
             awaitSatisfied(bundle(feature));
         }
     }
