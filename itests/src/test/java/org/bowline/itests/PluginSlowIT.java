@@ -1,5 +1,9 @@
 package org.bowline.itests;
 
+import java.util.Map;
+import org.bowline.itests.release.TinyPlugin;
+import org.bowline.itests.release.JarCopy;
+import org.bowline.itests.release.ProductFeatures;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -58,6 +62,11 @@ class PluginSlowIT {
         a = site.agent("alpha");
         b = site.agent("beta");
         rollouts = new Rollouts(a, ROLLOUT);
+        run("keygen", files.resolve("acme").toString());
+        for (Agent agent : site.group()) {
+            Path keys = agent.base().resolve("etc/publishers");
+            Files.copy(files.resolve("acme.pem"), keys.resolve("acme.pem"));
+        }
     }
 
     @Test
@@ -77,12 +86,6 @@ class PluginSlowIT {
     @Test
     @Order(2)
     void aPluginIsDeployedByOneCommandAndAnswersOnEveryHost() throws Exception {
-        run("keygen", files.resolve("acme").toString());
-        for (Agent agent : site.group()) {
-            Path keys = agent.base().resolve("etc/publishers");
-            Files.copy(files.resolve("acme.pem"), keys.resolve("acme.pem"));
-        }
-
         addEarlier("hello");
 
         deploy("--name", "hello", JAR.toString());
@@ -163,6 +166,62 @@ class PluginSlowIT {
         assertThat(site.notEverywhere(REPLACED, TestAgents.product())).isEmpty();
         assertThat(site.notEverywhere(TRANSPORT, "")).isEmpty();
         site.uploadReachesAll("without-it.bin");
+    }
+
+    @Test
+    @Order(20)
+    void importersFollowTheApiOfAnotherPluginAndOfTheSpiWithoutARestartOfTheAgent() throws Exception {
+        List<Long> pids = List.of(a.pid(), b.pid());
+        Path seen = b.base().resolve("log/motto");
+        Path provider = provider("1.0.0");
+        Path consumer = TinyPlugin.build(
+                files,
+                "com.example.reader.Reader",
+                "1.0.0",
+                """
+                import java.nio.file.*;
+                import org.osgi.framework.*;
+                public class Reader implements BundleActivator {
+                    public void start(BundleContext context) throws Exception {
+                        Path file = Path.of(context.getProperty("karaf.log"), "motto");
+                        Files.writeString(file, com.example.motto.Motto.text());
+                    }
+                    public void stop(BundleContext context) {}
+                }
+                """,
+                Map.of(
+                        "Bundle-Activator", "com.example.reader.Reader",
+                        "Import-Package", "org.osgi.framework,com.example.motto;version=\"[1,2)\""));
+        assertThat(rollouts.refusal(rollouts.upload(site.releases().plugin("early", consumer))))
+                .isEqualTo("release-unfit");
+
+        deploy("--name", "motto", provider.toString(), consumer.toString());
+        assertThat(seen).hasContent("1.0.0");
+        assertThat(Shell.run(a, "", "update:remove", "com.example.motto", "-y").errors())
+                .contains("com.example.reader");
+
+        Path spi = files.resolve("spi.jar");
+        new JarCopy(new ProductFeatures(TestAgents.home()).jars("bowline-spi").get(0)).version("99.0.0").write(spi);
+        deploy("--name", "motto", provider("1.1.0").toString(), spi.toString());
+        assertThat(seen).hasContent("1.1.0");
+        assertThat(site.notEverywhere("org.bowline.spi", "99.0.0")).isEmpty();
+        assertThat(Shell.run(a, "", "update:rollback", "--dry-run").output())
+                .containsPattern("Also restarts: .*com.example.reader");
+
+        Rollouts.done(rollouts.ended(rollouts.rollBack()));
+        assertThat(seen).hasContent("1.0.0");
+        assertThat(site.notEverywhere("org.bowline.spi", TestAgents.product())).isEmpty();
+
+        run("update:remove motto --wait 600 -y".split(" "));
+        assertThat(site.notEverywhere("com.example.motto", "")).isEmpty();
+        assertThat(List.of(a.pid(), b.pid())).isEqualTo(pids);
+    }
+
+    /** A plug-in whose exported class returns the version. */
+    private static Path provider(String version) throws IOException {
+        String source = "public class Motto { public static String text() { return \"" + version + "\"; } }";
+        Map<String, String> exports = Map.of("Export-Package", "com.example.motto;version=" + version);
+        return TinyPlugin.build(files, "com.example.motto.Motto", version, source, exports);
     }
 
     /** Adds an earlier release of that name by the single commands, without ordering it. */
