@@ -44,7 +44,7 @@ final class UiModule {
     private final Map<String, Asset> served = new ConcurrentHashMap<>(); // documents are rendered on first use
     private final View view;
 
-    /** @param content the files by their path inside the folder, such as {@code docs/backup.md} */
+    /** @param content the files by their path inside the folder, such as {@code docs/hello.md} */
     UiModule(String name, Map<String, byte[]> content) {
         MessageDigest hash = Sha256.digest();
         new TreeMap<>(content).forEach((path, bytes) -> hash.update((path + Sha256.hex(bytes)).getBytes(UTF_8)));
