@@ -7,6 +7,7 @@ import {
   dateTime,
   Dialog,
   Icon,
+  Loading,
   Notice,
   ProblemNotice,
   url,
@@ -31,10 +32,10 @@ function Backup() {
   const reason = useRole('admin');
   const buttons = (
     <>
-      <Button icon="download" reason={reason} reasonAs="tip" onClick={() => make(true)}>
+      <Button icon="download" reason={reason} onClick={() => make(true)}>
         Back up
       </Button>
-      <Button icon="upload" reason={reason} reasonAs="tip" onClick={() => input.current?.click()}>
+      <Button icon="upload" reason={reason} onClick={() => input.current?.click()}>
         Restore
       </Button>
     </>
@@ -126,11 +127,7 @@ function RestoreDialog({ file, onRestored, onClose }: RestoreProps) {
       action={() => call<RestorePlan>('PUT', '/host/restore', file).then(onRestored)}
       onClose={onClose}
     >
-      {planned === null && (
-        <p class="loading" role="status">
-          <Icon name="sync" spin /> Reading the backup …
-        </p>
-      )}
+      {planned === null && <Loading text="Reading the backup" />}
       {planned && <ProblemNotice problem={'failed' in planned ? planned.failed : planned.refused} />}
       {plan && (
         <>

@@ -5,6 +5,7 @@ import {
   Copy,
   dateTime,
   Dialog,
+  DialogButton,
   Field,
   many,
   Notice,
@@ -33,15 +34,11 @@ const STATES: Record<JoinToken['state'], [Tone, string]> = {
 /** Opens the tokens by which new hosts link themselves. */
 function JoinTokensButton() {
   const reason = useRole('admin');
-  const [open, setOpen] = useState(false);
   if (useAgent().groupRole !== 'leader') return null;
   return (
-    <>
-      <Button icon="key" reason={reason} reasonAs="tip" onClick={() => setOpen(true)}>
-        Join tokens
-      </Button>
-      {open && <JoinTokensDialog onClose={() => setOpen(false)} />}
-    </>
+    <DialogButton icon="key" reason={reason} dialog={(close) => <JoinTokensDialog onClose={close} />}>
+      Join tokens
+    </DialogButton>
   );
 }
 
@@ -137,6 +134,7 @@ function CreateForm({ onCreated }: { onCreated: (token: NewJoinToken) => void })
         kind="primary"
         busy={busy}
         reason={filled ? null : 'Enter a name and two whole numbers.'}
+        reasonAs="note"
         onClick={create}
       >
         Create

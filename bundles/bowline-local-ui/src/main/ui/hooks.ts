@@ -27,6 +27,7 @@ export function useGet<T>(path: string, everyMs?: number): [T | null, Problem | 
   useEffect(() => {
     taken.current = newest.current + 1; // drops answers for the previous path
     show(null);
+    fail(null);
     void read();
     const timer = everyMs ? setInterval(() => void read(look<T>), everyMs) : undefined;
     return () => clearInterval(timer);

@@ -8,7 +8,7 @@ import { Docs } from './pages/Docs';
 import { NotFound } from './pages/NotFound';
 import { Setup } from './pages/Setup';
 import { SignIn } from './pages/SignIn';
-import { Notice } from './parts/Notice';
+import { Notice, Loading } from './parts/Notice';
 import { Additions, hidden, pagesOf, register } from './registry';
 import { usePath } from './router';
 import { documents, uiModules, useStore, type State } from './store';
@@ -16,6 +16,8 @@ import { follow } from './theme';
 import './index.css';
 
 export * from './bowline'; // index.html maps the name `bowline` to this script
+
+const LOADING = <Loading text="Reading the state of this host" />;
 
 function App() {
   const state = useStore();
@@ -30,7 +32,7 @@ function App() {
   if (phase === 'sign-in') return <SignIn />;
   if (phase === 'away') return <Away />;
   if (phase === 'loading') return null;
-  return <Frame>{loaded ? content : <Loading />}</Frame>;
+  return <Frame>{loaded ? content : LOADING}</Frame>;
 }
 
 function route(state: State, path: string) {
@@ -43,15 +45,7 @@ function route(state: State, path: string) {
   const doc = documents(state).find(({ name }) => path === `/docs/${name}`);
   if (doc) return { title: doc.title, content: <Docs url={doc.url} /> };
   const complete = uiModules(state)?.every(({ script }) => !script || script in state.extensions);
-  return complete ? { title: 'Not found', content: <NotFound /> } : { title: 'Loading', content: <Loading /> };
-}
-
-function Loading() {
-  return (
-    <p class="loading" role="status">
-      Reading the state of this host …
-    </p>
-  );
+  return complete ? { title: 'Not found', content: <NotFound /> } : { title: 'Loading', content: LOADING };
 }
 
 follow();

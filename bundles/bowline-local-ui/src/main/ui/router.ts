@@ -1,26 +1,14 @@
-import { useEffect, useState } from 'preact/hooks';
+import { useStore, write } from './store';
 
-const moved = new Set<() => void>();
+addEventListener('popstate', () => write({ path: location.pathname }));
 
 export function go(path: string) {
   if (path !== location.pathname) history.pushState(null, '', path);
-  moved.forEach((listener) => listener());
+  write({ path: location.pathname });
   window.scrollTo(0, 0);
 }
 
-export function usePath(): string {
-  const [path, show] = useState(location.pathname);
-  useEffect(() => {
-    const listener = () => show(location.pathname);
-    moved.add(listener);
-    addEventListener('popstate', listener);
-    return () => {
-      moved.delete(listener);
-      removeEventListener('popstate', listener);
-    };
-  }, []);
-  return path;
-}
+export const usePath = () => useStore().path;
 
 /** Lets a plain click move inside the page; every other click does what links do. */
 export function follow(event: MouseEvent, path: string) {

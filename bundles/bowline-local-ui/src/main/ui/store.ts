@@ -20,9 +20,11 @@ import type { Updates } from './updates';
 
 export type Phase = 'loading' | 'away' | 'setup' | 'sign-in' | 'ready';
 
-/** What the pages show. Written by `live.ts`, the registry and the sign-in pages. */
+/** What the pages show. Written by `live.ts`, the router, the registry and the sign-in pages. */
 export interface State {
   phase: Phase;
+  /** The path of the page that is shown. */
+  path: string;
   /** Why nobody can sign in now. */
   away: Problem | null;
   host: HostName | null;
@@ -60,6 +62,7 @@ export interface State {
 
 export const EMPTY: State = {
   phase: 'loading',
+  path: location.pathname,
   away: null,
   host: null,
   session: null,

@@ -20,7 +20,7 @@ export function Alerts() {
     return post<Items<AlertsDelivery>>('/alerts/test').then(({ items }) => show(items));
   });
   const button = (
-    <Button icon="flag" busy={busy} reason={useRole('admin')} reasonAs="tip" onClick={send}>
+    <Button icon="flag" busy={busy} reason={useRole('admin')} onClick={send}>
       Send a test
     </Button>
   );

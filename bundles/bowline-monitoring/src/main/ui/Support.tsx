@@ -43,12 +43,11 @@ export function Support() {
         <Button
           icon="list"
           reason={notOperator ?? follower ?? (host ? null : 'Choose one host.')}
-          reasonAs="tip"
           onClick={() => show('logs')}
         >
           Logs
         </Button>
-        <Button icon="download" reason={notAdmin ?? follower} reasonAs="tip" onClick={() => show('bundle')}>
+        <Button icon="download" reason={notAdmin ?? follower} onClick={() => show('bundle')}>
           Support bundle
         </Button>
       </div>

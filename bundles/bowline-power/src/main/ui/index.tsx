@@ -36,7 +36,7 @@ function Power() {
   const [begun, begin] = useState<PowerPlan | null>(null);
   if (begun && !connected) begin(null); // it is down, and the top bar says so
   const buttons = ACTIONS.map((action) => (
-    <Button key={action.path} icon={action.icon} reason={reason} reasonAs="tip" onClick={() => ask(action)}>
+    <Button key={action.path} icon={action.icon} reason={reason} onClick={() => ask(action)}>
       {action.verb}
     </Button>
   ));

@@ -2,6 +2,7 @@ import {
   Button,
   Copy,
   Dialog,
+  DialogButton,
   Notice,
   post,
   ProblemNotice,
@@ -14,13 +15,7 @@ import {
 import type { ImageRegistryMirror as Mirror, ImageRegistryView as RegistryView } from 'rest';
 
 function RegistryButton() {
-  const [open, setOpen] = useState(false);
-  return (
-    <>
-      <Button onClick={() => setOpen(true)}>Registry</Button>
-      {open && <RegistryDialog onClose={() => setOpen(false)} />}
-    </>
-  );
+  return <DialogButton dialog={(close) => <RegistryDialog onClose={close} />}>Registry</DialogButton>;
 }
 
 function RegistryDialog({ onClose }: { onClose: () => void }) {
@@ -57,7 +52,7 @@ function MirrorFile({ mirror, writable }: { mirror: Mirror; writable: boolean })
       <ProblemNotice problem={failed} />
       <div class="head-actions">
         <Copy text={mirror.text} label={`Copy the file for ${mirror.engine}`} />
-        <Button reason={notAdmin ?? closed} busy={busy} onClick={write}>
+        <Button reason={notAdmin ?? closed} reasonAs="note" busy={busy} onClick={write}>
           Write the file
         </Button>
         <span role="status">{written && 'Written.'}</span>

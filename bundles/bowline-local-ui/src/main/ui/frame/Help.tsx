@@ -1,5 +1,6 @@
 import { useState } from 'preact/hooks';
 import { Dialog } from '../parts/Dialog';
+import { Fact } from '../parts/Fact';
 import { Icon } from '../parts/Icon';
 import { Link } from '../parts/Link';
 import { additionsTo, pagesOf } from '../registry';
@@ -38,14 +39,7 @@ function HelpDialog({ onClose }: { onClose: () => void }) {
         </p>
       )}
       <dl class="facts">
-        {commands.map(([command, does]) => (
-          <>
-            <dt>
-              <code>{command}</code>
-            </dt>
-            <dd>{does}</dd>
-          </>
-        ))}
+        {commands.map(([command, does]) => <Fact name={<code>{command}</code>}>{does}</Fact>)}
       </dl>
       <p class="hint">
         Each command explains itself with <code>--help</code>. Scripts use the{' '}

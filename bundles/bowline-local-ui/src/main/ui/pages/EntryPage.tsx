@@ -1,5 +1,6 @@
 import type { ComponentChildren } from 'preact';
 import { fingerprint } from '../format';
+import { Fact } from '../parts/Fact';
 import { Logo } from '../parts/Icon';
 import { useStore } from '../store';
 
@@ -18,12 +19,10 @@ export function EntryPage({ title, children }: { title: string; children: Compon
       </div>
       {host && (
         <dl class="entry-host">
-          <dt>Host</dt>
-          <dd>{host.name}</dd>
-          <dt>Key fingerprint</dt>
-          <dd>
+          <Fact name="Host">{host.name}</Fact>
+          <Fact name="Key fingerprint">
             <code>{fingerprint(host.id)}</code>
-          </dd>
+          </Fact>
         </dl>
       )}
     </main>

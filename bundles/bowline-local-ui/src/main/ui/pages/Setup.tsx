@@ -1,6 +1,7 @@
-import { useState } from 'preact/hooks';
-import type { Problem, Session } from '../api';
-import { post, problem, told } from '../http';
+import { useEffect, useState } from 'preact/hooks';
+import type { Session } from '../api';
+import { useAction } from '../hooks';
+import { post } from '../http';
 import { enter } from '../live';
 import { Button } from '../parts/Button';
 import { Field } from '../parts/Field';
@@ -15,25 +16,17 @@ export function Setup() {
   const [password, setPassword] = useState('');
   const [again, setAgain] = useState('');
   const [touched, setTouched] = useState(false);
-  const [busy, setBusy] = useState(false);
-  const [failed, setFailed] = useState<Problem | null>(null);
   const differs = (touched || again !== '') && again !== password;
-  const submit = async (event: Event) => {
+  const [busy, failed, create] = useAction(async () => {
+    await post('/setup', { code: code.trim(), name: name.trim(), password });
+    await post<Session>('/session', { name: name.trim(), password }).then(enter);
+  });
+  // Somebody else was faster, or the answer to this page was lost.
+  useEffect(() => void (failed?.type.endsWith('setup-done') && write({ phase: 'sign-in' })), [failed]);
+  const submit = (event: Event) => {
     event.preventDefault();
-    if (busy || differs) return;
-    if (again !== password) return setTouched(true);
-    setBusy(true);
-    setFailed(null);
-    try {
-      await post('/setup', { code: code.trim(), name: name.trim(), password });
-      const session = await post<Session>('/session', { name: name.trim(), password });
-      enter(session);
-    } catch (error) {
-      // Somebody else was faster, or the answer to this page was lost.
-      if (told(error)?.type.endsWith('setup-done')) return write({ phase: 'sign-in' });
-      setFailed(problem(error));
-      setBusy(false);
-    }
+    if (again !== password) setTouched(true);
+    else if (!busy) create();
   };
   return (
     <EntryPage title="Set up this host">
@@ -74,6 +67,7 @@ export function Setup() {
           submit
           busy={busy}
           reason={differs ? 'The two passwords differ.' : null}
+          reasonAs="note"
           onClick={() => {}}
         >
           Create admin

@@ -9,7 +9,7 @@ interface Props {
   onClick: () => void;
   kind?: 'primary' | 'plain' | 'danger' | 'quiet';
   icon?: IconName;
-  /** Why it is disabled; shown below it, or on focus and hover where there is little space. */
+  /** Why it is disabled; shown on focus and hover, or as a note below it. */
   reason?: Reason | string | null;
   reasonAs?: 'note' | 'tip';
   busy?: boolean;
@@ -30,7 +30,7 @@ export const because = (reason: Reason | string) =>
  */
 export function Button(props: Props) {
   const id = useId();
-  const { reason, busy, kind = 'plain', reasonAs = 'note' } = props;
+  const { reason, busy, kind = 'plain', reasonAs = 'tip' } = props;
   const disabled = Boolean(reason) || Boolean(busy);
   return (
     // With or without a reason: the button would lose the focus if it moved into another element.

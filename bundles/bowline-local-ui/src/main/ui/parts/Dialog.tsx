@@ -1,5 +1,5 @@
-import type { ComponentChildren } from 'preact';
-import { useEffect, useId, useRef } from 'preact/hooks';
+import type { ComponentChildren, ComponentProps } from 'preact';
+import { useEffect, useId, useRef, useState } from 'preact/hooks';
 import type { Reason } from '../api';
 import { useAction } from '../hooks';
 import { useStore } from '../store';
@@ -76,70 +76,68 @@ function keepFocus(table: Element | null | undefined) {
   next.focus({ preventScroll: next === table });
 }
 
-interface BackProps {
-  busy: boolean;
-  onClick: () => void;
-  children: ComponentChildren;
-}
-
 /** A dialog stays open during its action, but not after the connection was lost: the host may never answer. */
 function useHeld(busy = false): boolean {
   const { connected } = useStore();
   return busy && connected;
 }
 
-/** Closes a dialog, or goes a step back in it, unless its action is in progress. */
-export function Back({ busy, onClick, children }: BackProps) {
-  return (
-    <Button reason={useHeld(busy) ? 'It is under way.' : null} reasonAs="tip" onClick={onClick}>
-      {children}
-    </Button>
-  );
+interface ActionProps extends Omit<Props, 'actions'> {
+  /** The text of the main button. */
+  verb: string;
+  onAction: () => void;
+  /** Why the main button is disabled. */
+  reason?: Reason | string | null;
+  danger?: boolean;
+  /** The text of the other button, if not Cancel or Back. */
+  back?: string;
+  /** Goes to the previous step. Without it, the other button closes the dialog. */
+  onBack?: () => void;
 }
 
-interface ConfirmProps {
-  title: string;
-  /** What the action does to what, in full sentences. */
-  children: ComponentChildren;
-  danger?: boolean;
-  /** Why it cannot be confirmed. */
-  reason?: Reason | string | null;
-  wide?: boolean;
-  /** On the button that leaves all as it is, where Cancel could be mistaken for the action. */
-  back?: string;
+/** A dialog with a main button, and one that cancels or goes back unless the action is in progress. */
+export function ActionDialog(props: ActionProps) {
+  const { verb, onAction, reason, danger, busy, onBack, back = onBack ? 'Back' : 'Cancel' } = props;
+  const actions = (
+    <>
+      <Button reason={useHeld(busy) ? 'It is under way.' : null} onClick={onBack ?? props.onClose}>
+        {back}
+      </Button>
+      <Button kind={danger ? 'danger' : 'primary'} busy={busy} reason={reason} onClick={onAction}>
+        {verb}
+      </Button>
+    </>
+  );
+  return <Dialog {...props} actions={actions} />;
+}
+
+interface ConfirmProps extends Omit<ActionProps, 'verb' | 'onAction' | 'busy' | 'onBack'> {
   action: () => Promise<unknown>;
-  onClose: () => void;
 }
 
 /** Asks for confirmation, then runs the action; stays open with the reason if that is refused. */
 export function Confirm(props: ConfirmProps) {
-  const { title, children, danger, reason, wide, back = 'Cancel', action, onClose } = props;
-  const [busy, failed, confirm] = useAction(action, onClose);
+  const [busy, failed, confirm] = useAction(props.action, props.onClose);
   return (
-    <Dialog
-      title={title}
-      onClose={onClose}
-      busy={busy}
-      wide={wide}
-      actions={
-        <>
-          <Back busy={busy} onClick={onClose}>
-            {back}
-          </Back>
-          <Button
-            kind={danger ? 'danger' : 'primary'}
-            busy={busy}
-            reason={reason}
-            reasonAs="tip"
-            onClick={confirm}
-          >
-            Confirm
-          </Button>
-        </>
-      }
-    >
-      {children}
+    <ActionDialog {...props} verb="Confirm" busy={busy} onAction={confirm}>
+      {props.children}
       <ProblemNotice problem={failed} />
-    </Dialog>
+    </ActionDialog>
+  );
+}
+
+interface DialogButtonProps extends Omit<ComponentProps<typeof Button>, 'onClick'> {
+  /** Returns the dialog, which calls `close` when it is done. */
+  dialog: (close: () => void) => ComponentChildren;
+}
+
+/** A button that opens a dialog. */
+export function DialogButton(props: DialogButtonProps) {
+  const [open, setOpen] = useState(false);
+  return (
+    <>
+      <Button {...props} onClick={() => setOpen(true)} />
+      {open && props.dialog(() => setOpen(false))}
+    </>
   );
 }

@@ -5,6 +5,8 @@ interface Props {
   label: string;
   value: string;
   onInput: (value: string) => void;
+  /** Makes it a text area with this many lines. */
+  rows?: number;
   type?: 'text' | 'password';
   autocomplete?: 'username' | 'current-password' | 'new-password' | 'one-time-code';
   hint?: ComponentChildren;
@@ -20,23 +22,14 @@ interface ChoiceProps {
   hint?: ComponentChildren;
 }
 
-export function Choice({ label, value, options, onPick, hint }: ChoiceProps) {
+type Control = (attributes: { id: string; 'aria-describedby'?: string }) => ComponentChildren;
+
+function Labelled({ label, hint, control }: { label: string; hint: ComponentChildren; control: Control }) {
   const id = useId();
   return (
     <div class="field">
       <label for={id}>{label}</label>
-      <select
-        id={id}
-        value={value}
-        aria-describedby={hint ? `${id}-hint` : undefined}
-        onChange={(event) => onPick(event.currentTarget.value)}
-      >
-        {Object.entries(options).map(([key, text]) => (
-          <option key={key} value={key}>
-            {text}
-          </option>
-        ))}
-      </select>
+      {control({ id, 'aria-describedby': hint ? `${id}-hint` : undefined })}
       {hint && (
         <p class="hint" id={`${id}-hint`}>
           {hint}
@@ -46,27 +39,27 @@ export function Choice({ label, value, options, onPick, hint }: ChoiceProps) {
   );
 }
 
-export function Field(props: Props) {
-  const id = useId();
-  return (
-    <div class="field">
-      <label for={id}>{props.label}</label>
-      <input
-        id={id}
-        type={props.type ?? 'text'}
-        value={props.value}
-        autocomplete={props.autocomplete}
-        autofocus={props.autofocus}
-        spellcheck={false}
-        autocapitalize="none"
-        aria-describedby={props.hint ? `${id}-hint` : undefined}
-        onInput={(event) => props.onInput(event.currentTarget.value)}
-      />
-      {props.hint && (
-        <p class="hint" id={`${id}-hint`}>
-          {props.hint}
-        </p>
-      )}
-    </div>
+export function Choice({ label, value, options, onPick, hint }: ChoiceProps) {
+  const control: Control = (attributes) => (
+    <select {...attributes} value={value} onChange={(event) => onPick(event.currentTarget.value)}>
+      {Object.entries(options).map(([key, text]) => (
+        <option key={key} value={key}>
+          {text}
+        </option>
+      ))}
+    </select>
   );
+  return <Labelled label={label} hint={hint} control={control} />;
+}
+
+export function Field({ label, hint, value, onInput, rows, type = 'text', autocomplete, autofocus }: Props) {
+  const input = (event: { currentTarget: { value: string } }) => onInput(event.currentTarget.value);
+  const common = { value, autofocus, spellcheck: false, autocapitalize: 'none', onInput: input } as const;
+  const control: Control = (attributes) =>
+    rows ? (
+      <textarea {...attributes} {...common} rows={rows} autocomplete="off" />
+    ) : (
+      <input {...attributes} {...common} type={type} autocomplete={autocomplete} />
+    );
+  return <Labelled label={label} hint={hint} control={control} />;
 }

@@ -26,3 +26,12 @@ export function ProblemNotice({ problem }: { problem: Pick<Problem | Reason, 'ti
     </Notice>
   );
 }
+
+/** Shown while an answer is awaited; the text gets an ellipsis. */
+export function Loading({ text }: { text: string }) {
+  return (
+    <p class="loading" role="status">
+      <Icon name="sync" spin /> {text} …
+    </p>
+  );
+}

@@ -3,8 +3,8 @@ import { askAgain } from '../again';
 import type { Plan, Problem, Reason } from '../api';
 import { sentence } from '../format';
 import { call } from '../http';
-import { Icon } from './Icon';
-import { Notice, ProblemNotice } from './Notice';
+import { Fact } from './Fact';
+import { Notice, ProblemNotice, Loading } from './Notice';
 
 /** A call that does something; with `dryRun=true` it tells what it would do. */
 export interface Call {
@@ -64,11 +64,7 @@ export function whyNot(planned: Look<Refusable>, open?: string | null) {
 
 export function PlannedRows({ planned }: { planned: Planned }) {
   if (planned === null) {
-    return (
-      <p class="loading" role="status">
-        <Icon name="sync" spin /> Looking at what would change …
-      </p>
-    );
+    return <Loading text="Looking at what would change" />;
   }
   if ('failed' in planned) return <ProblemNotice problem={planned.failed} />;
   return <PlanRows plan={planned} />;
@@ -85,12 +81,7 @@ function PlanRows({ plan }: { plan: Plan }) {
         <>
           <h3>What changes</h3>
           <dl class="facts">
-            {plan.changes.map((change) => (
-              <>
-                <dt>{change.host}</dt>
-                <dd>{change.what}</dd>
-              </>
-            ))}
+            {plan.changes.map((change) => <Fact name={change.host}>{change.what}</Fact>)}
           </dl>
         </>
       )}

@@ -1,4 +1,4 @@
-import { useId, useState } from 'preact/hooks';
+import { useState } from 'preact/hooks';
 import type { ServedCertificate } from '../../api';
 import { dateTime } from '../../format';
 import { usePolled } from '../../hooks';
@@ -6,6 +6,8 @@ import { call, remove } from '../../http';
 import { Button } from '../../parts/Button';
 import { Card } from '../../parts/Card';
 import { Confirm } from '../../parts/Dialog';
+import { Fact } from '../../parts/Fact';
+import { Field } from '../../parts/Field';
 import { Notice, ProblemNotice } from '../../parts/Notice';
 import { FormDialog } from './parts';
 
@@ -22,11 +24,11 @@ export function Certificate() {
   const actions = (
     <>
       {served?.ofSite && (
-        <Button reason={reason} reasonAs="tip" onClick={() => ask('remove')}>
+        <Button reason={reason} onClick={() => ask('remove')}>
           Remove certificate
         </Button>
       )}
-      <Button icon="shield" reason={reason} reasonAs="tip" onClick={() => ask('install')}>
+      <Button icon="shield" reason={reason} onClick={() => ask('install')}>
         Install certificate
       </Button>
     </>
@@ -60,18 +62,14 @@ function Facts({ served }: { served: ServedCertificate }) {
       <dl class="facts">
         {served.ofSite && (
           <>
-            <dt>Names</dt>
-            <dd>{served.names.join(', ')}</dd>
-            <dt>Expires</dt>
-            <dd>{dateTime(served.expiresAt)}</dd>
+            <Fact name="Names">{served.names.join(', ')}</Fact>
+            <Fact name="Expires">{dateTime(served.expiresAt)}</Fact>
           </>
         )}
-        <dt>Issuer</dt>
-        <dd>{served.ofSite ? served.issuer : 'This host itself'}</dd>
-        <dt>SHA-256</dt>
-        <dd>
+        <Fact name="Issuer">{served.ofSite ? served.issuer : 'This host itself'}</Fact>
+        <Fact name="SHA-256">
           <code>{served.sha256}</code>
-        </dd>
+        </Fact>
       </dl>
     </>
   );
@@ -83,26 +81,9 @@ function Install({ after, onClose }: { after: () => Promise<void>; onClose: () =
   const action = () => call('PUT', '/certificate', { pem: `${chain}\n${key}` }).then(after);
   return (
     <FormDialog title="Install a certificate" verb="Install" action={action} onClose={onClose}>
-      <PemField label="Certificate, then those that signed it" value={chain} onInput={setChain} />
-      <PemField label="Private key" value={key} onInput={setKey} />
+      <Field rows={5} label="Certificate, then those that signed it" value={chain} onInput={setChain} />
+      <Field rows={5} label="Private key" value={key} onInput={setKey} />
       <p class="hint">Paste both as PEM. Nobody is signed out, and the key is never shown again.</p>
     </FormDialog>
-  );
-}
-
-function PemField(props: { label: string; value: string; onInput: (value: string) => void }) {
-  const id = useId();
-  return (
-    <div class="field">
-      <label for={id}>{props.label}</label>
-      <textarea
-        id={id}
-        rows={5}
-        value={props.value}
-        spellcheck={false}
-        autocomplete="off"
-        onInput={(event) => props.onInput(event.currentTarget.value)}
-      />
-    </div>
   );
 }

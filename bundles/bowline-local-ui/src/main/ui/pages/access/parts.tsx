@@ -1,9 +1,8 @@
 import type { ComponentChildren } from 'preact';
 import type { Problem } from '../../api';
 import { useAction } from '../../hooks';
-import { Button } from '../../parts/Button';
 import { Card } from '../../parts/Card';
-import { Back, Dialog } from '../../parts/Dialog';
+import { ActionDialog } from '../../parts/Dialog';
 import { Choice } from '../../parts/Field';
 import { ProblemNotice } from '../../parts/Notice';
 import { Table } from '../../parts/Table';
@@ -50,27 +49,13 @@ export function FormDialog({ title, verb, reason, action, onClose, children }: F
     if (!busy && !reason) begin();
   };
   return (
-    <Dialog
-      title={title}
-      onClose={onClose}
-      busy={busy}
-      actions={
-        <>
-          <Back busy={busy} onClick={onClose}>
-            Cancel
-          </Back>
-          <Button kind="primary" busy={busy} reason={reason} reasonAs="tip" onClick={begin}>
-            {verb}
-          </Button>
-        </>
-      }
-    >
+    <ActionDialog title={title} verb={verb} reason={reason} busy={busy} onAction={begin} onClose={onClose}>
       <form class="fields" onSubmit={submit}>
         {children}
         <button type="submit" hidden />
       </form>
       <ProblemNotice problem={failed} />
-    </Dialog>
+    </ActionDialog>
   );
 }
 

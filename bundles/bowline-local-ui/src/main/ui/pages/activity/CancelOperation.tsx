@@ -1,8 +1,6 @@
-import { useState } from 'preact/hooks';
 import type { Operation } from '../../api';
 import { remove } from '../../http';
-import { Button } from '../../parts/Button';
-import { Confirm } from '../../parts/Dialog';
+import { Confirm, DialogButton } from '../../parts/Dialog';
 import { mayDeploy, useStore, type State } from '../../store';
 import { notYoursToDelete } from '../cluster/actions';
 
@@ -15,28 +13,20 @@ interface Props {
 /** Ends an operation before its time, once it was told what that does. */
 export function CancelOperation({ operation, after }: Props) {
   const state = useStore();
-  const [asked, ask] = useState(false);
   const { id, title, cancelling } = operation;
   const action = async () => {
     await remove(`/operations/${encodeURIComponent(id)}`);
     await after();
   };
+  const dialog = (close: () => void) => (
+    <Confirm title={`Cancel ${title}?`} danger back="Back" action={action} onClose={close}>
+      <p>{cancelling}</p>
+    </Confirm>
+  );
   return (
-    <>
-      <Button
-        label={`Cancel ${title}`}
-        reason={notYours(state, operation)}
-        reasonAs="tip"
-        onClick={() => ask(true)}
-      >
-        Cancel
-      </Button>
-      {asked && (
-        <Confirm title={`Cancel ${title}?`} danger back="Back" action={action} onClose={() => ask(false)}>
-          <p>{cancelling}</p>
-        </Confirm>
-      )}
-    </>
+    <DialogButton label={`Cancel ${title}`} reason={notYours(state, operation)} dialog={dialog}>
+      Cancel
+    </DialogButton>
   );
 }
 

@@ -3,6 +3,7 @@ import type { AuditLine, Operation, OperationStep, Outcome } from '../../api';
 import { clock, sentence } from '../../format';
 import { Chip, ProgressChip, type Tone } from '../../parts/Chip';
 import { Disclose } from '../../parts/Disclose';
+import { Fact } from '../../parts/Fact';
 import { Icon, type IconName } from '../../parts/Icon';
 import { Steps, type StepRow } from '../../parts/Steps';
 import { auditTitle } from '../../registry';
@@ -40,18 +41,14 @@ export function AuditEntry({ line }: { line: AuditLine }) {
         </p>
         {open && (
           <dl class="facts">
-            <dt>Outcome</dt>
-            <dd>{cause(word, event.cause)}</dd>
-            <dt>Subject</dt>
-            <dd>{subject || 'the host itself'}</dd>
-            <dt>Line</dt>
-            <dd>
+            <Fact name="Outcome">{cause(word, event.cause)}</Fact>
+            <Fact name="Subject">{subject || 'the host itself'}</Fact>
+            <Fact name="Line">
               number {line.number} of {nameOf(state, line.host)}
-            </dd>
-            <dt>Hash</dt>
-            <dd>
+            </Fact>
+            <Fact name="Hash">
               <code>{line.hash}</code>
-            </dd>
+            </Fact>
           </dl>
         )}
       </div>

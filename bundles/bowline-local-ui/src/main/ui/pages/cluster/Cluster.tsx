@@ -2,6 +2,7 @@ import { useState } from 'preact/hooks';
 import { leads, type Cluster as Running, type Clusters } from '../../cluster';
 import { many } from '../../format';
 import { Button } from '../../parts/Button';
+import { DialogButton } from '../../parts/Dialog';
 import { Icon } from '../../parts/Icon';
 import { ProblemNotice } from '../../parts/Notice';
 import { PageHead } from '../../parts/PageHead';
@@ -61,6 +62,7 @@ function Empty({ clusters }: { clusters: Clusters }) {
           kind="primary"
           icon="cluster"
           reason={notYours(state) ?? clusters.cannotCreate}
+          reasonAs="note"
           onClick={() => ask(true)}
         >
           Create cluster
@@ -73,30 +75,24 @@ function Empty({ clusters }: { clusters: Clusters }) {
 
 function Actions({ clusters, cluster }: { clusters: Clusters; cluster: Running }) {
   const state = useStore();
-  const [asked, ask] = useState<'add' | 'delete' | null>(null);
-  const close = () => ask(null);
   return (
     <>
       <VersionButtons clusters={clusters} cluster={cluster} />
-      <Button
+      <DialogButton
         icon="link"
         reason={notYoursToRun(state, cluster) ?? clusters.cannotChange}
-        reasonAs="tip"
-        onClick={() => ask('add')}
+        dialog={(close) => <AddNodes hosts={clusters.hosts} onClose={close} />}
       >
         Add nodes
-      </Button>
-      <Button
+      </DialogButton>
+      <DialogButton
         kind="danger"
         icon="trash"
         reason={notYoursToDelete(state, cluster) ?? clusters.cannotDelete}
-        reasonAs="tip"
-        onClick={() => ask('delete')}
+        dialog={(close) => <DeleteCluster cluster={cluster} onClose={close} />}
       >
         Delete
-      </Button>
-      {asked === 'add' && <AddNodes hosts={clusters.hosts} onClose={close} />}
-      {asked === 'delete' && <DeleteCluster cluster={cluster} onClose={close} />}
+      </DialogButton>
     </>
   );
 }

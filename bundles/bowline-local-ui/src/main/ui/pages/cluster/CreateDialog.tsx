@@ -2,8 +2,7 @@ import { useState } from 'preact/hooks';
 import type { Clusters, ClusterRequest, Provider } from '../../cluster';
 import { useAction } from '../../hooks';
 import { post } from '../../http';
-import { Button } from '../../parts/Button';
-import { Back, Dialog } from '../../parts/Dialog';
+import { ActionDialog } from '../../parts/Dialog';
 import { ProblemNotice } from '../../parts/Notice';
 import { PlannedRows, usePlan, whyNot } from '../../parts/Planned';
 import { useStore, type State } from '../../store';
@@ -34,27 +33,15 @@ export function CreateDialog({ clusters, onClose }: { clusters: Clusters; onClos
   const [busy, failed, create] = useAction(() => post(ROOT, request).then(after), onClose);
   const reasons = [cannotRun(request), sizeProblem(request.nodes), whyNot(planned)];
   return (
-    <Dialog
-      title="Create cluster"
-      onClose={onClose}
-      busy={busy}
+    <ActionDialog
       wide
-      actions={
-        <>
-          <Back busy={busy} onClick={step === 0 ? onClose : () => go(step - 1)}>
-            {step === 0 ? 'Cancel' : 'Back'}
-          </Back>
-          <Button
-            kind="primary"
-            busy={busy}
-            reason={reasons[step]}
-            reasonAs="tip"
-            onClick={step === LAST ? create : () => go(step + 1)}
-          >
-            {step === LAST ? 'Create' : 'Next'}
-          </Button>
-        </>
-      }
+      title="Create cluster"
+      verb={step === LAST ? 'Create' : 'Next'}
+      reason={reasons[step]}
+      busy={busy}
+      onAction={step === LAST ? create : () => go(step + 1)}
+      onBack={step === 0 ? undefined : () => go(step - 1)}
+      onClose={onClose}
     >
       <Way step={step} />
       {step === 0 && (
@@ -74,7 +61,7 @@ export function CreateDialog({ clusters, onClose }: { clusters: Clusters; onClos
       )}
       {step === LAST && <PlannedRows planned={planned} />}
       <ProblemNotice problem={failed} />
-    </Dialog>
+    </ActionDialog>
   );
 }
 

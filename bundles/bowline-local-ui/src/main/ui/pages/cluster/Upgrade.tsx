@@ -21,11 +21,11 @@ export function VersionButtons({ clusters, cluster }: Props) {
   const versions = clusters.providers.filter((one) => one.driver === cluster.driver);
   return (
     <>
-      <Button icon="updates" reason={closed} reasonAs="tip" onClick={() => ask('upgrade')}>
+      <Button icon="updates" reason={closed} onClick={() => ask('upgrade')}>
         Upgrade
       </Button>
       {cluster.previous && (
-        <Button icon="undo" reason={closed} reasonAs="tip" onClick={() => ask('rollback')}>
+        <Button icon="undo" reason={closed} onClick={() => ask('rollback')}>
           Roll back
         </Button>
       )}

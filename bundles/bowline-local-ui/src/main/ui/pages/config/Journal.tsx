@@ -54,7 +54,6 @@ export function Journal({ config }: { config: Setting[] }) {
                 icon="undo"
                 label={`Revert ${line.name}`}
                 reason={notYours(state) ?? line.cannotRevert}
-                reasonAs="tip"
                 onClick={() => ask(line)}
               >
                 Revert

@@ -2,8 +2,8 @@ import { useState } from 'preact/hooks';
 import type { Problem } from '../../api';
 import type { Setting, SettingPlan, StaleSetting, Values } from '../../config';
 import { problem } from '../../http';
-import { Button } from '../../parts/Button';
-import { Back, Dialog } from '../../parts/Dialog';
+import { ActionDialog } from '../../parts/Dialog';
+import { Fact } from '../../parts/Fact';
 import { Notice, ProblemNotice } from '../../parts/Notice';
 import { change, plan } from './actions';
 import { SettingInput } from './SettingInput';
@@ -46,38 +46,15 @@ export function SettingDialog({ setting, onClose }: Props) {
       onClose();
     });
   return (
-    <Dialog
-      title={read.name}
-      onClose={onClose}
-      busy={busy}
+    <ActionDialog
       wide
-      actions={
-        planned ? (
-          <>
-            <Back busy={busy} onClick={() => show(null)}>
-              Back
-            </Back>
-            <Button
-              kind="primary"
-              busy={busy}
-              reason={planned.refused ?? (planned.fields.length ? null : 'Nothing differs.')}
-              reasonAs="tip"
-              onClick={apply}
-            >
-              Apply
-            </Button>
-          </>
-        ) : (
-          <>
-            <Back busy={busy} onClick={onClose}>
-              Cancel
-            </Back>
-            <Button kind="primary" busy={busy} onClick={review}>
-              Review
-            </Button>
-          </>
-        )
-      }
+      title={read.name}
+      verb={planned ? 'Apply' : 'Review'}
+      reason={planned && (planned.refused ?? (planned.fields.length ? null : 'Nothing differs.'))}
+      busy={busy}
+      onAction={planned ? apply : review}
+      onBack={planned ? () => show(null) : undefined}
+      onClose={onClose}
     >
       <div class="setting-intro">
         <ScopeChip scope={read.scope} />
@@ -97,7 +74,7 @@ export function SettingDialog({ setting, onClose }: Props) {
           />
         ))
       )}
-    </Dialog>
+    </ActionDialog>
   );
 }
 
@@ -129,13 +106,10 @@ function Stale({ stale }: { stale: StaleSetting }) {
       <strong>{stale.title}</strong>
       <dl class="facts">
         {Object.entries(stale.wanted).map(([field, values]) => (
-          <>
-            <dt>{stale.current.fields.find((one) => one.id === field)?.name ?? field}</dt>
-            <dd>
-              now <Texts values={stale.current.values[field] ?? []} />
-              yours <Texts values={values ?? []} />
-            </dd>
-          </>
+          <Fact name={stale.current.fields.find((one) => one.id === field)?.name ?? field}>
+            now <Texts values={stale.current.values[field] ?? []} />
+            yours <Texts values={values ?? []} />
+          </Fact>
         ))}
       </dl>
       <p class="fix">Nothing was overwritten. Review once more if yours is to count.</p>

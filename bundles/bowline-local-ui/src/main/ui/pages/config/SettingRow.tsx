@@ -1,6 +1,7 @@
 import type { Setting } from '../../config';
 import { Button } from '../../parts/Button';
 import { Chip } from '../../parts/Chip';
+import { Fact } from '../../parts/Fact';
 import { useStore } from '../../store';
 import { notYours } from './actions';
 import { HostStates } from './HostStates';
@@ -26,12 +27,9 @@ export function SettingRow({ setting, onChange }: Props) {
       {shown.length > 0 && (
         <dl class="facts">
           {shown.map((field) => (
-            <>
-              <dt>{field.name}</dt>
-              <dd>
-                <Texts values={setting.values[field.id] ?? []} />
-              </dd>
-            </>
+            <Fact name={field.name}>
+              <Texts values={setting.values[field.id] ?? []} />
+            </Fact>
           ))}
         </dl>
       )}
@@ -45,7 +43,6 @@ export function SettingRow({ setting, onChange }: Props) {
       <Button
         label={`Change ${setting.name}`}
         reason={notYours(state) ?? setting.cannotChange}
-        reasonAs="tip"
         onClick={onChange}
       >
         Change

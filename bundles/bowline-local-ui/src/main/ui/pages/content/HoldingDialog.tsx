@@ -4,6 +4,7 @@ import { useAction } from '../../hooks';
 import { post } from '../../http';
 import { Button } from '../../parts/Button';
 import { Dialog } from '../../parts/Dialog';
+import { Fact } from '../../parts/Fact';
 import { ProblemNotice } from '../../parts/Notice';
 import { useStore } from '../../store';
 import { HoldingCell } from './HoldingCell';
@@ -29,16 +30,13 @@ export function HoldingDialog({ item, host, onClose }: Props) {
       }
     >
       <dl class="facts">
-        <dt>State</dt>
-        <dd>
+        <Fact name="State">
           <HoldingCell holding={holding} />
-        </dd>
-        <dt>Size</dt>
-        <dd>{bytes(item.size)}</dd>
-        <dt>Digest</dt>
-        <dd>
+        </Fact>
+        <Fact name="Size">{bytes(item.size)}</Fact>
+        <Fact name="Digest">
           <code>{item.digest}</code>
-        </dd>
+        </Fact>
       </dl>
     </Dialog>
   );
@@ -52,7 +50,6 @@ function RetryNow({ host }: { host: HostRow }) {
       <Button
         icon="sync"
         busy={busy}
-        reasonAs="tip"
         reason={host.self ? null : `A host retries for itself: open the Local UI of ${host.name}.`}
         onClick={retry}
       >

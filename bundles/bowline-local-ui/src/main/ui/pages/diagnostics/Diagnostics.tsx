@@ -31,7 +31,6 @@ function StateDump() {
       <Button
         icon="download"
         reason="Only an admin may have it: members and their addresses stand in it."
-        reasonAs="tip"
         onClick={() => {}}
       >
         State dump

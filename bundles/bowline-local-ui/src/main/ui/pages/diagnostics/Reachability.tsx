@@ -51,7 +51,6 @@ export function Reachability() {
     <Button
       icon="pulse"
       reason={viewer ?? (others.length === 0 ? 'This host is linked to no other.' : null)}
-      reasonAs="tip"
       busy={busy}
       onClick={() => void checkAll()}
     >
@@ -85,7 +84,6 @@ export function Reachability() {
                 label={`Run check of ${host.name}`}
                 busy={seen[host.id] === 'busy'}
                 reason={host.self ? 'This page comes from this very host.' : viewer}
-                reasonAs="tip"
                 onClick={() => void check(host)}
               >
                 Run check

@@ -22,12 +22,7 @@ export function Transport() {
   const buttons = all
     .filter((transport) => transport !== known.preferred)
     .map((transport) => (
-      <Button
-        key={transport}
-        reason={notAdmin ?? whyNot(known, transport)}
-        reasonAs="tip"
-        onClick={() => ask(transport)}
-      >
+      <Button key={transport} reason={notAdmin ?? whyNot(known, transport)} onClick={() => ask(transport)}>
         Prefer {transportName(transport)}
       </Button>
     ));

@@ -65,12 +65,7 @@ function One({ row, items, onDelete }: OneProps) {
         <h3>
           Generation {row.generation}, set aside {dateTime(row.time)}
         </h3>
-        <Button
-          icon="trash"
-          reason={admin ? null : 'Only an admin may delete it.'}
-          reasonAs="tip"
-          onClick={onDelete}
-        >
+        <Button icon="trash" reason={admin ? null : 'Only an admin may delete it.'} onClick={onDelete}>
           Delete
         </Button>
       </header>

@@ -41,9 +41,10 @@ function ChallengedBy({ challenge }: { challenge: Challenge }) {
             kind="primary"
             icon="link"
             reason={notAdmin}
+            reasonAs="note"
             onClick={() => ask('yield')}
           >{`Follow ${name}`}</Button>
-          <Button icon="flag" reason={notAdmin ?? state.leader?.cannotTakeOver} onClick={() => ask('takeover')}>
+          <Button icon="flag" reason={notAdmin ?? state.leader?.cannotTakeOver} reasonAs="note" onClick={() => ask('takeover')}>
             Take over
           </Button>
         </div>

@@ -5,8 +5,8 @@ import { useAction } from '../../hooks';
 import { post } from '../../http';
 import { Button } from '../../parts/Button';
 import { Dialog } from '../../parts/Dialog';
-import { Icon } from '../../parts/Icon';
-import { ProblemNotice } from '../../parts/Notice';
+import { Fact } from '../../parts/Fact';
+import { ProblemNotice, Loading } from '../../parts/Notice';
 import { Steps } from '../../parts/Steps';
 import { self, useStore } from '../../store';
 
@@ -33,11 +33,7 @@ export function HostCheckDialog({ host, onClose }: { host: HostRow; onClose: () 
       }
     >
       <div class="progress" aria-live="polite">
-        {busy && (
-          <p class="loading">
-            <Icon name="sync" spin /> {here} is dialling {host.name} …
-          </p>
-        )}
+        {busy && <Loading text={`${here} is dialling ${host.name}`} />}
         <ProblemNotice problem={failed} />
         {!busy && !failed && found && <Found check={found} host={host} here={here} />}
       </div>
@@ -66,8 +62,7 @@ function Found({ check, host, here }: { check: HostCheck; host: HostRow; here: s
       />
       {check.standing && (
         <dl class="facts">
-          <dt>Where it stands</dt>
-          <dd>{check.standing}</dd>
+          <Fact name="Where it stands">{check.standing}</Fact>
         </dl>
       )}
     </>

@@ -2,6 +2,7 @@ import type { HostRow } from '../../api';
 import { dateTime, fingerprint } from '../../format';
 import { ContentCell, HealthCell, StatusChip } from '../../parts/Chip';
 import { Dialog } from '../../parts/Dialog';
+import { Fact } from '../../parts/Fact';
 import { useStore } from '../../store';
 import { overWhat, useTransports } from '../../transports';
 import { HoldingCell } from '../content/HoldingCell';
@@ -13,58 +14,38 @@ export function HostDetails({ host, onClose }: { host: HostRow; onClose: () => v
   return (
     <Dialog title={host.name} onClose={onClose} wide>
       <dl class="facts">
-        <dt>IP addresses</dt>
-        <dd>{host.addresses.join(', ')}</dd>
+        <Fact name="IP addresses">{host.addresses.join(', ')}</Fact>
         {host.moved && (
-          <>
-            <dt>Moved</dt>
-            <dd>
-              {host.moved.from.join(', ')} → {host.moved.to.join(', ')} on {dateTime(host.moved.at)}
-              . Its key is the same, so it is trusted as before.
-            </dd>
-          </>
+          <Fact name="Moved">
+            {host.moved.from.join(', ')} → {host.moved.to.join(', ')} on {dateTime(host.moved.at)}
+            . Its key is the same, so it is trusted as before.
+          </Fact>
         )}
-        <dt>Key fingerprint</dt>
-        <dd>
+        <Fact name="Key fingerprint">
           <code>{fingerprint(host.id)}</code>
-        </dd>
-        <dt>Role</dt>
-        <dd>
+        </Fact>
+        <Fact name="Role">
           <Role host={host} />
-        </dd>
-        <dt>Status</dt>
-        <dd>
+        </Fact>
+        <Fact name="Status">
           <StatusChip status={host.status} />
-        </dd>
-        <dt>Content</dt>
-        <dd>
+        </Fact>
+        <Fact name="Content">
           <ContentCell cell={host.content} />
-        </dd>
-        <dt>Health</dt>
-        <dd>
+        </Fact>
+        <Fact name="Health">
           <HealthCell cell={host.health} lastContact={host.lastContact} />
-        </dd>
-        {!host.self && (
-          <>
-            <dt>Connected over</dt>
-            <dd>{overWhat(transports, host.id)}</dd>
-          </>
-        )}
-        <dt>Agent version</dt>
-        <dd>{host.version}</dd>
-        <dt>Last contact</dt>
-        <dd>
+        </Fact>
+        {!host.self && <Fact name="Connected over">{overWhat(transports, host.id)}</Fact>}
+        <Fact name="Agent version">{host.version}</Fact>
+        <Fact name="Last contact">
           <LastContact host={host} />
-        </dd>
-        <dt>Clock</dt>
-        <dd>{host.clock ? `${host.clock.text} of the leader’s` : 'as the leader’s'}</dd>
+        </Fact>
+        <Fact name="Clock">{host.clock ? `${host.clock.text} of the leader’s` : 'as the leader’s'}</Fact>
         {holdings.missingOn(host.id).map((row) => (
-          <>
-            <dt>{content.find((item) => item.digest === row.digest)?.name ?? 'Content'}</dt>
-            <dd>
-              <HoldingCell holding={row} />
-            </dd>
-          </>
+          <Fact name={content.find((item) => item.digest === row.digest)?.name ?? 'Content'}>
+            <HoldingCell holding={row} />
+          </Fact>
         ))}
       </dl>
     </Dialog>

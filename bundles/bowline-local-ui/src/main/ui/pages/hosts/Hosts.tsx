@@ -1,5 +1,5 @@
 import { useState } from 'preact/hooks';
-import { Button } from '../../parts/Button';
+import { DialogButton } from '../../parts/Dialog';
 import { PageHead } from '../../parts/PageHead';
 import { needsRole, leaderOf, groupRole, useStore } from '../../store';
 import { AsideCard } from './AsideCard';
@@ -52,13 +52,9 @@ export function Hosts() {
 function UnlinkButton() {
   const state = useStore();
   const closed = needsRole(state, 'operator') ?? state.link?.cannotUnlink;
-  const [asked, ask] = useState(false);
   return (
-    <>
-      <Button icon="unlink" reason={closed} reasonAs="tip" onClick={() => ask(true)}>
-        Unlink
-      </Button>
-      {asked && <UnlinkThisHost onClose={() => ask(false)} />}
-    </>
+    <DialogButton icon="unlink" reason={closed} dialog={(close) => <UnlinkThisHost onClose={close} />}>
+      Unlink
+    </DialogButton>
   );
 }

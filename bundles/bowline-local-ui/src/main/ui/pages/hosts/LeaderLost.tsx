@@ -62,11 +62,11 @@ function Lost({ seconds: lost, closed, onFind }: LostProps) {
           </p>
         )}
         <div class="notice-actions">
-          <Button kind="primary" icon="flag" reason={notAdmin ?? closed} onClick={() => ask(true)}>
+          <Button kind="primary" icon="flag" reason={notAdmin ?? closed} reasonAs="note" onClick={() => ask(true)}>
             Take over
           </Button>
           {!decides && !restored && (
-            <Button icon="link" reason={notAdmin} onClick={onFind}>
+            <Button icon="link" reason={notAdmin} reasonAs="note" onClick={onFind}>
               Paste its token
             </Button>
           )}

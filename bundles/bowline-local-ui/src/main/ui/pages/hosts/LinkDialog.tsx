@@ -3,10 +3,8 @@ import { askAgain } from '../../again';
 import type { LinkOperation, LinkPreview, Problem } from '../../api';
 import { call, post, problem } from '../../http';
 import { refresh, silent } from '../../live';
-import { Button } from '../../parts/Button';
-import { Back, Dialog } from '../../parts/Dialog';
-import { Icon } from '../../parts/Icon';
-import { ProblemNotice } from '../../parts/Notice';
+import { ActionDialog } from '../../parts/Dialog';
+import { ProblemNotice, Loading } from '../../parts/Notice';
 import { useNow, useStore } from '../../store';
 import { LinkProgress } from './LinkProgress';
 import { Preview } from './Preview';
@@ -49,34 +47,17 @@ export function LinkDialog({ onClose }: { onClose: () => void }) {
     }
   };
   return (
-    <Dialog
-      title={title}
-      onClose={onClose}
-      busy={busy}
+    <ActionDialog
       wide
-      actions={
-        <>
-          <Back busy={busy} onClick={onClose}>
-            Cancel
-          </Back>
-          <Button
-            kind="primary"
-            busy={busy}
-            reason={whyNot(token, looked)}
-            reasonAs="tip"
-            onClick={confirm}
-          >
-            Confirm
-          </Button>
-        </>
-      }
+      title={title}
+      verb="Confirm"
+      reason={whyNot(token, looked)}
+      busy={busy}
+      onAction={confirm}
+      onClose={onClose}
     >
       <TokenField token={token} wrong={isRefused(looked)} onInput={paste} />
-      {looked === 'looking' && (
-        <p class="loading" role="status">
-          <Icon name="sync" spin /> Asking the leader …
-        </p>
-      )}
+      {looked === 'looking' && <Loading text="Asking the leader" />}
       {looked && looked !== 'looking' && 'preview' in looked && (
         <Preview preview={looked.preview} ends={looked.ends} />
       )}
@@ -84,7 +65,7 @@ export function LinkDialog({ onClose }: { onClose: () => void }) {
         <ProblemNotice problem={looked.failed} />
       )}
       <ProblemNotice problem={failed} />
-    </Dialog>
+    </ActionDialog>
   );
 }
 

@@ -1,5 +1,6 @@
 import type { LinkPreview } from '../../api';
 import { fingerprint, many, seconds } from '../../format';
+import { Fact } from '../../parts/Fact';
 import { Steps, checkRows } from '../../parts/Steps';
 
 /** What Confirm would do: the guard against a foreign token. Its dialog shows it anew each second. */
@@ -8,24 +9,20 @@ export function Preview({ preview, ends }: { preview: LinkPreview; ends: number 
   return (
     <div class="preview">
       <dl class="facts">
-        <dt>Leader</dt>
-        <dd>
+        <Fact name="Leader">
           <strong>{preview.leaderName}</strong> at {preview.leaderAddress}
-        </dd>
-        <dt>Its key</dt>
-        <dd>
+        </Fact>
+        <Fact name="Its key">
           <code>{fingerprint(preview.leader)}</code>
-        </dd>
-        <dt>Group</dt>
-        <dd>{many(preview.members, 'host')} now</dd>
-        <dt>Token</dt>
-        <dd>
+        </Fact>
+        <Fact name="Group">{many(preview.members, 'host')} now</Fact>
+        <Fact name="Token">
           <span role="timer">
             {left > 0
               ? `${seconds(left)} left`
               : `expired ${seconds(-left)} ago. Use the token that the leader shows now.`}
           </span>
-        </dd>
+        </Fact>
       </dl>
       <h3>Checks</h3>
       <Steps label="Checks" lined rows={checkRows(preview.checks)} />

@@ -31,7 +31,7 @@ function LeadCard() {
         changed on this host then reach all of them.
       </p>
       <ProblemNotice problem={failed} />
-      <Button kind="primary" busy={busy} reason={closed} onClick={lead}>
+      <Button kind="primary" busy={busy} reason={closed} reasonAs="note" onClick={lead}>
         Generate token
       </Button>
     </section>
@@ -53,7 +53,7 @@ function JoinCard({ onLink }: { onLink: () => void }) {
         brings, before anything changes.
       </p>
       {link?.last?.status === 'failed' && <ProblemNotice problem={link.last.reason} />}
-      <Button kind="primary" icon="link" reason={closed} onClick={onLink}>
+      <Button kind="primary" icon="link" reason={closed} reasonAs="note" onClick={onLink}>
         Link this device to another
       </Button>
     </section>

@@ -1,13 +1,12 @@
-import { useState } from 'preact/hooks';
 import type { Token } from '../../api';
 import { clock } from '../../format';
 import { call, url } from '../../http';
 import { refresh } from '../../live';
-import { Button } from '../../parts/Button';
 import { Copy } from '../../parts/Copy';
 import { Chip } from '../../parts/Chip';
+import { DialogButton } from '../../parts/Dialog';
 import { Icon } from '../../parts/Icon';
-import { ProblemNotice } from '../../parts/Notice';
+import { ProblemNotice, Loading } from '../../parts/Notice';
 import { PlanConfirm } from '../../parts/PlanConfirm';
 import { Ring } from '../../parts/Ring';
 import { needsRole, leaderLost, self, useNow, useStore } from '../../store';
@@ -46,9 +45,7 @@ export function TokenCard() {
       ) : leader?.cannotStart ? (
         <ProblemNotice problem={leader.cannotStart} />
       ) : !token || left <= 0 ? (
-        <p class="loading" role="status">
-          <Icon name="sync" spin /> The next token is being made …
-        </p>
+        <Loading text="The next token is being made" />
       ) : (
         <div class="token-body">
           <div class="token-main">
@@ -93,33 +90,25 @@ async function fresh() {
 
 function StopLeading() {
   const state = useStore();
-  const [asked, ask] = useState(false);
+  const dialog = (close: () => void) => (
+    <PlanConfirm
+      title="Stop token generation?"
+      method="DELETE"
+      path="/leader"
+      danger
+      after={() => refresh(['leader', 'hosts', 'link'])}
+      onClose={close}
+    >
+      <p>
+        <strong>{self(state)?.name}</strong> stops being a leader, and the token shown now dies
+        at once. Content and settings of this host stay.
+      </p>
+      <p class="hint">Afterwards it can be linked to another host as a follower.</p>
+    </PlanConfirm>
+  );
   return (
-    <>
-      <Button
-        kind="danger"
-        reason={needsRole(state, 'operator') ?? state.leader?.cannotStop}
-        reasonAs="tip"
-        onClick={() => ask(true)}
-      >
-        Stop token generation
-      </Button>
-      {asked && (
-        <PlanConfirm
-          title="Stop token generation?"
-          method="DELETE"
-          path="/leader"
-          danger
-          after={() => refresh(['leader', 'hosts', 'link'])}
-          onClose={() => ask(false)}
-        >
-          <p>
-            <strong>{self(state)?.name}</strong> stops being a leader, and the token shown now dies
-            at once. Content and settings of this host stay.
-          </p>
-          <p class="hint">Afterwards it can be linked to another host as a follower.</p>
-        </PlanConfirm>
-      )}
-    </>
+    <DialogButton kind="danger" reason={needsRole(state, 'operator') ?? state.leader?.cannotStop} dialog={dialog}>
+      Stop token generation
+    </DialogButton>
   );
 }

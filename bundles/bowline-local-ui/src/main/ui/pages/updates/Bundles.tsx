@@ -1,7 +1,6 @@
-import { useEffect, useRef, useState } from 'preact/hooks';
-import type { Problem } from '../../api';
+import { useState } from 'preact/hooks';
 import { many } from '../../format';
-import { get, problem } from '../../http';
+import { useAction, useGet } from '../../hooks';
 import { Button } from '../../parts/Button';
 import { Field } from '../../parts/Field';
 import { Icon } from '../../parts/Icon';
@@ -25,7 +24,8 @@ export function Bundles() {
   const [host, setHost] = useState(self(state)?.id ?? '');
   const [which, setWhich] = useState<Which>('ours');
   const [words, setWords] = useState('');
-  const { found, failed, busy, load } = useInventory(host);
+  const [found, failed, reload] = useGet<Inventory>(`/hosts/${host}/bundles`);
+  const [busy, , load] = useAction(reload);
   const shown = (found?.bundles ?? []).filter(
     (bundle) => fits(bundle, which) && named(bundle, words),
   );
@@ -54,7 +54,7 @@ export function Bundles() {
           <ProblemNotice problem={failed} />
         </div>
       )}
-      {!found && busy && (
+      {!found && !failed && (
         <p class="loading inset" role="status">
           <Icon name="sync" spin /> Asking the host …
         </p>
@@ -63,30 +63,6 @@ export function Bundles() {
       {shown.length > 0 && <BundleTable bundles={shown} />}
     </div>
   );
-}
-
-function useInventory(host: string) {
-  const [found, show] = useState<Inventory | null>(null);
-  const [failed, fail] = useState<Problem | null>(null);
-  const [busy, setBusy] = useState(true);
-  const asked = useRef(host); // an answer of another host may come later
-  asked.current = host;
-  const load = async () => {
-    setBusy(true);
-    fail(null);
-    try {
-      const answer = await get<Inventory>(`/hosts/${host}/bundles`);
-      if (asked.current === host) show(answer);
-    } catch (error) {
-      if (asked.current === host) fail(problem(error));
-    }
-    if (asked.current === host) setBusy(false);
-  };
-  useEffect(() => {
-    show(null);
-    if (host) void load();
-  }, [host]);
-  return { found, failed, busy, load };
 }
 
 function Summary({ found, shown }: { found: Inventory; shown: number }) {

@@ -1,7 +1,7 @@
 import { useState } from 'preact/hooks';
 import { dateTime } from '../../format';
 import { Button } from '../../parts/Button';
-import { Confirm } from '../../parts/Dialog';
+import { Confirm, DialogButton } from '../../parts/Dialog';
 import { Field } from '../../parts/Field';
 import { Notice } from '../../parts/Notice';
 import { actorName, useStore } from '../../store';
@@ -10,19 +10,12 @@ import { cannotFreeze, freeze, unfreeze } from './actions';
 
 /** Forbids rollouts, with the reason that everybody will be shown. */
 export function FreezeButton() {
-  return useStore().updates?.frozen ? null : <Unfrozen />;
-}
-
-function Unfrozen() {
   const state = useStore();
-  const [asked, ask] = useState(false);
+  if (state.updates?.frozen) return null;
   return (
-    <>
-      <Button icon="frost" reason={cannotFreeze(state)} reasonAs="tip" onClick={() => ask(true)}>
-        Freeze
-      </Button>
-      {asked && <FreezeDialog onClose={() => ask(false)} />}
-    </>
+    <DialogButton icon="frost" reason={cannotFreeze(state)} dialog={(close) => <FreezeDialog onClose={close} />}>
+      Freeze
+    </DialogButton>
   );
 }
 
@@ -68,7 +61,7 @@ function FrozenBy({ frozen }: { frozen: Freeze }) {
           By {who} ({frozen.by.via}) on {dateTime(frozen.at)}. No rollout begins or goes on.
         </p>
         <div class="notice-actions">
-          <Button icon="play" reason={cannotFreeze(state)} onClick={() => ask(true)}>
+          <Button icon="play" reason={cannotFreeze(state)} reasonAs="note" onClick={() => ask(true)}>
             Unfreeze
           </Button>
         </div>

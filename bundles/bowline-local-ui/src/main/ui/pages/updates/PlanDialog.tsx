@@ -2,8 +2,7 @@ import { useState } from 'preact/hooks';
 import { many } from '../../format';
 import { Confirm } from '../../parts/Dialog';
 import { Choice, Field } from '../../parts/Field';
-import { Icon } from '../../parts/Icon';
-import { ProblemNotice } from '../../parts/Notice';
+import { ProblemNotice, Loading } from '../../parts/Notice';
 import { useLook, whyNot, type Look } from '../../parts/Planned';
 import { useStore } from '../../store';
 import type { UpdatePlan } from '../../updates';
@@ -34,11 +33,7 @@ export function PlanDialog({ asked: given, title, onClose }: Props) {
       onClose={onClose}
       wide
     >
-      {planned === null && (
-        <p class="loading" role="status">
-          <Icon name="sync" spin /> Looking at what would change …
-        </p>
-      )}
+      {planned === null && <Loading text="Looking at what would change" />}
       {planned && 'failed' in planned && <ProblemNotice problem={planned.failed} />}
       {planned && 'steps' in planned && <Rows plan={planned} asked={asked} />}
       {forward && <FirstHost value={first} onChange={setFirst} />}

@@ -84,7 +84,6 @@ function Row({ release, updates, onPlan }: RowProps) {
           kind={updates.cannotOrder || isWanted(release) ? 'plain' : 'primary'}
           label={`Roll out ${title}`}
           reason={notYours(state) ?? release.refused}
-          reasonAs="tip"
           onClick={onPlan}
         >
           Roll out
@@ -100,12 +99,7 @@ function RemoveButton({ name }: { name: string }) {
   return (
     <>
       {' '}
-      <Button
-        label={`Remove ${name}`}
-        reason={notYours(useStore())}
-        reasonAs="tip"
-        onClick={() => ask(true)}
-      >
+      <Button label={`Remove ${name}`} reason={notYours(useStore())} onClick={() => ask(true)}>
         Remove
       </Button>
       {asked && <PlanDialog asked={{ remove: name }} title={name} onClose={() => ask(false)} />}

@@ -89,13 +89,7 @@ function Actions({ rollout }: { rollout: Rollout }) {
     <div class="rollout-actions">
       <div class="head-actions">
         {running ? (
-          <Button
-            icon="pause"
-            busy={busy}
-            reason={closed}
-            reasonAs="tip"
-            onClick={() => void action(() => pause(rollout.id))}
-          >
+          <Button icon="pause" busy={busy} reason={closed} onClick={() => void action(() => pause(rollout.id))}>
             Pause
           </Button>
         ) : (
@@ -103,7 +97,6 @@ function Actions({ rollout }: { rollout: Rollout }) {
             icon="play"
             busy={busy}
             reason={closed ?? cannotResume(rollout, state)}
-            reasonAs="tip"
             onClick={() => void action(() => resume(rollout.id))}
           >
             Resume
@@ -113,7 +106,6 @@ function Actions({ rollout }: { rollout: Rollout }) {
           icon="undo"
           kind={rollout.state === 'stopped' ? 'danger' : 'plain'}
           reason={closed ?? cannotBegin(state)}
-          reasonAs="tip"
           onClick={() => ask(rollout.id)}
         >
           Roll back
