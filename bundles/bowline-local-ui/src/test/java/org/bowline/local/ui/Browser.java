@@ -60,6 +60,7 @@ final class Browser implements AutoCloseable {
         this.url = url;
         client.getOptions().setFetchPolyfillEnabled(true);
         client.getOptions().setThrowExceptionOnFailingStatusCode(false);
+        client.setCache(new ParsedAssets());
         client.setWebConnection(new Wire(client));
     }
 
