@@ -114,6 +114,10 @@ final class MemoryReplicatedState {
         return new TreeMap<>(slices.getOrDefault(name, new TreeMap<>()));
     }
 
+    synchronized Optional<Stored> value(String slice, String key) {
+        return Optional.ofNullable(slices.get(slice)).map(values -> values.get(key));
+    }
+
     /** Applies all changes, or none if a precondition does not hold; answers the revision, or 0. */
     synchronized long commit(Commit commit, HostId host) {
         if (!commit.preconditions().stream().allMatch(this::holds)) {

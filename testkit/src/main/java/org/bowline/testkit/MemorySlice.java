@@ -2,6 +2,7 @@ package org.bowline.testkit;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -11,11 +12,13 @@ import org.bowline.api.group.Entry;
 import org.bowline.api.group.Slice;
 import org.bowline.base.json.Json;
 
-/** A slice of the group that its host is in now. Values are converted to JSON and back, as in the real one. */
+/** A slice of the group that its host is in now. As in the real one, values are stored as JSON and decoded once. */
 final class MemorySlice<T> implements Slice<T> {
     private final String name;
     private final Class<T> type;
     private final Supplier<MemoryReplicatedState> state;
+    private Map<String, MemoryReplicatedState.Stored> stored = Map.of(); // guarded by this
+    private Map<String, Entry<T>> decoded = Map.of(); // of stored; guarded by this
 
     MemorySlice(String name, Class<T> type, Supplier<MemoryReplicatedState> state) {
         this.name = name;
@@ -31,14 +34,22 @@ final class MemorySlice<T> implements Slice<T> {
 
     @Override
     public Map<String, Entry<T>> all() {
-        Map<String, Entry<T>> all = new LinkedHashMap<>();
-        state.get().slice(name).forEach((key, stored) -> all.put(key, entry(stored)));
-        return all;
+        return decode(state.get().slice(name));
+    }
+
+    private synchronized Map<String, Entry<T>> decode(Map<String, MemoryReplicatedState.Stored> now) {
+        if (!now.equals(stored)) {
+            Map<String, Entry<T>> all = new LinkedHashMap<>();
+            now.forEach((key, value) -> all.put(key, value == stored.get(key) ? decoded.get(key) : entry(value)));
+            stored = now;
+            decoded = Collections.unmodifiableMap(all);
+        }
+        return decoded;
     }
 
     @Override
     public Optional<Entry<T>> get(String key) {
-        return Optional.ofNullable(state.get().slice(name).get(key)).map(this::entry);
+        return state.get().value(name, key).map(this::entry);
     }
 
     @Override
