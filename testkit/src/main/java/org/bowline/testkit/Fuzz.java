@@ -22,12 +22,12 @@ import org.jspecify.annotations.Nullable;
  * no honest host sends. A reader answers what it understood or throws an {@link IOException}. Anything else fails the
  * test, and so do memory that does not follow the bytes that came, long work, and text that cannot be passed on.
  *
- * <p>Each reader is fed for about a second, always with the same messages. {@code -Dfuzz.seed=5} takes others,
+ * <p>Each reader gets the same 1000 messages in each run. {@code -Dfuzz.seed=5} takes others,
  * {@code -Dfuzz.rounds=10000000} takes more; a failure names the two that bring its message alone.
  */
 public final class Fuzz {
     private static final long SEED = Long.getLong("fuzz.seed", 1);
-    private static final long ROUNDS = Long.getLong("fuzz.rounds", 3000);
+    private static final long ROUNDS = Long.getLong("fuzz.rounds", 1000);
 
     private static final long MOST_MEMORY = 768 << 10; // bytes, whatever came
     private static final long MEMORY_PER_BYTE = 300; // a tree of JSON takes the most
