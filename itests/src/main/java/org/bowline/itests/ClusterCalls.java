@@ -1,9 +1,6 @@
 package org.bowline.itests;
 
-import org.bowline.base.json.Json;
-
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -12,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeSet;
 import java.util.stream.StreamSupport;
+import org.bowline.base.json.Json;
 
 /** A group's cluster as a script makes and watches it, over REST. */
 public final class ClusterCalls {

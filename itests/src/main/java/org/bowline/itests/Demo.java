@@ -1,9 +1,6 @@
 package org.bowline.itests;
 
-import org.bowline.base.json.Json;
-
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
@@ -18,6 +15,7 @@ import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.stream.Stream;
 import org.bowline.base.file.AtomicFiles;
+import org.bowline.base.json.Json;
 
 /**
  * The main job in one go: agents start, hosts link with tokens, a content bundle is uploaded and reaches all of them.

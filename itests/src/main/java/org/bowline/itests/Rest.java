@@ -1,9 +1,6 @@
 package org.bowline.itests;
 
-import org.bowline.base.json.Json;
-
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;
@@ -21,6 +18,7 @@ import java.util.Base64;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManager;
 import org.bowline.base.connection.AcceptAnyCertificate;
+import org.bowline.base.json.Json;
 
 /**
  * One agent's REST interface as a script sees it, with an API token. Trusts whatever key answers: for agents that this

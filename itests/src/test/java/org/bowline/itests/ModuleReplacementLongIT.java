@@ -1,11 +1,8 @@
 package org.bowline.itests;
 
-import org.bowline.base.json.Json;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -14,6 +11,7 @@ import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import org.bowline.base.json.Json;
 import org.bowline.itests.release.ReleaseSite;
 import org.bowline.itests.release.Releases;
 import org.bowline.itests.release.Rollouts;

@@ -1,12 +1,9 @@
 package org.bowline.itests;
 
-import org.bowline.base.json.Json;
-
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsServer;
@@ -32,6 +29,7 @@ import java.util.zip.ZipFile;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 import org.bowline.base.hash.Sha256;
+import org.bowline.base.json.Json;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
@@ -328,10 +326,7 @@ class MonitoringSlowIT {
         assertThat(texts.get("README.txt")).contains("  gamma ").doesNotContain("  alpha ", "  beta ");
         for (String file : leader.rest().get("/support-bundle/plan").findValuesAsText("file")) {
             for (String text : List.of(texts.get("alpha/" + file), texts.get("beta/" + file))) {
-                assertThat(
-                                file.endsWith(".json")
-                                        ? Json.MAPPER.readTree(text).toString()
-                                        : text)
+                assertThat(file.endsWith(".json") ? Json.MAPPER.readTree(text).toString() : text)
                         .isNotEmpty();
             }
         }

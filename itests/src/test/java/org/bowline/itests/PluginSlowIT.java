@@ -1,9 +1,5 @@
 package org.bowline.itests;
 
-import java.util.Map;
-import org.bowline.itests.release.TinyPlugin;
-import org.bowline.itests.release.JarCopy;
-import org.bowline.itests.release.ProductFeatures;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -14,11 +10,15 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.jar.JarFile;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.bowline.itests.release.JarCopy;
+import org.bowline.itests.release.ProductFeatures;
 import org.bowline.itests.release.ReleaseSite;
 import org.bowline.itests.release.Rollouts;
+import org.bowline.itests.release.TinyPlugin;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
@@ -201,7 +201,9 @@ class PluginSlowIT {
                 .contains("com.example.reader");
 
         Path spi = files.resolve("spi.jar");
-        new JarCopy(new ProductFeatures(TestAgents.home()).jars("bowline-spi").get(0)).version("99.0.0").write(spi);
+        new JarCopy(new ProductFeatures(TestAgents.home()).jars("bowline-spi").get(0))
+                .version("99.0.0")
+                .write(spi);
         deploy("--name", "motto", provider("1.1.0").toString(), spi.toString());
         assertThat(seen).hasContent("1.1.0");
         assertThat(site.notEverywhere("org.bowline.spi", "99.0.0")).isEmpty();

@@ -1,11 +1,8 @@
 package org.bowline.itests;
 
-import org.bowline.base.json.Json;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.io.InputStream;
@@ -20,6 +17,7 @@ import java.nio.file.StandardOpenOption;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import org.bowline.base.json.Json;
 import org.bowline.testkit.TestImages;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
@@ -110,7 +108,8 @@ class RegistrySlowIT {
     private static void assertError(String method, String path, int status, String code) throws Exception {
         HttpResponse<byte[]> answer = send(method, path);
         assertThat(answer.statusCode()).as(path).isEqualTo(status);
-        assertThat(Json.MAPPER.readTree(answer.body()).at("/errors/0/code").asText()).isEqualTo(code);
+        assertThat(Json.MAPPER.readTree(answer.body()).at("/errors/0/code").asText())
+                .isEqualTo(code);
     }
 
     @Test

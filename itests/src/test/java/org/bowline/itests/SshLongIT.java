@@ -1,11 +1,8 @@
 package org.bowline.itests;
 
-import org.bowline.base.json.Json;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -21,6 +18,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import org.bowline.base.json.Json;
 import org.bowline.itests.release.ReleaseSite;
 import org.bowline.itests.release.Releases;
 import org.bowline.itests.release.Rollouts;
@@ -236,7 +234,8 @@ class SshLongIT {
 
     /** The same token without any port but that of SSH. */
     private static String overSshAlone(String token) throws IOException {
-        ObjectNode content = (ObjectNode) Json.MAPPER.readTree(Base64.getDecoder().decode(token));
+        ObjectNode content =
+                (ObjectNode) Json.MAPPER.readTree(Base64.getDecoder().decode(token));
         ((ObjectNode) content.path("port")).retain("ssh");
         assertThat(content.path("port").path("ssh").asInt()).isPositive();
         return Base64.getEncoder().encodeToString(content.toString().getBytes(StandardCharsets.UTF_8));

@@ -1,14 +1,12 @@
 package org.bowline.itests.hostile;
 
-import org.bowline.base.json.Json;
-
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import javax.net.ssl.SSLContext;
+import org.bowline.base.json.Json;
 import org.bowline.itests.Agent;
 
 /** Says hello on {@code pair/1} for a token whose one-time password it does not know. */
@@ -30,8 +28,12 @@ record ForgedHello(SSLContext context, Agent leader, StolenToken token, String f
             if (line.read() != RawTlsConnection.SERVED) {
                 throw new IOException("the leader serves no pairing");
             }
-            JsonNode answer = line.ask(Map.of("kind", "hello", "body", Json.MAPPER.writeValueAsString(hello), "mac", mac));
-            return Json.MAPPER.readTree(answer.path("body").asText()).path("refusal").asText();
+            JsonNode answer =
+                    line.ask(Map.of("kind", "hello", "body", Json.MAPPER.writeValueAsString(hello), "mac", mac));
+            return Json.MAPPER
+                    .readTree(answer.path("body").asText())
+                    .path("refusal")
+                    .asText();
         }
     }
 

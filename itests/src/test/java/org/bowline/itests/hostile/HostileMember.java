@@ -1,6 +1,5 @@
 package org.bowline.itests.hostile;
 
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -119,7 +118,7 @@ final class HostileMember implements AutoCloseable {
         valid.put("content/1", new byte[][] {question(1, hash), question(2, hash)});
         valid.put("audit/1", new byte[][] {framed("\1{\"most\":100}"), framed("\2{}")});
         valid.put("cluster/1", new byte[][] {framed("edge")});
-valid.put("node/1", new byte[][] {framed("{\"driver\":\"process\",\"logs\":{\"lines\":5,\"after\":\"\"}}")});
+        valid.put("node/1", new byte[][] {framed("{\"driver\":\"process\",\"logs\":{\"lines\":5,\"after\":\"\"}}")});
         valid.put("update/1", new byte[][] {{1}});
         return valid;
     }

@@ -1,9 +1,6 @@
 package org.bowline.itests.hostile;
 
-import org.bowline.base.json.Json;
-
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -16,6 +13,7 @@ import java.util.concurrent.CompletableFuture;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
+import org.bowline.base.json.Json;
 import org.bowline.itests.Agent;
 
 /** One TLS connection to the transport of an agent, asking for one protocol. */

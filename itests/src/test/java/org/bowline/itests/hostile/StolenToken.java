@@ -1,8 +1,5 @@
 package org.bowline.itests.hostile;
 
-import org.bowline.base.json.Json;
-
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -10,12 +7,14 @@ import java.util.Base64;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import org.bowline.base.json.Json;
 
 /** A pairing token that an attacker has seen, and changed copies of it. */
 record StolenToken(ObjectNode json) {
 
     static StolenToken of(String text) throws IOException {
-        return new StolenToken((ObjectNode) Json.MAPPER.readTree(Base64.getDecoder().decode(text)));
+        return new StolenToken(
+                (ObjectNode) Json.MAPPER.readTree(Base64.getDecoder().decode(text)));
     }
 
     /** As an operator pastes it. */

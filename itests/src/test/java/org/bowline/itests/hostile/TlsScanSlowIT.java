@@ -1,11 +1,8 @@
 package org.bowline.itests.hostile;
 
-import org.bowline.base.json.Json;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,6 +12,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
+import org.bowline.base.json.Json;
 import org.bowline.itests.Agent;
 import org.bowline.itests.Site;
 import org.bowline.itests.TestAgents;

@@ -1,11 +1,11 @@
 package org.bowline.settings.files;
 
-import java.io.InputStream;
-import java.nio.channels.Channels;
 import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 
 import java.io.Closeable;
 import java.io.IOException;
+import java.io.InputStream;
+import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;

@@ -1,32 +1,25 @@
 package org.bowline.settings.system;
 
-import java.io.InputStream;
-import java.nio.channels.FileChannel;
-import java.util.Optional;
-import java.nio.file.attribute.BasicFileAttributes;
-import org.bowline.settings.files.SecureFolder;
 import java.io.Closeable;
 import java.io.IOException;
-import java.nio.ByteBuffer;
+import java.io.InputStream;
 import java.nio.channels.Channels;
-import java.nio.channels.SeekableByteChannel;
+import java.nio.channels.FileChannel;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.DirectoryStream;
 import java.nio.file.FileSystemException;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.NoSuchFileException;
-import java.nio.file.OpenOption;
 import java.nio.file.Path;
-import java.nio.file.SecureDirectoryStream;
-import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.BasicFileAttributes;
 import java.nio.file.attribute.PosixFileAttributeView;
 import java.nio.file.attribute.PosixFileAttributes;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.nio.file.attribute.UserPrincipalLookupService;
-import java.util.Set;
+import java.util.Optional;
+import org.bowline.settings.files.SecureFolder;
 
 /**
  * The folder {@code .ssh} of a user, who may change it at any moment while root writes here. So it is opened once,
