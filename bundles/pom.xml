@@ -167,6 +167,7 @@
               <includes>META-INF/resources/webjars/**</includes>
               <outputDirectory>${ui.tools}</outputDirectory>
               <markersDirectory>${ui.tools}</markersDirectory>
+              <overWriteIfNewer>false</overWriteIfNewer>
               <silent>true</silent>
             </configuration>
           </execution>
