@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.caoccao.javet.interop.V8Host;
 import com.caoccao.javet.interop.V8Runtime;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -14,7 +15,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import org.bowline.base.json.Json;
 import org.junit.jupiter.api.Test;
 
 class TypeScriptTest {
@@ -31,7 +31,7 @@ class TypeScriptTest {
         try (V8Runtime runtime = v8.createV8Runtime()) {
             runtime.getExecutor(Files.readString(TYPESCRIPT.resolve("typescript.js")))
                     .executeVoid();
-            runtime.getGlobalObject().set("files", Json.MAPPER.writeValueAsString(files()));
+            runtime.getGlobalObject().set("files", new ObjectMapper().writeValueAsString(files()));
 
             assertThat(runtime.getExecutor(script()).executeString()).matches("[0-9]{3} files\n");
         }
