@@ -117,7 +117,8 @@
       </resource>
     </resources>
     <plugins>
-      <!-- All bundles share the markers, so the tools are unpacked once: by this project, unless it is left out. -->
+      <!-- All bundles share the markers, so the tools are unpacked once: by this project, unless it is left out.
+        Each item needs its own includes, or the plugin looks for a marker other than the one it writes. -->
       <plugin>
         <artifactId>maven-dependency-plugin</artifactId>
         <executions>
@@ -133,6 +134,7 @@
                   <groupId>org.webjars.npm</groupId>
                   <artifactId>preact</artifactId>
                   <version>${version.preact}</version>
+                  <includes>META-INF/resources/webjars/**</includes>
                   <fileMappers>
                     <org.codehaus.plexus.components.io.filemappers.RegExpFileMapper>
                       <pattern>META-INF/resources/webjars/preact/[^/]+/</pattern>
@@ -156,6 +158,7 @@
                   <groupId>org.webjars.npm</groupId>
                   <artifactId>esbuild__${esbuild.system}</artifactId>
                   <version>${version.esbuild}</version>
+                  <includes>META-INF/resources/webjars/**</includes>
                   <fileMappers>
                     <org.codehaus.plexus.components.io.filemappers.RegExpFileMapper>
                       <pattern>META-INF/resources/webjars/esbuild__[^/]+/[^/]+/</pattern>
@@ -164,10 +167,8 @@
                   </fileMappers>
                 </artifactItem>
               </artifactItems>
-              <includes>META-INF/resources/webjars/**</includes>
               <outputDirectory>${ui.tools}</outputDirectory>
               <markersDirectory>${ui.tools}</markersDirectory>
-              <overWriteIfNewer>false</overWriteIfNewer>
               <silent>true</silent>
             </configuration>
           </execution>
