@@ -203,7 +203,7 @@ public final class Rest {
 
     private static JsonNode read(byte[] body) {
         try {
-            return body.length == 0 ? JSON.nullNode() : Json.MAPPER.readTree(body);
+            return body.length == 0 ? Json.MAPPER.nullNode() : Json.MAPPER.readTree(body);
         } catch (IOException e) {
             return Json.MAPPER.getNodeFactory().textNode(new String(body));
         }

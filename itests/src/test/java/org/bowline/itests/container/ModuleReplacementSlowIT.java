@@ -65,7 +65,7 @@ public class ModuleReplacementSlowIT {
 
     /** A test may begin while the agent still starts. */
     @Before
-    public void agentHasStarted() throws InterruptedException {
+    public void agentHasStarted() throws Exception {
         awaitAllSatisfied();
     }
 
@@ -143,7 +143,7 @@ public class ModuleReplacementSlowIT {
         return found;
     }
 
-    private void awaitAllSatisfied() throws InterruptedException {
+    private void awaitAllSatisfied() throws Exception {
         for (String feature : modules()) {
             awaitSatisfied(bundle(feature));
         }
