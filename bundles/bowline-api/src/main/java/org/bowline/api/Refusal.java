@@ -87,14 +87,6 @@ public enum Refusal implements RefusalType {
             5,
             "This host was restored, and does not lead yet",
             "Take over, on a host that has kept running if there is one."),
-    BACKUP_INVALID(400, 2, "This is not a whole backup of a host", "Use the file as host:backup has written it."),
-    ORIGINAL_RUNS(
-            409,
-            5,
-            "The host of this backup still runs",
-            "Switch it off for good first. To add another host, link a new one instead."),
-    RESTORE_FAILED(
-            409, 5, "The backup cannot be restored here, and nothing was changed", "Correct that, and try again."),
     NOT_CHALLENGED(409, 5, "No other host has taken over this group", "There is nothing to follow."),
     IN_CLUSTER(409, 5, "The group has a cluster", "Bring enough of its control-plane nodes back; any of them leads."),
     HOST_REACHABLE(409, 5, "The host can be reached", "Unlink it instead; Forget is for hosts that will not return."),

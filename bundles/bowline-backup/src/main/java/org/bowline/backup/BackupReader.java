@@ -15,7 +15,6 @@ import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.zip.GZIPInputStream;
 import java.util.zip.ZipException;
-import org.bowline.api.Refusal;
 import org.bowline.api.RefusedException;
 import org.bowline.api.identity.BackupPart;
 import org.bowline.base.archive.BoundedGzipInputStream;
@@ -46,18 +45,18 @@ final class BackupReader implements Closeable {
     }
 
     private static RefusedException invalid(String detail) {
-        return new RefusedException(Refusal.BACKUP_INVALID, detail);
+        return new RefusedException(Backups.BACKUP_INVALID, detail);
     }
 
     private static <T> T reading(Step<T> step) throws IOException {
         try {
             return step.run();
         } catch (EOFException e) {
-            throw new RefusedException(Refusal.BACKUP_INVALID, "It ends too early", e);
+            throw new RefusedException(Backups.BACKUP_INVALID, "It ends too early", e);
         } catch (BoundedGzipInputStream.LimitException e) {
-            throw new RefusedException(Refusal.BACKUP_INVALID, "The backup contains " + e.getMessage(), e);
+            throw new RefusedException(Backups.BACKUP_INVALID, "The backup contains " + e.getMessage(), e);
         } catch (ZipException e) {
-            throw new RefusedException(Refusal.BACKUP_INVALID, "It is damaged, or no .tar.gz", e);
+            throw new RefusedException(Backups.BACKUP_INVALID, "It is damaged, or no .tar.gz", e);
         }
     }
 
@@ -132,9 +131,9 @@ final class BackupReader implements Closeable {
             }
             return intact;
         } catch (FileAlreadyExistsException e) {
-            throw new RefusedException(Refusal.BACKUP_INVALID, "It has two files in one place: " + path, e);
+            throw new RefusedException(Backups.BACKUP_INVALID, "It has two files in one place: " + path, e);
         } catch (InvalidPathException e) {
-            throw new RefusedException(Refusal.BACKUP_INVALID, "This system cannot store a file named " + path, e);
+            throw new RefusedException(Backups.BACKUP_INVALID, "This system cannot store a file named " + path, e);
         }
     }
 

@@ -3,8 +3,6 @@ package org.bowline.backup;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.util.List;
-import org.bowline.api.backup.Backups;
-import org.bowline.api.backup.RestorePlan;
 import org.bowline.spi.rest.Exchange;
 import org.bowline.spi.rest.Role;
 import org.bowline.spi.rest.Route;

@@ -13,7 +13,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
-import org.bowline.api.Refusal;
 import org.bowline.api.RefusedException;
 import org.bowline.api.identity.BackupPart;
 import org.bowline.api.identity.HostId;
@@ -52,7 +51,7 @@ final class BackupValidator {
             }
         } catch (IOException e) {
             String problem = String.valueOf(e.getMessage()).replace(folder + "/", "");
-            throw new RefusedException(Refusal.BACKUP_INVALID, "In the backup, " + problem, e);
+            throw new RefusedException(Backups.BACKUP_INVALID, "In the backup, " + problem, e);
         }
     }
 

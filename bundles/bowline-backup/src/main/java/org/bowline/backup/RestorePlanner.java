@@ -1,5 +1,6 @@
 package org.bowline.backup;
 
+import org.bowline.api.RefusalType;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
@@ -10,7 +11,6 @@ import java.util.List;
 import java.util.Optional;
 import org.bowline.api.Reason;
 import org.bowline.api.Refusal;
-import org.bowline.api.backup.RestorePlan;
 import org.bowline.api.cluster.Cluster;
 import org.bowline.api.group.Group;
 import org.bowline.api.group.GroupView;
@@ -54,7 +54,7 @@ final class RestorePlanner {
         GroupView view = group.view();
         if (!canRestart) {
             return reason(
-                    Refusal.RESTORE_FAILED, "In a Karaf of your own, unpack the backup by hand as docs/backup.md says");
+                    Backups.RESTORE_FAILED, "In a Karaf of your own, unpack the backup by hand as docs/backup.md says");
         }
         if (!view.alone()) {
             Refusal linked = view.voter() ? Refusal.HAS_FOLLOWERS : Refusal.ALREADY_FOLLOWER;
@@ -67,14 +67,14 @@ final class RestorePlanner {
             Path directory = host.data().resolve(part.directory());
             if (part instanceof BackupParts.Absent && Files.exists(directory, LinkOption.NOFOLLOW_LINKS)) {
                 return reason(
-                        Refusal.RESTORE_FAILED,
+                        Backups.RESTORE_FAILED,
                         "The backup would replace %s, but its module is not running here. Wait for the module, or install it"
                                 .formatted(directory));
             }
             boolean emptied = part.kind() != BackupPart.Kind.CONTENT && Files.isDirectory(directory);
             Optional<String> mount = emptied ? MountPoints.below(directory) : Optional.empty();
             if (mount.isPresent()) {
-                return reason(Refusal.RESTORE_FAILED, "A restore would empty " + mount.get() + ". Unmount it first");
+                return reason(Backups.RESTORE_FAILED, "A restore would empty " + mount.get() + ". Unmount it first");
             }
         }
         return backup.host().equals(view.self()) ? Optional.empty() : findOriginal(backup);
@@ -87,7 +87,7 @@ final class RestorePlanner {
             try {
                 peers.open(endpoint, backup.host(), PAIRING, share.compareTo(DIAL_ONE) < 0 ? share : DIAL_ONE)
                         .close();
-                return reason(Refusal.ORIGINAL_RUNS, backup.name() + " answers at " + endpoint.ip());
+                return reason(Backups.ORIGINAL_RUNS, backup.name() + " answers at " + endpoint.ip());
             } catch (IOException e) {
                 LOG.debug("{} does not answer at {}", backup.name(), endpoint, e);
             }
@@ -95,7 +95,7 @@ final class RestorePlanner {
         return Optional.empty();
     }
 
-    private static Optional<Reason> reason(Refusal refusal, String detail) {
+    private static Optional<Reason> reason(RefusalType refusal, String detail) {
         return Optional.of(new Reason(refusal, detail));
     }
 

@@ -5,7 +5,7 @@ import org.apache.karaf.shell.api.action.Completion;
 import org.apache.karaf.shell.api.action.Option;
 import org.apache.karaf.shell.api.action.lifecycle.Service;
 import org.apache.karaf.shell.support.completers.FileCompleter;
-import org.bowline.api.backup.Backups;
+import org.bowline.backup.Backups;
 import org.bowline.spi.shell.BowlineCommand;
 import org.bowline.spi.shell.CommandOutput;
 import org.jspecify.annotations.Nullable;

@@ -10,8 +10,8 @@ import org.apache.karaf.shell.api.action.Command;
 import org.apache.karaf.shell.api.action.Completion;
 import org.apache.karaf.shell.api.action.lifecycle.Service;
 import org.apache.karaf.shell.support.completers.FileCompleter;
-import org.bowline.api.backup.Backups;
-import org.bowline.api.backup.RestorePlan;
+import org.bowline.backup.Backups;
+import org.bowline.backup.RestorePlan;
 import org.bowline.spi.shell.CommandOutput;
 import org.bowline.spi.shell.ConfirmedCommand;
 

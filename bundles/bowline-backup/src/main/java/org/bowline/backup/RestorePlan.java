@@ -1,4 +1,4 @@
-package org.bowline.api.backup;
+package org.bowline.backup;
 
 import java.time.Instant;
 import java.util.List;

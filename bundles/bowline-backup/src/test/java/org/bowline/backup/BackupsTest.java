@@ -1,11 +1,14 @@
 package org.bowline.backup;
 
+import org.bowline.backup.Machine.Part;
+import static org.bowline.backup.Machine.IDENTITY;
+import static org.bowline.backup.Machine.STORE;
+import org.bowline.api.RefusalType;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
-import java.io.Closeable;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -13,40 +16,27 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Optional;
-import java.util.concurrent.Callable;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import java.util.zip.GZIPOutputStream;
 import org.assertj.core.api.ThrowingConsumer;
 import org.bowline.api.Actor;
 import org.bowline.api.Refusal;
 import org.bowline.api.RefusedException;
-import org.bowline.api.backup.RestorePlan;
-import org.bowline.api.group.Member;
 import org.bowline.api.identity.BackupPart;
 import org.bowline.api.identity.BackupPart.Kind;
 import org.bowline.api.identity.Endpoint;
-import org.bowline.api.identity.HostId;
-import org.bowline.api.peers.ProtocolHandler;
-import org.bowline.api.transport.Channel;
 import org.bowline.base.file.AtomicFiles;
 import org.bowline.base.hash.Sha256;
 import org.bowline.base.json.Json;
 import org.bowline.testkit.Fuzz;
 import org.bowline.testkit.LoopbackNetwork;
-import org.bowline.testkit.LoopbackPeers;
-import org.bowline.testkit.MemoryAudit;
 import org.bowline.testkit.MemoryGroup;
-import org.bowline.testkit.MemoryTrust;
-import org.bowline.testkit.TestHost;
-import org.bowline.testkit.TestIdentity;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-class HostBackupsTest {
+class BackupsTest {
     private static final Actor ADMIN = new Actor("admin", "rest");
     private static final String KEY = "data/identity/host.key";
     private static final String CHUNK = "data/store/chunks/e3/" + Sha256.hex(new byte[0]);
@@ -63,81 +53,12 @@ class HostBackupsTest {
     @AutoClose
     private Machine fresh;
 
-    /** A part without subfolders, unless it is content. */
-    private record Part(String directory, Kind kind) implements BackupPart {
-        @Override
-        public boolean includes(String path) {
-            return kind == Kind.CONTENT ? !path.startsWith("tmp/") : !path.contains("/") && !path.equals("renew");
-        }
-
-        @Override
-        public boolean isNamedByDigest(String path) {
-            return path.startsWith("chunks/");
-        }
-
-        @Override
-        public void prepareRestore(Path files, HostId host) throws IOException {
-            if (directory.equals("identity") && !Files.exists(files.resolve("host.key"))) {
-                throw new IOException("host.key is missing");
-            }
-        }
-    }
-
-    private static final Part IDENTITY = new Part("identity", Kind.HOST);
-    private static final Part STORE = new Part("store", Kind.CONTENT);
     private static final Part PLUGIN = new Part("hello", Kind.HOST);
-
-    private final class Machine implements Closeable {
-        final Path base;
-        final TestIdentity identity = new TestIdentity();
-        final MemoryAudit audit = new MemoryAudit(identity.id());
-        final AtomicInteger restarts = new AtomicInteger();
-        final LoopbackPeers peers;
-        final Callable<HostBackups> module;
-        HostBackups backups;
-
-        Machine(String name) throws Exception {
-            base = folder.resolve(name);
-            Endpoint at = network.reserve();
-            TestHost host = TestHost.linkable(name, Files.createDirectories(base.resolve("data")), at);
-            MemoryTrust trust = new MemoryTrust(identity.trusted(at));
-            peers = new LoopbackPeers(network.join(at, identity, trust), trust);
-            peers.host(new ProtocolHandler() {
-                @Override
-                public String protocol() {
-                    return "pair/1";
-                }
-
-                @Override
-                public void handle(Channel channel) throws IOException {
-                    channel.input().read();
-                }
-            });
-            MemoryGroup group = new MemoryGroup(world, new Member(identity.id(), identity.key(), host.facts(), 0));
-            module = () -> new HostBackups(host, group, peers, audit, Optional.of(restarts::incrementAndGet));
-            start(IDENTITY, new Part("ui", Kind.HOST), STORE);
-        }
-
-        void start(BackupPart... parts) throws Exception {
-            backups = module.call();
-            Stream.of(parts).forEach(backups::addPart);
-        }
-
-        void write(String path, String text) throws IOException {
-            Files.createDirectories(base.resolve(path).getParent());
-            Files.writeString(base.resolve(path), text);
-        }
-
-        @Override
-        public void close() throws IOException {
-            peers.close();
-        }
-    }
 
     @BeforeEach
     void start() throws Exception {
-        old = new Machine("old");
-        fresh = new Machine("fresh");
+        old = new Machine("old", folder, network, world);
+        fresh = new Machine("fresh", folder, network, world);
         for (String path : List.of(
                 "data/identity/host.key.copy",
                 "data/identity/members.json.copy",
@@ -169,7 +90,7 @@ class HostBackupsTest {
         }
     }
 
-    private void assertRefused(byte[] backup, Refusal why) {
+    private void assertRefused(byte[] backup, RefusalType why) {
         assertThatThrownBy(() -> fresh.backups.restore(new ByteArrayInputStream(backup), ADMIN))
                 .isInstanceOfSatisfying(
                         RefusedException.class, e -> assertThat(e.refusal()).isEqualTo(why));
@@ -211,7 +132,7 @@ class HostBackupsTest {
 
     @Test
     void aBackupOfAHostThatStillRunsIsRefused() throws IOException {
-        assertRefused(backup(true), Refusal.ORIGINAL_RUNS);
+        assertRefused(backup(true), Backups.ORIGINAL_RUNS);
     }
 
     @Test
@@ -220,11 +141,11 @@ class HostBackupsTest {
         old.close();
 
         for (int at = whole.length - 1; at >= 10; at -= at > whole.length - 9 ? 1 : 197) { // gzip checks no header
-            assertRefused(Arrays.copyOf(whole, at), Refusal.BACKUP_INVALID);
+            assertRefused(Arrays.copyOf(whole, at), Backups.BACKUP_INVALID);
         }
         whole[whole.length - 1500]++;
-        assertRefused(whole, Refusal.BACKUP_INVALID);
-        assertRefused("{\"settings\": {}}".getBytes(StandardCharsets.UTF_8), Refusal.BACKUP_INVALID);
+        assertRefused(whole, Backups.BACKUP_INVALID);
+        assertRefused("{\"settings\": {}}".getBytes(StandardCharsets.UTF_8), Backups.BACKUP_INVALID);
     }
 
     @Test
@@ -234,7 +155,7 @@ class HostBackupsTest {
         byte[] backup = backup(false);
         old.close();
 
-        assertRefused(backup, Refusal.BACKUP_INVALID);
+        assertRefused(backup, Backups.BACKUP_INVALID);
     }
 
     @Test
@@ -259,7 +180,7 @@ class HostBackupsTest {
         byte[] backup = backup(false);
         old.close();
 
-        assertRefused(backup, Refusal.RESTORE_FAILED);
+        assertRefused(backup, Backups.RESTORE_FAILED);
     }
 
     @Test
@@ -285,7 +206,7 @@ class HostBackupsTest {
                 "", "junk", "null", "[{}", "{} {}", "\0\0\0{\177\177\177\177", "[".repeat(100) + "]".repeat(100))) {
             assertRefused(
                     with(writer -> writer.add("data/ui/users.json", junk.getBytes(StandardCharsets.UTF_8))),
-                    Refusal.BACKUP_INVALID);
+                    Backups.BACKUP_INVALID);
         }
     }
 
@@ -308,7 +229,7 @@ class HostBackupsTest {
 
     @Test
     void backupsThatExpandBeyondTheirBudgetAreRefused() throws Exception {
-        assertRefused(with(writer -> writer.add("data/ui/large", new byte[5 << 20])), Refusal.BACKUP_INVALID);
+        assertRefused(with(writer -> writer.add("data/ui/large", new byte[5 << 20])), Backups.BACKUP_INVALID);
         byte[] zeros = new byte[4 << 20];
         assertRefused(
                 with(writer -> {
@@ -316,14 +237,14 @@ class HostBackupsTest {
                         writer.add("data/ui/" + i + ".tmp", zeros);
                     }
                 }),
-                Refusal.BACKUP_INVALID);
+                Backups.BACKUP_INVALID);
         assertRefused(
                 with(writer -> {
                     for (int i = 0; i < 10_000; i++) {
                         writer.add("data/ui/" + i + ".tmp", new byte[0]);
                     }
                 }),
-                Refusal.BACKUP_INVALID);
+                Backups.BACKUP_INVALID);
     }
 
     @Test
@@ -333,7 +254,7 @@ class HostBackupsTest {
 
         assertRefused(
                 empty.toString(StandardCharsets.ISO_8859_1).repeat(50_000).getBytes(StandardCharsets.ISO_8859_1),
-                Refusal.BACKUP_INVALID);
+                Backups.BACKUP_INVALID);
     }
 
     @Test
@@ -362,7 +283,7 @@ class HostBackupsTest {
                 "data/releases/next",
                 "etc/x.cfg",
                 "etc/bowline.yaml/x")) {
-            assertRefused(with(path), Refusal.BACKUP_INVALID);
+            assertRefused(with(path), Backups.BACKUP_INVALID);
         }
         fresh.backups.restore(new ByteArrayInputStream(with("data/identity/members.json/x")), ADMIN);
         assertThat(unpacked()).containsExactly(KEY);

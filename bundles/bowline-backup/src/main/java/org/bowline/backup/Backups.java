@@ -1,5 +1,6 @@
 package org.bowline.backup;
 
+import org.bowline.api.RefusalType;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -13,12 +14,9 @@ import java.util.Set;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.stream.Stream;
 import org.bowline.api.Actor;
-import org.bowline.api.Refusal;
 import org.bowline.api.RefusedException;
 import org.bowline.api.audit.Audit;
 import org.bowline.api.audit.AuditEvent;
-import org.bowline.api.backup.Backups;
-import org.bowline.api.backup.RestorePlan;
 import org.bowline.api.cluster.Cluster;
 import org.bowline.api.group.Group;
 import org.bowline.api.group.GroupView;
@@ -39,8 +37,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Makes and restores backups. A restore only unpacks, into {@code data/staged}, and restarts the agent. The launcher
- * puts the files in their places while no module runs.
+ * Writes a backup of this host, and makes this machine the host of a backup. A backup is a {@code .tar.gz} with the
+ * host's private key, its users, its settings, its audit log, all that its group has agreed on, and its content. It is
+ * not encrypted. Thread-safe; callers close the streams.
+ *
+ * <p>A restore only unpacks, into {@code data/staged}, and restarts the agent. The launcher puts the files in their
+ * places while no module runs.
  *
  * <pre>
  * staged/files/   the unpacked backup
@@ -49,9 +51,17 @@ import org.slf4j.LoggerFactory;
  * staged/done     once it has put all files in their places
  * </pre>
  */
-@Component(immediate = true) // it writes the line of a restore into the restored audit log
-public final class HostBackups implements Backups {
-    private static final Logger LOG = LoggerFactory.getLogger(HostBackups.class);
+@Component(service = Backups.class, immediate = true) // it writes the line of a restore into the restored audit log
+public final class Backups {
+    /** So many bytes from the beginning of a backup are enough for {@link #plan}. */
+    public static final int HEAD = 1 << 20;
+
+    static final RefusalType BACKUP_INVALID = RefusalType.of("backup-invalid", 400, "This is not a whole backup of a host", "Use the file as host:backup has written it.");
+    static final RefusalType ORIGINAL_RUNS = RefusalType.of("original-runs", 409, "The host of this backup still runs",
+            "Switch it off for good first. To add another host, link a new one instead.");
+    static final RefusalType RESTORE_FAILED = RefusalType.of("restore-failed", 409, "The backup cannot be restored here, and nothing was changed", "Correct that, and try again.");
+
+    private static final Logger LOG = LoggerFactory.getLogger(Backups.class);
     private static final String RESTORE = "host.restore";
 
     private final Host host;
@@ -64,7 +74,7 @@ public final class HostBackups implements Backups {
     private final ReentrantLock restoring = new ReentrantLock();
 
     @Activate // wiring only
-    public HostBackups(
+    public Backups(
             BundleContext context,
             @Reference Host host,
             @Reference Group group,
@@ -80,7 +90,7 @@ public final class HostBackups implements Backups {
     }
 
     /** @param restart has the agent restarted soon; empty if nobody would start it again */
-    HostBackups(Host host, Group group, Peers peers, Audit audit, Optional<Runnable> restart) throws IOException {
+    Backups(Host host, Group group, Peers peers, Audit audit, Optional<Runnable> restart) throws IOException {
         this.host = host;
         this.group = group;
         this.audit = audit;
@@ -127,7 +137,12 @@ public final class HostBackups implements Backups {
         return Files.exists(folder.resolve("ready"));
     }
 
-    @Override
+    /**
+     * Writes a backup while the host goes on working. Waits for the disk and the stream. If it fails, what was written
+     * cannot be taken for a whole backup.
+     *
+     * @param content whether to include the content that this host holds
+     */
     public void write(boolean content, OutputStream backup, Actor actor) throws IOException {
         audit.during(
                 actor,
@@ -172,7 +187,12 @@ public final class HostBackups implements Backups {
                 included.stream().map(BackupPart::directory).toList());
     }
 
-    @Override
+    /**
+     * What {@link #restore} would do. Waits at most 10 s for the host of the backup, which must not answer.
+     *
+     * @param backup at least its first {@link #HEAD} bytes
+     * @throws RefusedException {@code BACKUP_INVALID}
+     */
     public RestorePlan plan(InputStream backup) throws IOException {
         try (BackupReader reader = new BackupReader(backup)) {
             BackupManifest manifest = reader.manifest();
@@ -180,9 +200,14 @@ public final class HostBackups implements Backups {
         }
     }
 
-    @Override
+    /**
+     * Unpacks and checks the whole backup. A moment after this returns, the agent restarts as the host of the backup.
+     * If it fails, nothing was changed.
+     *
+     * @throws RefusedException {@code BACKUP_INVALID}, {@code RESTORE_FAILED}, or the plan's refusal
+     */
     public RestorePlan restore(InputStream backup, Actor actor) throws IOException {
-        RestorePlan plan = audit.during(actor, RESTORE, "", () -> unpackAlone(backup, actor), HostBackups::detail);
+        RestorePlan plan = audit.during(actor, RESTORE, "", () -> unpackAlone(backup, actor), Backups::detail);
         LOG.info("The agent restarts as {}, from its backup of {}", plan.name(), plan.time());
         restart.orElseThrow().run();
         return plan;
@@ -194,12 +219,12 @@ public final class HostBackups implements Backups {
 
     private RestorePlan unpackAlone(InputStream backup, Actor actor) throws IOException {
         if (!restoring.tryLock()) {
-            throw new RefusedException(Refusal.RESTORE_FAILED, "Another backup is being restored");
+            throw new RefusedException(RESTORE_FAILED, "Another backup is being restored");
         }
         try {
             if (isReady()) {
                 throw new RefusedException(
-                        Refusal.RESTORE_FAILED, "Another backup is restored when the agent restarts");
+                        RESTORE_FAILED, "Another backup is restored when the agent restarts");
             }
             return unpackOrDelete(backup, actor);
         } finally {
@@ -214,7 +239,7 @@ public final class HostBackups implements Backups {
             throw e;
         } catch (IOException e) {
             throw new RefusedException(
-                    Refusal.RESTORE_FAILED, "It cannot be unpacked into " + folder + ": " + e.getMessage(), e);
+                    RESTORE_FAILED, "It cannot be unpacked into " + folder + ": " + e.getMessage(), e);
         } finally {
             if (!isReady()) {
                 AtomicFiles.deleteTree(folder);

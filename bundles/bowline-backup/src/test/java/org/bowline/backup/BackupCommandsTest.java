@@ -1,0 +1,56 @@
+package org.bowline.backup;
+
+import org.bowline.backup.shell.HostBackupCommand;
+import org.bowline.backup.shell.HostRestoreCommand;
+import org.bowline.testkit.LoopbackNetwork;
+import org.bowline.testkit.MemoryGroup;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeEach;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.bowline.testkit.CommandRunner;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class BackupCommandsTest {
+    @TempDir
+    private Path base;
+
+    @AutoClose
+    private Machine machine;
+
+    private CommandRunner shell;
+    private String file;
+
+    @BeforeEach
+    void backUp() throws Exception {
+        machine = new Machine("edge-9", base, new LoopbackNetwork(), new MemoryGroup.World());
+        machine.write("data/identity/host.key", "key");
+        shell = new CommandRunner(List.of(HostBackupCommand.class, HostRestoreCommand.class), machine.backups);
+        file = base.resolve("backup").toString();
+        assertThat(shell.run("host:backup", "-o", file).code()).isZero();
+    }
+
+    @Test
+    void aBackupNeverReplacesAFile() throws Exception {
+        byte[] first = Files.readAllBytes(Path.of(file));
+
+        assertThat(shell.run("host:backup", "--no-content", "-o", file).error()).contains("exists");
+
+        assertThat(Path.of(file)).hasBinaryContent(first);
+    }
+
+    @Test
+    void aRestoreShowsItsPlanAndAsks() throws Exception {
+        assertThat(shell.run("host:restore", file, "--dry-run").out()).contains("edge-9", "The agent restarts").doesNotContain("no content");
+        assertThat(shell.run("host:restore", file).error()).contains("-y");
+        assertThat(shell.run("host:restore", file + "s", "-y").code()).isEqualTo(2);
+        assertThat(machine.restarts).hasValue(0);
+
+        assertThat(shell.run("host:restore", "@" + file, "-y").code()).isZero();
+        assertThat(machine.restarts).hasValue(1);
+    }
+}
