@@ -244,17 +244,6 @@ public enum Refusal implements RefusalType {
     UPGRADE_REFUSED(409, 5, "The cluster cannot go to that version", "Choose another version."),
     SETTING_UNKNOWN(404, 4, "No such setting", "Look at the Configuration page."),
     SETTING_INVALID(400, 2, "The setting's value is not valid", "Look at its help on the Configuration page."),
-    SYSTEM_APPLY_OFF(
-            409,
-            5,
-            "Bowline may not change this operating system",
-            "Set system.apply: true in etc/bowline.yaml and restart the agent as root."),
-    HOST_NOT_CONFIRMED(400, 2, "The name is not that of this host", "If you mean this host, confirm with its name."),
-    POWER_FAILED(
-            409,
-            5,
-            "The machine cannot be rebooted or shut down",
-            "It needs systemd, and an agent that runs as root: see What needs root in docs/operating.md."),
     HEALTH_TAG_UNKNOWN(404, 4, "No health check has that tag", "Use one of those named, or * for all checks."),
     NO_ALERT_RECEIVER(
             409, 5, "Alerts have no receiver", "Set a webhook or a command under Alerts, on the Configuration page."),

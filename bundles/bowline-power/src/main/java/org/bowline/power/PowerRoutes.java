@@ -3,7 +3,6 @@ package org.bowline.power;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
-import org.bowline.api.settings.Power;
 import org.bowline.spi.rest.Exchange;
 import org.bowline.spi.rest.Role;
 import org.bowline.spi.rest.Route;

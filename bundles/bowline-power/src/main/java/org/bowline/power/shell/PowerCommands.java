@@ -2,7 +2,7 @@ package org.bowline.power.shell;
 
 import org.apache.karaf.shell.api.action.Command;
 import org.apache.karaf.shell.api.action.lifecycle.Service;
-import org.bowline.api.settings.Power;
+import org.bowline.power.Power;
 import org.bowline.spi.shell.CommandOutput;
 import org.bowline.spi.shell.ConfirmedCommand;
 

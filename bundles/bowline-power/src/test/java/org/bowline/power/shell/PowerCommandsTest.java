@@ -1,53 +1,64 @@
 package org.bowline.power.shell;
 
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import org.bowline.api.audit.AuditEvent;
+import org.junit.jupiter.api.io.TempDir;
+import org.bowline.api.group.Change;
+import org.bowline.api.group.Commit;
+import org.bowline.api.group.Member;
+import org.bowline.testkit.MemoryAudit;
+import org.bowline.testkit.MemoryGroup;
+import org.bowline.testkit.TestConfig;
+import org.bowline.testkit.TestHost;
+import org.bowline.testkit.TestIdentity;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
-import org.apache.karaf.shell.api.action.Action;
 import org.bowline.api.Actor;
-import org.bowline.api.Reason;
-import org.bowline.api.Refusal;
-import org.bowline.api.settings.Power;
+import org.bowline.power.Power;
 import org.bowline.testkit.CommandRunner;
 import org.junit.jupiter.api.Test;
 
 class PowerCommandsTest {
-    private final List<String> scheduled = new ArrayList<>();
-    private Optional<Reason> refused = Optional.empty();
+    private final TestIdentity identity = new TestIdentity();
+    private final MemoryAudit audit = new MemoryAudit(identity.id());
 
-    private final CommandRunner shell = new CommandRunner(
-            List.of(PowerCommands.RebootCommand.class, PowerCommands.PoweroffCommand.class), new Power() {
-                @Override
-                public Plan plan() {
-                    return new Plan("edge-1", 5, List.of("It leads the group."), refused);
-                }
+    @TempDir
+    private Path root;
 
-                @Override
-                public Plan schedule(Action action, String name, Actor actor) {
-                    scheduled.add(action + " " + name);
-                    return plan();
-                }
-            });
+    /** The shell of a group's only leader, whose {@code systemd-run} does nothing. */
+    private CommandRunner shell(boolean apply) throws IOException {
+        Path programs = Files.createDirectories(root.resolve("usr/bin"));
+        Files.createSymbolicLink(programs.resolve("systemd-run"), Path.of("/usr/bin/true"));
+        TestHost host = TestHost.linkable("edge-1", root);
+        MemoryGroup group = new MemoryGroup(new MemoryGroup.World(), new Member(identity.id(), identity.key(), host.facts(), 0));
+        TestIdentity other = new TestIdentity();
+        Member follower = new Member(other.id(), other.key(), TestHost.linkableFacts("edge-2"), 0);
+        group.commit(Commit.of(Actor.SYSTEM, new Change.Admit(follower)));
+        Power.Config config = TestConfig.of(Power.Config.class, Map.of("apply", apply, "root", root.toString()));
+        return new CommandRunner(List.of(PowerCommands.class.getClasses()), new Power(config, host, group, audit));
+    }
 
     @Test
     void theMachineGoesDownOnlyAfterConfirmation() throws Exception {
-        assertThat(shell.run("host:reboot", "--dry-run").out()).contains("It leads the group.");
+        CommandRunner shell = shell(true);
+
+        assertThat(shell.run("host:reboot", "--dry-run").out()).contains("only leader");
         assertThat(shell.run("host:reboot").code()).isEqualTo(2);
-        assertThat(scheduled).isEmpty();
+        assertThat(audit.acts()).isEmpty();
 
         assertThat(shell.run("host:reboot", "-y").code()).isZero();
         assertThat(shell.run("host:poweroff", "-y").code()).isZero();
 
-        assertThat(scheduled).containsExactly("REBOOT edge-1", "POWEROFF edge-1");
+        assertThat(audit.acts()).extracting(AuditEvent::action).containsExactly("host.reboot", "host.poweroff");
     }
 
     @Test
     void aRefusedPlanIsNotCarriedOut() throws Exception {
-        refused = Optional.of(new Reason(Refusal.FORBIDDEN, "No."));
-
-        assertThat(shell.run("host:poweroff", "-y").code()).isEqualTo(3);
-        assertThat(scheduled).isEmpty();
+        assertThat(shell(false).run("host:poweroff", "-y").code()).isEqualTo(5);
+        assertThat(audit.acts()).isEmpty();
     }
 }

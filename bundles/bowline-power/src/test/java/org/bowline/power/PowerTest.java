@@ -14,7 +14,7 @@ import org.bowline.api.identity.HostId;
 import org.bowline.testkit.TestHost;
 import org.junit.jupiter.api.Test;
 
-class SystemdPowerTest {
+class PowerTest {
     private static final HostId SELF = new HostId("a".repeat(26));
     private static final HostId B = new HostId("b".repeat(26));
     private static final HostId C = new HostId("c".repeat(26));
@@ -35,7 +35,7 @@ class SystemdPowerTest {
                 .map(id -> new Member(
                         id, "key", TestHost.linkable("edge", Path.of("data")).facts(), 1))
                 .toList();
-        return SystemdPower.warnings(new GroupView(
+        return Power.warnings(new GroupView(
                 "group",
                 1,
                 SELF,

@@ -1,5 +1,6 @@
 package org.bowline.power;
 
+import org.bowline.api.RefusalType;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
@@ -9,13 +10,11 @@ import java.util.Locale;
 import java.util.Optional;
 import org.bowline.api.Actor;
 import org.bowline.api.Reason;
-import org.bowline.api.Refusal;
 import org.bowline.api.RefusedException;
 import org.bowline.api.audit.Audit;
 import org.bowline.api.group.Group;
 import org.bowline.api.group.GroupView;
 import org.bowline.api.identity.Host;
-import org.bowline.api.settings.Power;
 import org.bowline.base.process.SystemProgram;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
@@ -23,17 +22,41 @@ import org.osgi.service.component.annotations.ConfigurationPolicy;
 import org.osgi.service.component.annotations.Reference;
 
 /**
- * Reboots and powers off by a transient timer of systemd. So a refusal is known at once, and the machine goes down only
- * after the answer.
+ * Reboots or powers off this machine, where {@code system.apply} allows it. It uses a transient systemd timer, so a
+ * refusal is known at once, and the machine goes down only after the response. Thread-safe.
  */
-@Component(configurationPid = "bowline.settings", configurationPolicy = ConfigurationPolicy.REQUIRE)
-public final class SystemdPower implements Power {
+@Component(service = Power.class, configurationPid = "bowline.settings", configurationPolicy = ConfigurationPolicy.REQUIRE)
+public final class Power {
+    /** What the machine is asked to do. */
+    public enum Action {
+        /** It starts again. */
+        REBOOT,
+        /** It stays off. */
+        POWEROFF
+    }
+
+    /**
+     * What it means that this host goes down.
+     *
+     * @param host its name
+     * @param delaySeconds from the answer until it begins to go down
+     * @param warnings what its group cannot do meanwhile, a sentence each
+     * @param refused why it cannot be done; empty if it can be tried
+     */
+    public record Plan(String host, int delaySeconds, List<String> warnings, Optional<Reason> refused) {}
+
     /** {@code system.apply} and {@code system.root} of {@code bowline.yaml}. */
     public @interface Config {
         boolean apply() default false;
 
         String root() default "/";
     }
+
+    private static final RefusalType SYSTEM_APPLY_OFF = RefusalType.of("system-apply-off", 409, "Bowline may not change this operating system",
+            "Set system.apply: true in etc/bowline.yaml and restart the agent as root.");
+    private static final RefusalType HOST_NOT_CONFIRMED = RefusalType.of("host-not-confirmed", 400, "The name is not that of this host", "If you mean this host, confirm with its name.");
+    private static final RefusalType POWER_FAILED = RefusalType.of("power-failed", 409, "The machine cannot be rebooted or shut down",
+            "It needs systemd, and an agent that runs as root: see What needs root in docs/operating.md.");
 
     /** Below {@code system.root}, never from the PATH: a test with another root cannot reach the real program. */
     private static final String SYSTEMD_RUN = "/usr/bin/systemd-run";
@@ -47,7 +70,7 @@ public final class SystemdPower implements Power {
     private final Audit audit;
 
     @Activate
-    public SystemdPower(Config config, @Reference Host host, @Reference Group group, @Reference Audit audit) {
+    public Power(Config config, @Reference Host host, @Reference Group group, @Reference Audit audit) {
         allowed = config.apply();
         program = Path.of(config.root(), SYSTEMD_RUN);
         this.host = host;
@@ -55,7 +78,7 @@ public final class SystemdPower implements Power {
         this.audit = audit;
     }
 
-    @Override
+    /** What to know before the machine goes down. */
     public Plan plan() {
         String name = host.facts().name();
         return new Plan(name, DELAY, warnings(group.view()), refused(name));
@@ -63,11 +86,11 @@ public final class SystemdPower implements Power {
 
     private Optional<Reason> refused(String name) {
         if (!allowed) {
-            return Optional.of(new Reason(Refusal.SYSTEM_APPLY_OFF, "system.apply is off on " + name));
+            return Optional.of(new Reason(SYSTEM_APPLY_OFF, "system.apply is off on " + name));
         }
         return Files.exists(program, LinkOption.NOFOLLOW_LINKS)
                 ? Optional.empty()
-                : Optional.of(new Reason(Refusal.POWER_FAILED, name + " has no " + program));
+                : Optional.of(new Reason(POWER_FAILED, name + " has no " + program));
     }
 
     static List<String> warnings(GroupView view) {
@@ -82,7 +105,15 @@ public final class SystemdPower implements Power {
         return List.of(cause + " Nothing in the group can be changed while it is down.");
     }
 
-    @Override
+    /**
+     * Has the operating system do it in a few seconds, so that the audit line is on the disk and the caller can answer
+     * first. Waits until the operating system has accepted it.
+     *
+     * @param name the name of this host, as proof that the caller means this one
+     * @return the plan that is carried out
+     * @throws RefusedException {@code SYSTEM_APPLY_OFF}, {@code HOST_NOT_CONFIRMED},
+     *     {@code POWER_FAILED}
+     */
     public Plan schedule(Action action, String name, Actor actor) throws IOException {
         String verb = action.name().toLowerCase(Locale.ROOT);
         return audit.during(
@@ -97,7 +128,7 @@ public final class SystemdPower implements Power {
         Plan plan = plan();
         RefusedException.throwIf(plan.refused());
         if (!plan.host().equals(name)) {
-            throw new RefusedException(Refusal.HOST_NOT_CONFIRMED, "This host is " + plan.host());
+            throw new RefusedException(HOST_NOT_CONFIRMED, "This host is " + plan.host());
         }
         try {
             String accuracy = "--timer-property=AccuracySec=1s"; // else up to a minute later
@@ -105,7 +136,7 @@ public final class SystemdPower implements Power {
                     program.toString(), "--no-ask-password", "--on-active=" + DELAY, accuracy, "systemctl", verb);
             SystemProgram.run(SYSTEMD_RUN, line, code -> false);
         } catch (IOException e) {
-            throw new RefusedException(Refusal.POWER_FAILED, String.valueOf(e.getMessage()), e);
+            throw new RefusedException(POWER_FAILED, String.valueOf(e.getMessage()), e);
         }
         return plan;
     }
