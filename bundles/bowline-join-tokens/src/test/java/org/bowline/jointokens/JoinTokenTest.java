@@ -1,5 +1,7 @@
 package org.bowline.jointokens;
 
+import org.bowline.testkit.CommandRunner;
+import org.bowline.jointokens.shell.JoinTokenCommands;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 import static org.assertj.core.api.Assertions.tuple;
@@ -25,7 +27,6 @@ import org.bowline.api.identity.Endpoint;
 import org.bowline.api.identity.JoinConfig;
 import org.bowline.api.operation.Operation.Status;
 import org.bowline.api.pairing.HostRow;
-import org.bowline.api.pairing.JoinTokens;
 import org.bowline.api.pairing.LinkView;
 import org.bowline.base.hash.Sha256;
 import org.bowline.pairing.TokenPairing;
@@ -65,7 +66,7 @@ class JoinTokenTest {
         final TestHost host;
         final MemoryGroup group;
         final TokenPairing pairing;
-        GroupJoinTokens tokens;
+        JoinTokens tokens;
 
         Agent(String name) throws IOException {
             MemoryTrust trust = new MemoryTrust();
@@ -82,7 +83,7 @@ class JoinTokenTest {
         }
 
         void startModule() {
-            tokens = new GroupJoinTokens(pairing, host, group, audit, () -> now);
+            tokens = new JoinTokens(pairing, host, group, audit, () -> now);
             pairing.authority = tokens;
         }
 
@@ -186,7 +187,7 @@ class JoinTokenTest {
                 .filteredOn(act -> act.outcome() == AuditEvent.Outcome.DONE)
                 .extracting(AuditEvent::action)
                 .contains("link.join-token-create", "link.join-token-revoke");
-        assertThat(refusal(() -> a.tokens.revoke("rack", OPERATOR))).isEqualTo(Refusal.JOIN_TOKEN_UNKNOWN);
+        assertThat(refusal(() -> a.tokens.revoke("rack", OPERATOR))).isEqualTo(JoinTokens.JOIN_TOKEN_UNKNOWN);
     }
 
     @Test
@@ -194,7 +195,7 @@ class JoinTokenTest {
         JoinConfig join = create("rack", 5);
         link(b, join);
         var stored = b.group
-                .slice("join-tokens", GroupJoinTokens.StoredJoinToken.class)
+                .slice("join-tokens", JoinTokens.StoredJoinToken.class)
                 .get("rack")
                 .orElseThrow()
                 .value();
@@ -207,13 +208,13 @@ class JoinTokenTest {
 
     @Test
     void aRefusedTokenLeavesAHostOnItsOwn() throws IOException {
-        assertThat(refusal(() -> create("Rack 7", 1))).isEqualTo(Refusal.JOIN_TOKEN_INVALID);
-        assertThat(refusal(() -> create("rack", 0))).isEqualTo(Refusal.JOIN_TOKEN_INVALID);
-        assertThat(refusal(() -> a.tokens.create("rack", 0, 1, OPERATOR))).isEqualTo(Refusal.JOIN_TOKEN_INVALID);
+        assertThat(refusal(() -> create("Rack 7", 1))).isEqualTo(JoinTokens.JOIN_TOKEN_INVALID);
+        assertThat(refusal(() -> create("rack", 0))).isEqualTo(JoinTokens.JOIN_TOKEN_INVALID);
+        assertThat(refusal(() -> a.tokens.create("rack", 0, 1, OPERATOR))).isEqualTo(JoinTokens.JOIN_TOKEN_INVALID);
         assertThat(a.pairing.leader().leading()).isFalse();
 
         create("rack", 1);
-        assertThat(refusal(() -> create("rack", 1))).isEqualTo(Refusal.JOIN_TOKEN_EXISTS);
+        assertThat(refusal(() -> create("rack", 1))).isEqualTo(JoinTokens.JOIN_TOKEN_EXISTS);
     }
 
     @Test
@@ -246,6 +247,19 @@ class JoinTokenTest {
         automatic.round();
         assertThat(b.host.join()).isEmpty();
         assertThat(b.pairing.link().operations()).hasSize(4);
+    }
+
+    @Test
+    void theShellCreatesATokenAsYamlListsItAndRevokesIt() throws Exception {
+        CommandRunner shell = new CommandRunner(List.of(JoinTokenCommands.class.getClasses()), a.tokens);
+        assertThat(shell.run("link:join-token-create", "rack-7", "--uses", "0").code()).isEqualTo(2);
+
+        String yaml = shell.run("link:join-token-create", "rack-7", "--uses", "3").out();
+
+        assertThat(yaml.replaceAll("(?m)^#.*\n", "")).startsWith("join:").contains("token: rack-7.");
+        assertThat(shell.run("link:join-tokens", "--no-format", "-c", "name,left").out()).isEqualTo("rack-7\t3\n");
+        assertThat(shell.run("link:join-token-revoke", "rack-7").code()).isZero();
+        assertThat(a.tokens.list()).isEmpty();
     }
 
     private static RefusalType refusal(ThrowingCallable action) {

@@ -1,5 +1,7 @@
 package org.bowline.jointokens;
 
+import org.bowline.api.RefusalType;
+import com.fasterxml.jackson.annotation.JsonProperty;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.security.SecureRandom;
@@ -28,7 +30,6 @@ import org.bowline.api.identity.HostFacts;
 import org.bowline.api.identity.HostId;
 import org.bowline.api.identity.JoinConfig;
 import org.bowline.api.pairing.HostRow;
-import org.bowline.api.pairing.JoinTokens;
 import org.bowline.api.pairing.Pairing;
 import org.bowline.api.pairing.TokenAuthority;
 import org.bowline.base.hash.Sha256;
@@ -37,13 +38,25 @@ import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
 
 /**
- * The join tokens in the group's log. A token ends by the wall clock, since no other clock is common to all leaders and
- * outlives a restart. It is valid only from its creation on, so a clock that is years behind does not make it last.
+ * Join tokens link many hosts without a person at each: a new host finds one in its {@code bowline.yaml}, and links
+ * itself when it starts. The group's log keeps each token's hash, end and remaining uses, so every leader accepts it.
+ *
+ * <p>A token ends by the wall clock, since no other clock is common to all leaders and outlives a restart. It is valid only from its creation on, so a clock that is years behind does not make it last.
  *
  * <p>Safe for use by any thread. Only {@link #create} and {@link #revoke} wait, for the commit.
  */
-@Component
-public final class GroupJoinTokens implements JoinTokens, TokenAuthority {
+@Component(service = {JoinTokens.class, TokenAuthority.class})
+public final class JoinTokens implements TokenAuthority {
+    /** The longest life of a token: a year. */
+    public static final int MAX_HOURS = 366 * 24;
+
+    /** The most hosts that one token can link. */
+    public static final int MAX_USES = 1000;
+
+    static final RefusalType JOIN_TOKEN_INVALID = RefusalType.of("join-token-invalid", 400, "Such a join token cannot be created", "Correct the value that is named.");
+    static final RefusalType JOIN_TOKEN_EXISTS = RefusalType.of("join-token-exists", 409, "A join token of that name exists", "Choose another name, or revoke that token first.");
+    static final RefusalType JOIN_TOKEN_UNKNOWN = RefusalType.of("join-token-unknown", 404, "No such join token", "Look at the list of join tokens.");
+
     private static final String SLICE = "join-tokens";
     private static final int MAX_TOKENS = 100;
     private static final int SECRET_BYTES = 16;
@@ -51,6 +64,41 @@ public final class GroupJoinTokens implements JoinTokens, TokenAuthority {
 
     /** How far a leader's clock may be behind that of the leader that created a token. */
     private static final Duration CLOCK_TOLERANCE = Duration.ofMinutes(10);
+
+    /**
+     * A join token without its secret.
+     *
+     * @param expiresAt by the clock of the host on which it was created
+     * @param uses how many hosts it could link at first
+     * @param usesLeft how many more it can link
+     * @param state whether this host would accept it now
+     */
+    public record Row(String name, String createdBy, Instant expiresAt, int uses, int usesLeft, State state) {}
+
+    /** Whether a token is accepted. */
+    public enum State {
+        @JsonProperty("valid")
+        VALID,
+        @JsonProperty("used-up")
+        USED_UP,
+        @JsonProperty("expired")
+        EXPIRED,
+        /** This host's clock shows a time before the token was created, so it cannot tell how old the token is. */
+        @JsonProperty("not-yet-valid")
+        NOT_YET_VALID
+    }
+
+    /**
+     * A new token. Its secret is shown only this once, and is hidden by {@link #toString}.
+     *
+     * @param yaml the section {@code join} for the {@code bowline.yaml} of the new hosts
+     */
+    public record Created(String name, Instant expiresAt, int uses, String yaml) {
+        @Override
+        public String toString() {
+            return "join token " + name;
+        }
+    }
 
     /**
      * A token, by its name.
@@ -73,12 +121,12 @@ public final class GroupJoinTokens implements JoinTokens, TokenAuthority {
     private final Slice<StoredJoinToken> tokens;
 
     @Activate
-    public GroupJoinTokens(
+    public JoinTokens(
             @Reference Pairing pairing, @Reference Host host, @Reference Group group, @Reference Audit audit) {
         this(pairing, host, group, audit, InstantSource.system());
     }
 
-    GroupJoinTokens(Pairing pairing, Host host, Group group, Audit audit, InstantSource clock) {
+    JoinTokens(Pairing pairing, Host host, Group group, Audit audit, InstantSource clock) {
         this.pairing = pairing;
         this.host = host;
         this.group = group;
@@ -87,7 +135,7 @@ public final class GroupJoinTokens implements JoinTokens, TokenAuthority {
         this.tokens = group.slice(SLICE, StoredJoinToken.class);
     }
 
-    @Override
+    /** All tokens that were not revoked, by name. */
     public List<Row> list() {
         return tokens.all().entrySet().stream()
                 .map(entry -> row(entry.getKey(), entry.getValue().value()))
@@ -110,7 +158,14 @@ public final class GroupJoinTokens implements JoinTokens, TokenAuthority {
         return token.usesLeft() > 0 ? State.VALID : State.USED_UP;
     }
 
-    @Override
+    /**
+     * Creates a token. A host that is on its own leads from then on, as after Generate token.
+     *
+     * @param name lower-case letters, digits and dashes, at most 32
+     * @param hours how long it is valid, 1 to {@link #MAX_HOURS}
+     * @param uses how many hosts it can link, 1 to {@link #MAX_USES}
+     * @throws RefusedException {@code JOIN_TOKEN_INVALID}, {@code JOIN_TOKEN_EXISTS}, or why this host cannot lead
+     */
     public Created create(String name, int hours, int uses, Actor actor) throws IOException {
         Audit.Action<Created> create = () -> {
             requireCreatable(name, hours, uses); // first: a refusal must not leave a new leader behind
@@ -133,14 +188,14 @@ public final class GroupJoinTokens implements JoinTokens, TokenAuthority {
         require(uses >= 1 && uses <= MAX_USES, "Uses are 1 to " + MAX_USES + ", not " + uses);
         RefusedException.throwIf(group.view().cannotChange(clock.instant()));
         if (tokens.get(name).isPresent()) {
-            throw new RefusedException(Refusal.JOIN_TOKEN_EXISTS, "The name " + name + " is taken");
+            throw new RefusedException(JOIN_TOKEN_EXISTS, "The name " + name + " is taken");
         }
         require(tokens.all().size() < MAX_TOKENS, "The group has " + MAX_TOKENS + " join tokens; revoke one first");
     }
 
     private static void require(boolean holds, String otherwise) throws RefusedException {
         if (!holds) {
-            throw new RefusedException(Refusal.JOIN_TOKEN_INVALID, otherwise);
+            throw new RefusedException(JOIN_TOKEN_INVALID, otherwise);
         }
     }
 
@@ -180,13 +235,16 @@ public final class GroupJoinTokens implements JoinTokens, TokenAuthority {
                 .toList();
     }
 
-    /** Precondition: the token is as it was read. */
-    @Override
+    /**
+     * Ends a token at once. The hosts that it has linked stay linked. Precondition: the token is as it was read.
+     *
+     * @throws RefusedException {@code JOIN_TOKEN_UNKNOWN}, or why this host can change nothing of the group
+     */
     public void revoke(String name, Actor actor) throws IOException {
         Attempt<Long> remove = () -> {
             RefusedException.throwIf(group.view().cannotChange(clock.instant()));
             Entry<StoredJoinToken> token = tokens.get(name)
-                    .orElseThrow(() -> new RefusedException(Refusal.JOIN_TOKEN_UNKNOWN, "None is called " + name));
+                    .orElseThrow(() -> new RefusedException(JOIN_TOKEN_UNKNOWN, "None is called " + name));
             return group.commit(
                     new Commit(List.of(tokens.remove(name)), List.of(tokens.unchanged(name, token)), actor));
         };
