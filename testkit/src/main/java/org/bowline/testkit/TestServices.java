@@ -32,7 +32,8 @@ public final class TestServices {
         return proxy(ServiceReference.class, (self, method, arguments) -> service);
     }
 
-    static <T> T proxy(Class<T> type, InvocationHandler handler) {
+    /** An implementation of a large interface, of which a test calls only a few methods. */
+    public static <T> T proxy(Class<T> type, InvocationHandler handler) {
         return type.cast(Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, handler));
     }
 }

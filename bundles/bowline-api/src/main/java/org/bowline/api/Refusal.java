@@ -241,9 +241,6 @@ public enum Refusal implements RefusalType {
     UPGRADE_REFUSED(409, 5, "The cluster cannot go to that version", "Choose another version."),
     SETTING_UNKNOWN(404, 4, "No such setting", "Look at the Configuration page."),
     SETTING_INVALID(400, 2, "The setting's value is not valid", "Look at its help on the Configuration page."),
-    HEALTH_TAG_UNKNOWN(404, 4, "No health check has that tag", "Use one of those named, or * for all checks."),
-    NO_ALERT_RECEIVER(
-            409, 5, "Alerts have no receiver", "Set a webhook or a command under Alerts, on the Configuration page."),
     STORE_FULL(507, 5, "The store is full", "Remove content or raise store.quota in etc/bowline.yaml."),
     SIGN_IN_REQUIRED(401, 3, "Sign-in required", "Sign in, or send an API token."),
     SIGN_IN_FAILED(401, 3, "Wrong name or password", "Try again."),

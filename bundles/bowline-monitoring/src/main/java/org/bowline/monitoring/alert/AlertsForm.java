@@ -9,7 +9,7 @@ import org.osgi.service.metatype.annotations.AttributeDefinition;
 import org.osgi.service.metatype.annotations.AttributeType;
 import org.osgi.service.metatype.annotations.ObjectClassDefinition;
 
-/** The form of the setting that {@link GroupAlerts} applies. */
+/** The form of the setting that {@link Alerts} applies. */
 @Component
 public final class AlertsForm implements SettingsForm {
     static final String PID = "bowline.alerts";

@@ -2,7 +2,6 @@ package org.bowline.monitoring.alert;
 
 import java.io.IOException;
 import java.util.List;
-import org.bowline.api.monitoring.Alerts;
 import org.bowline.spi.rest.Exchange;
 import org.bowline.spi.rest.ItemList;
 import org.bowline.spi.rest.Role;

@@ -6,7 +6,6 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import org.apache.felix.hc.api.Result;
-import org.bowline.api.monitoring.HealthChecks;
 import org.bowline.api.peers.HealthCheck;
 import org.osgi.framework.BundleContext;
 import org.osgi.framework.ServiceRegistration;
@@ -51,7 +50,7 @@ public final class FelixCheckExporter {
     }
 
     static Result execute(HealthCheck check) {
-        HealthChecks.CheckResult found = TaggedHealthChecks.result(check);
+        HealthChecks.CheckResult found = HealthChecks.result(check);
         return found.healthy()
                 ? new Result(Result.Status.OK, "Healthy")
                 : new Result(Result.Status.CRITICAL, found.reason() + ". " + found.fix());

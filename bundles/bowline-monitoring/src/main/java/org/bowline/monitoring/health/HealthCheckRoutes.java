@@ -5,7 +5,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.bowline.api.content.Catalog;
-import org.bowline.api.monitoring.HealthChecks;
 import org.bowline.api.pairing.Pairing;
 import org.bowline.spi.metrics.MetricSource;
 import org.bowline.spi.metrics.Metrics;

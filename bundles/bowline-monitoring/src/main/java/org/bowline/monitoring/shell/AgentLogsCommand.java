@@ -7,7 +7,7 @@ import org.apache.karaf.shell.api.action.Completion;
 import org.apache.karaf.shell.api.action.lifecycle.Service;
 import org.bowline.api.identity.HostId;
 import org.bowline.api.identity.Identity;
-import org.bowline.api.monitoring.Diagnostics;
+import org.bowline.monitoring.support.Diagnostics;
 import org.bowline.spi.shell.CommandOutput;
 import org.bowline.spi.shell.LogCommand;
 import org.bowline.spi.shell.WordCompleter;

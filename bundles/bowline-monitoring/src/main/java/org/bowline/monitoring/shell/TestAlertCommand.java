@@ -3,7 +3,7 @@ package org.bowline.monitoring.shell;
 import java.util.List;
 import org.apache.karaf.shell.api.action.Command;
 import org.apache.karaf.shell.api.action.lifecycle.Service;
-import org.bowline.api.monitoring.Alerts;
+import org.bowline.monitoring.alert.Alerts;
 import org.bowline.spi.shell.ColouredText;
 import org.bowline.spi.shell.CommandOutput;
 import org.bowline.spi.shell.ListingCommand;

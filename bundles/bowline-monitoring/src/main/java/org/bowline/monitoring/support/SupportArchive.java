@@ -13,7 +13,6 @@ import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 import org.bowline.api.identity.HostId;
-import org.bowline.api.monitoring.SupportPlan;
 
 /** One support bundle while it is written. No path in it comes from an answer. Safe for use by any thread. */
 final class SupportArchive implements Closeable {

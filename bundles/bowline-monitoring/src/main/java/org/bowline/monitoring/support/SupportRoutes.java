@@ -7,8 +7,6 @@ import org.bowline.api.RefusedException;
 import org.bowline.api.cluster.LogPage;
 import org.bowline.api.identity.HostId;
 import org.bowline.api.identity.Identity;
-import org.bowline.api.monitoring.Diagnostics;
-import org.bowline.api.monitoring.SupportPlan;
 import org.bowline.spi.rest.Exchange;
 import org.bowline.spi.rest.Role;
 import org.bowline.spi.rest.Route;

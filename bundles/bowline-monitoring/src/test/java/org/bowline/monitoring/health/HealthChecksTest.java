@@ -1,5 +1,7 @@
 package org.bowline.monitoring.health;
 
+import org.bowline.testkit.CommandRunner;
+import org.bowline.monitoring.shell.HealthCommand;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -11,13 +13,12 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 import org.apache.felix.hc.api.Result;
-import org.bowline.api.monitoring.HealthChecks;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-class TaggedHealthChecksTest {
-    private final TaggedHealthChecks health = new TaggedHealthChecks();
+class HealthChecksTest {
+    private final HealthChecks health = new HealthChecks();
     private final AtomicLong nanos = new AtomicLong();
 
     private FelixCheck felix(Supplier<Result> check, Map<String, ?> properties) {
@@ -53,6 +54,19 @@ class TaggedHealthChecksTest {
         health.checks = List.of(passing("clock", "system"));
 
         assertThatThrownBy(() -> health.run("clock,storge")).hasMessage("storge is none of clock, system");
+    }
+
+    @Test
+    void theShellReportsAFailedCheckAndExitsWithNine() throws Exception {
+        health.checks = List.of(passing("disk", "storage"), felix(() -> new Result(Result.Status.WARN, "Low battery"), Map.of("hc.name", "ups")));
+        CommandRunner shell = new CommandRunner(List.of(HealthCommand.class), health);
+
+        CommandRunner.Ran ran = shell.run("diag:health", "--tags", "ups");
+
+        assertThat(ran.code()).isEqualTo(9);
+        assertThat(ran.out()).contains("Low battery", health.run("ups").get(0).fix());
+        assertThat(shell.run("diag:health", "--tags", "disk").code()).isZero();
+        assertThat(shell.run("diag:health", "--tags", "dsik").code()).isEqualTo(4);
     }
 
     @Test

@@ -1,12 +1,12 @@
 package org.bowline.monitoring.alert;
 
+import org.bowline.api.RefusalType;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.bowline.api.Actor;
-import org.bowline.api.Refusal;
 import org.bowline.api.RefusedException;
 import org.bowline.api.Subscription;
 import org.bowline.api.audit.Audit;
@@ -14,7 +14,6 @@ import org.bowline.api.audit.AuditEvent;
 import org.bowline.api.group.Group;
 import org.bowline.api.group.GroupView;
 import org.bowline.api.identity.Host;
-import org.bowline.api.monitoring.Alerts;
 import org.bowline.api.pairing.Pairing;
 import org.bowline.api.peers.Presence;
 import org.bowline.api.settings.Settings;
@@ -33,18 +32,28 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Applies the setting {@code bowline.alerts}. Owns the thread {@code bowline-alerts}, which looks once a second while
+ * Notifies the receivers in the setting {@code bowline.alerts} of events that need a person. Thread-safe. Owns the thread {@code bowline-alerts}, which looks once a second while
  * there is a receiver, and otherwise only when the group has changed.
  */
-@Component(immediate = true, configurationPid = "bowline.settings", configurationPolicy = ConfigurationPolicy.REQUIRE)
-public final class GroupAlerts implements Alerts {
+@Component(service = Alerts.class, immediate = true, configurationPid = "bowline.settings", configurationPolicy = ConfigurationPolicy.REQUIRE)
+public final class Alerts {
+    /**
+     * Whether a receiver has taken a message.
+     *
+     * @param receiver {@code webhook} or {@code command}
+     * @param problem why it has not, for people; empty if it has
+     */
+    public record Delivery(String receiver, boolean delivered, String problem) {}
+
     /** What the operator's file says. */
     public @interface Config {
         /** {@code system.apply}. */
         boolean apply() default false;
     }
 
-    private static final Logger LOG = LoggerFactory.getLogger(GroupAlerts.class);
+    private static final RefusalType NO_ALERT_RECEIVER = RefusalType.of("no-alert-receiver", 409, "Alerts have no receiver", "Set a webhook or a command under Alerts, on the Configuration page.");
+
+    private static final Logger LOG = LoggerFactory.getLogger(Alerts.class);
     private static final String PID = AlertsForm.PID;
     private static final Duration PAUSE = Duration.ofSeconds(1);
     private static final Duration WEBHOOK_LIMIT = Duration.ofSeconds(10);
@@ -69,7 +78,7 @@ public final class GroupAlerts implements Alerts {
     private @Nullable WebhookReceiver webhook; // guarded by this
 
     @Activate // wiring only
-    public GroupAlerts(
+    public Alerts(
             Config config,
             @Reference Host host,
             @Reference Group group,
@@ -143,12 +152,16 @@ public final class GroupAlerts implements Alerts {
                 .orElse("");
     }
 
-    @Override
+    /**
+     * Sends a test from this host to each receiver, once. Waits for them, 40 s at most.
+     *
+     * @throws RefusedException {@code NO_ALERT_RECEIVER}
+     */
     public List<Delivery> test(Actor actor) throws RefusedException {
         GroupView view = group.view();
         List<AlertReceiver> receivers = receivers();
         if (receivers.isEmpty()) {
-            throw new RefusedException(Refusal.NO_ALERT_RECEIVER, "The setting " + PID + " names none");
+            throw new RefusedException(NO_ALERT_RECEIVER, "The setting " + PID + " names none");
         }
         Alert test = Alert.firing("test", view.self().value(), "A test by " + actor.name(), "", "Nothing is wrong.");
         AlertMessage message = AlertMessage.of(view, List.of(test));

@@ -23,8 +23,6 @@ import org.bowline.api.group.Group;
 import org.bowline.api.group.GroupView;
 import org.bowline.api.group.Member;
 import org.bowline.api.identity.HostId;
-import org.bowline.api.monitoring.Diagnostics;
-import org.bowline.api.monitoring.SupportPlan;
 import org.bowline.api.peers.Peers;
 import org.bowline.api.peers.Presence;
 import org.bowline.api.peers.PresenceReport;
@@ -34,9 +32,15 @@ import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
 
-/** Asks hosts for their logs and state. While it writes a support bundle it has the threads {@code bowline-support}. */
-@Component
-public final class GroupDiagnostics implements Diagnostics {
+/**
+ * Reads the logs and the state of hosts. Each host hides its secrets before it answers. A host that leads may read
+ * every host, another one only itself.
+ *
+ * <p>Safe for use by any thread. Each call may be refused with {@code HOST_UNKNOWN} or {@code USE_THE_LEADER}.
+ * While it writes a support bundle it has the threads {@code bowline-support}.
+ */
+@Component(service = Diagnostics.class)
+public final class Diagnostics {
     private static final int AT_ONCE = 4; // hosts, each with one file in memory
     private static final int MAX_CURSOR = 64; // characters
     private static final String PRIVACY =
@@ -55,7 +59,7 @@ public final class GroupDiagnostics implements Diagnostics {
     }
 
     @Activate
-    public GroupDiagnostics(
+    public Diagnostics(
             @Reference Group group,
             @Reference Peers peers,
             @Reference Presence presence,
@@ -68,7 +72,13 @@ public final class GroupDiagnostics implements Diagnostics {
         this.local = local;
     }
 
-    @Override
+    /**
+     * The last lines of the log of an agent. Waits for the host, at most 10 s once it is connected.
+     *
+     * @param lines 0 to {@link LogPage#MAX_LINES}
+     * @param after the cursor of an earlier page, for the lines that follow it; empty for the last lines
+     * @throws RefusedException {@code PEER_UNREACHABLE}
+     */
     public LogPage logs(HostId host, int lines, String after) throws IOException {
         GroupView view = group.view();
         requireReadable(view, host);
@@ -125,7 +135,11 @@ public final class GroupDiagnostics implements Diagnostics {
                         || heard.containsKey(one) && heard.get(one).reachable()));
     }
 
-    @Override
+    /**
+     * What a support bundle would contain; does not wait.
+     *
+     * @param host empty for all hosts
+     */
     public SupportPlan plan(Optional<HostId> host) throws RefusedException {
         GroupView view = group.view();
         return plan(view, hosts(view, host));
@@ -143,7 +157,13 @@ public final class GroupDiagnostics implements Diagnostics {
                 PRIVACY);
     }
 
-    @Override
+    /**
+     * Writes a support bundle as a zip archive, while the hosts answer. It waits 10 s at most for each file.
+     *
+     * @param host empty for all hosts
+     * @param zip the caller closes it
+     * @return for each host that is missing in it, wholly or in part, its name and the reason
+     */
     public List<String> write(Optional<HostId> host, OutputStream zip, Actor actor) throws IOException {
         return audit.during(
                 actor,

@@ -1,4 +1,4 @@
-package org.bowline.api.monitoring;
+package org.bowline.monitoring.support;
 
 import java.util.List;
 
@@ -11,12 +11,6 @@ import java.util.List;
  * @param privacy what is taken out and what stays, for people
  */
 public record SupportPlan(List<String> hosts, List<String> missing, List<Part> parts, String privacy) {
-    public SupportPlan {
-        hosts = List.copyOf(hosts);
-        missing = List.copyOf(missing);
-        parts = List.copyOf(parts);
-    }
-
     /**
      * One file.
      *

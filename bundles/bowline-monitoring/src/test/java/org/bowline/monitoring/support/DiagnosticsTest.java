@@ -1,5 +1,8 @@
 package org.bowline.monitoring.support;
 
+import org.bowline.testkit.CommandRunner;
+import org.bowline.monitoring.shell.AgentLogsCommand;
+import org.bowline.monitoring.shell.SupportCommand;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -41,7 +44,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-class GroupDiagnosticsTest {
+class DiagnosticsTest {
     private static final Actor ANN = new Actor("ann", "rest");
 
     private final LoopbackNetwork network = new LoopbackNetwork();
@@ -61,7 +64,7 @@ class GroupDiagnosticsTest {
         final MemoryAudit audit = new MemoryAudit(id);
         final LoopbackPeers peers;
         final MemoryGroup group;
-        final GroupDiagnostics diagnostics;
+        final Diagnostics diagnostics;
 
         Machine(String name) throws IOException {
             Path base = Files.createDirectory(folder.resolve(id.value()));
@@ -74,7 +77,7 @@ class GroupDiagnosticsTest {
             group = new MemoryGroup(world, member, trust);
             LocalDiagnostics local = new LocalDiagnostics(base, host, group, audit);
             peers.host(new DiagHandler(group, local));
-            diagnostics = new GroupDiagnostics(group, peers, new MemoryPresence(board, id, "boot"), audit, local);
+            diagnostics = new Diagnostics(group, peers, new MemoryPresence(board, id, "boot"), audit, local);
             if (!machines.isEmpty()) {
                 leader.group.commit(Commit.of(ANN, new Change.Admit(member)));
                 group.follow(leader.group.invitation(id));
@@ -99,8 +102,12 @@ class GroupDiagnosticsTest {
     private Map<String, String> bundleOfAll() throws IOException {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         leader.diagnostics.write(Optional.empty(), bytes, ANN);
+        return unzip(bytes.toByteArray());
+    }
+
+    private static Map<String, String> unzip(byte[] bytes) throws IOException {
         Map<String, String> files = new TreeMap<>();
-        try (ZipInputStream zip = new ZipInputStream(new ByteArrayInputStream(bytes.toByteArray()))) {
+        try (ZipInputStream zip = new ZipInputStream(new ByteArrayInputStream(bytes))) {
             for (ZipEntry entry = zip.getNextEntry(); entry != null; entry = zip.getNextEntry()) {
                 String path =
                         entry.getName().replaceFirst("bowline-support/", "").replaceFirst("-\\w{26}/", "/");
@@ -186,5 +193,55 @@ class GroupDiagnosticsTest {
         assertThatThrownBy(() -> leader.diagnostics.write(Optional.empty(), closed, ANN))
                 .isInstanceOf(IOException.class);
         assertThat(leader.audit.acts()).extracting(AuditEvent::outcome).containsExactly(AuditEvent.Outcome.FAILED);
+    }
+
+    private CommandRunner shell() {
+        return new CommandRunner(List.of(AgentLogsCommand.class, SupportCommand.class), CommandRunner.pairingWith(beta.id, "beta"), leader.identity, leader.diagnostics);
+    }
+
+    @Test
+    void theShellPrintsTheLogOfTheNamedHost() throws Exception {
+        CommandRunner shell = shell();
+        Files.writeString(folder.resolve(beta.id.value()).resolve("bowline.log"), "one\ntwo\nthree\n");
+
+        assertThat(shell.run("diag:logs", "beta", "-n", "2").out()).isEqualTo("two\nthree\n");
+        assertThat(shell.run("diag:logs").out()).isEqualTo("hello from alpha\n");
+        assertThat(shell.run("diag:logs", "gamma").code()).isEqualTo(4);
+        assertThat(shell.run("diag:logs", "-n", "1001").code()).isEqualTo(2);
+    }
+
+    @Test
+    void theShellListsABundleAndAsksFirst() throws Exception {
+        CommandRunner shell = shell();
+        Path file = folder.resolve("support.zip");
+        board.reachable(beta.id, false);
+
+        assertThat(shell.run("diag:support", "--all", "--dry-run").out()).contains("Hosts: alpha", "Left out: beta is unreachable", "bowline.log", "Private keys");
+        assertThat(shell.run("diag:support", "-o", file.toString()).error()).contains("bowline.log", "-y");
+        assertThat(file).doesNotExist();
+    }
+
+    @Test
+    void theShellWritesABundleThatMissesAHostAndExitsWithNine() throws Exception {
+        CommandRunner shell = shell();
+        Path file = folder.resolve("support.zip");
+        board.reachable(beta.id, false);
+
+        CommandRunner.Ran ran = shell.run("diag:support", "--all", "-y", "-o", file.toString());
+
+        assertThat(ran.code()).isEqualTo(9);
+        assertThat(ran.error()).contains("It is not complete: beta is unreachable");
+        assertThat(unzip(Files.readAllBytes(file))).containsEntry("alpha/bowline.log", "hello from alpha\n");
+        assertThat(shell.run("diag:support", "-y", "-o", file.toString()).error()).contains("exists");
+    }
+
+    @Test
+    void standardOutputIsTheArchiveAlone() throws Exception {
+        beta.peers.host(answering("{\"log\":{\"lines\":[],\"cursor\":\"\"},\"text\":\"all there\"}"));
+
+        CommandRunner.Ran ran = shell().run("diag:support", "beta", "-y");
+
+        assertThat(ran.code()).isZero();
+        assertThat(ran.out()).startsWith("PK").endsWith("\0\0"); // a zip archive without a comment
     }
 }

@@ -1,5 +1,6 @@
 package org.bowline.monitoring.health;
 
+import org.bowline.api.RefusalType;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -7,10 +8,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.bowline.api.Refusal;
 import org.bowline.api.RefusedException;
-import org.bowline.api.monitoring.HealthChecks;
-import org.bowline.api.monitoring.HealthChecks.CheckResult;
 import org.bowline.api.peers.HealthCheck;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
@@ -19,15 +17,35 @@ import org.osgi.service.component.annotations.ReferencePolicy;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Runs the same checks that decide whether this host is Healthy in the table of hosts. */
-@Component
-public final class TaggedHealthChecks implements HealthChecks {
-    private static final Logger LOG = LoggerFactory.getLogger(TaggedHealthChecks.class);
+/** Runs the same checks that decide whether this host is Healthy in the table of hosts. Thread-safe; waits for the checks, never for other hosts. */
+@Component(service = HealthChecks.class)
+public final class HealthChecks {
+    /**
+     * What one check has found.
+     *
+     * @param reason what is wrong, for people; empty if it is healthy
+     * @param fix what to do about it; empty if it is healthy
+     */
+    public record CheckResult(String name, List<String> tags, boolean healthy, String reason, String fix) {
+        public CheckResult {
+            tags = List.copyOf(tags);
+        }
+    }
+
+    private static final RefusalType HEALTH_TAG_UNKNOWN = RefusalType.of("health-tag-unknown", 404, "No health check has that tag", "Use one of those named, or * for all checks.");
+
+    private static final Logger LOG = LoggerFactory.getLogger(HealthChecks.class);
 
     @Reference(cardinality = ReferenceCardinality.MULTIPLE, policy = ReferencePolicy.DYNAMIC)
     volatile List<HealthCheck> checks = List.of();
 
-    @Override
+    /**
+     * Runs checks now, and answers their results by name.
+     *
+     * @param tags names or tags, separated by commas, of which a check must have one; {@code *} or none for all checks.
+     *     A minus before one leaves its checks out
+     * @throws RefusedException {@code HEALTH_TAG_UNKNOWN}: a check whose module is away must not pass for healthy
+     */
     public List<CheckResult> run(String tags) throws RefusedException {
         List<HealthCheck> all = checks;
         List<String> asked = Stream.of(tags.split(",")).map(String::strip).toList();
@@ -35,17 +53,17 @@ public final class TaggedHealthChecks implements HealthChecks {
                 .filter(tag -> !tag.isEmpty() && !tag.startsWith("-"))
                 .toList();
         Set<String> known =
-                all.stream().flatMap(TaggedHealthChecks::words).collect(Collectors.toCollection(TreeSet::new));
+                all.stream().flatMap(HealthChecks::words).collect(Collectors.toCollection(TreeSet::new));
         for (String tag : wanted) {
             if (!tag.equals("*") && !known.contains(tag)) {
-                throw new RefusedException(Refusal.HEALTH_TAG_UNKNOWN, tag + " is none of " + String.join(", ", known));
+                throw new RefusedException(HEALTH_TAG_UNKNOWN, tag + " is none of " + String.join(", ", known));
             }
         }
         return all.stream()
                 .filter(check ->
                         wanted.isEmpty() || wanted.contains("*") || words(check).anyMatch(wanted::contains))
                 .filter(check -> words(check).noneMatch(word -> asked.contains("-" + word)))
-                .map(TaggedHealthChecks::result)
+                .map(HealthChecks::result)
                 .sorted(Comparator.comparing(CheckResult::name))
                 .toList();
     }
