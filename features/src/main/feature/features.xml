@@ -132,12 +132,14 @@
 
   <feature name="bowline-driver-process" version="${project.version}" description="Runs a role as a process">
     <feature version="${project.version}" dependency="true">bowline-api</feature>
+    <feature version="${project.version}" dependency="true">bowline-registry</feature>
     <bundle dependency="true">mvn:org.yaml/snakeyaml/${version.snakeyaml}</bundle>
     <bundle>mvn:org.bowline/bowline-driver-process/${project.version}</bundle>
   </feature>
 
   <feature name="bowline-driver-container" version="${project.version}" description="Runs a Kubernetes manifest with podman">
     <feature version="${project.version}" dependency="true">bowline-api</feature>
+    <feature version="${project.version}" dependency="true">bowline-registry</feature>
     <bundle dependency="true">mvn:org.yaml/snakeyaml/${version.snakeyaml}</bundle>
     <bundle>mvn:org.bowline/bowline-driver-container/${project.version}</bundle>
   </feature>

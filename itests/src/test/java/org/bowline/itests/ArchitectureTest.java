@@ -28,7 +28,10 @@ import org.junit.jupiter.api.Test;
 /** The rules of the architecture, checked on the bundles as they were built. */
 class ArchitectureTest {
     private static final Path ROOT = Path.of("..").toAbsolutePath().normalize();
-    private static final String API = "org.bowline.api";
+
+    /** A package of bowline-api, or one that a module exports itself. The group that matches is the owner. */
+    private static final Pattern API = Pattern.compile("org\\.bowline\\.(?:api\\.(\\w+).*|(\\w+)\\.api)");
+
     private static final int LONGEST_FILE = 400;
 
     /** A module calls modules of lower layers only. */
@@ -45,7 +48,7 @@ class ArchitectureTest {
             Map.entry("settings", 6),
             Map.entry("cluster", 6),
             Map.entry("update", 6),
-            Map.entry("driver", 7),
+            Map.entry("driver", 8),
             Map.entry("monitoring", 7),
             Map.entry("backup", 7),
             Map.entry("power", 7),
@@ -132,8 +135,9 @@ class ArchitectureTest {
         for (Path bundle : bundles()) {
             String module = module(bundle);
             for (String imported : packages(manifest(bundle, "Import-Package"))) {
-                if (!module.equals("api") && imported.startsWith(API + ".")) {
-                    String owner = imported.substring(API.length() + 1).replaceFirst("\\..*", "");
+                Matcher api = API.matcher(imported);
+                if (!module.equals("api") && api.matches()) {
+                    String owner = api.group(1) != null ? api.group(1) : api.group(2);
                     assertThat(mayUse(module, owner))
                             .as(module + " uses " + imported + ", which is not below it")
                             .isTrue();

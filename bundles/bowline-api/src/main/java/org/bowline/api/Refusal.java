@@ -157,11 +157,6 @@ public enum Refusal implements RefusalType {
             2,
             "The catalog cannot list more images",
             "Remove image archives that you no longer need, and try again."),
-    MIRROR_NOT_WRITTEN(
-            409,
-            5,
-            "The file was not written",
-            "Add what content:registry prints for this engine to the file yourself."),
     FILES_TOO_MANY(413, 2, "Too many files for one upload", "Upload them in parts, or pack them into one file."),
     UPLOADS_TOO_MANY(429, 5, "Too many uploads at once", "Wait until another has ended, or drop one."),
     CHECKSUM_MISMATCH(400, 5, "The bytes do not match their checksum", "Upload again."),

@@ -1,5 +1,6 @@
 package org.bowline.registry;
 
+import org.bowline.api.RefusalType;
 import java.io.IOException;
 import java.net.Inet4Address;
 import java.net.InetAddress;
@@ -18,8 +19,8 @@ import org.bowline.api.RefusedException;
 import org.bowline.api.audit.Audit;
 import org.bowline.api.content.Catalog;
 import org.bowline.api.content.ContentStore;
-import org.bowline.api.content.ImageRegistry;
-import org.bowline.api.content.ImageRegistry.Mirror;
+import org.bowline.registry.api.ImageRegistry;
+import org.bowline.registry.api.ImageRegistry.Mirror;
 import org.bowline.api.content.Images;
 import org.bowline.api.identity.Identity;
 import org.bowline.api.identity.IpLiteral;
@@ -45,6 +46,9 @@ import org.slf4j.LoggerFactory;
 @Component(immediate = true, configurationPid = "bowline.registry", configurationPolicy = ConfigurationPolicy.REQUIRE)
 @Designate(ocd = HostRegistry.Config.class)
 public final class HostRegistry implements ImageRegistry {
+
+    private static final RefusalType MIRROR_NOT_WRITTEN = RefusalType.of("mirror-not-written", 409, "The file was not written",
+            "Add what content:registry prints for this engine to the file yourself.");
 
     private static final Logger LOG = LoggerFactory.getLogger(HostRegistry.class);
     private static final Duration MAX_WAIT = Duration.ofSeconds(60); // podman and containerd wait longer than that
@@ -137,19 +141,19 @@ public final class HostRegistry implements ImageRegistry {
 
     private synchronized Mirror write(Mirror mirror) throws IOException {
         if (!config.apply()) {
-            throw new RefusedException(Refusal.MIRROR_NOT_WRITTEN, "system.apply is off in etc/bowline.yaml");
+            throw new RefusedException(MIRROR_NOT_WRITTEN, "system.apply is off in etc/bowline.yaml");
         }
         Path file = Path.of(config.root(), mirror.path());
         String before = Files.exists(file) ? Files.readString(file, StandardCharsets.ISO_8859_1) : "";
         if (!before.isBlank() && !EngineConfigs.isUnchanged(before) && !before.equals(mirror.text())) {
-            throw new RefusedException(Refusal.MIRROR_NOT_WRITTEN, mirror.path() + " has settings of your own");
+            throw new RefusedException(MIRROR_NOT_WRITTEN, mirror.path() + " has settings of your own");
         }
         try {
             createFolder(Objects.requireNonNull(file.getParent()));
             AtomicFiles.replace(file, mirror.text().getBytes(StandardCharsets.US_ASCII));
             Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-r--r--"));
         } catch (AccessDeniedException e) {
-            throw new RefusedException(Refusal.MIRROR_NOT_WRITTEN, "The agent's user may not write " + e.getFile(), e);
+            throw new RefusedException(MIRROR_NOT_WRITTEN, "The agent's user may not write " + e.getFile(), e);
         }
         return mirror;
     }

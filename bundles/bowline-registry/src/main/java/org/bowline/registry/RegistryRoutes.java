@@ -2,7 +2,7 @@ package org.bowline.registry;
 
 import java.io.IOException;
 import java.util.List;
-import org.bowline.api.content.ImageRegistry;
+import org.bowline.registry.api.ImageRegistry;
 import org.bowline.spi.rest.Exchange;
 import org.bowline.spi.rest.Role;
 import org.bowline.spi.rest.Route;

@@ -80,6 +80,9 @@ public class ModuleReplacementSlowIT {
     @Test
     public void eachFeatureIsRemovedAndRestoredAlone() throws Exception {
         for (String feature : modules()) {
+            if (feature.equals("bowline-registry")) {
+                continue; // the drivers import its API, so it can only be replaced
+            }
             Map<String, String> others = othersThan(feature);
 
             features.uninstallFeature(feature, version(), EnumSet.noneOf(FeaturesService.Option.class));

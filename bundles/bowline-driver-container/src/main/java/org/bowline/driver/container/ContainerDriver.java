@@ -22,7 +22,7 @@ import org.bowline.api.cluster.RoleDriver;
 import org.bowline.api.cluster.RoleState;
 import org.bowline.api.content.ContentStore;
 import org.bowline.api.content.Digest;
-import org.bowline.api.content.ImageRegistry;
+import org.bowline.registry.api.ImageRegistry;
 import org.bowline.api.content.Images;
 import org.bowline.api.content.Kind;
 import org.bowline.api.identity.Host;

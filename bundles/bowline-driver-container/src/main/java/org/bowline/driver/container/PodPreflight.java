@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 import org.bowline.api.Reason;
 import org.bowline.api.Refusal;
 import org.bowline.api.RefusalType;
-import org.bowline.api.content.ImageRegistry;
+import org.bowline.registry.api.ImageRegistry;
 import org.bowline.api.content.Images;
 import org.bowline.base.process.LocalPorts;
 import org.bowline.driver.container.manifest.KubernetesManifest;

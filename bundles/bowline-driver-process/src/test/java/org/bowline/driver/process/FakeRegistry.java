@@ -5,8 +5,8 @@ import java.util.Optional;
 import org.bowline.api.Actor;
 import org.bowline.api.Refusal;
 import org.bowline.api.RefusedException;
-import org.bowline.api.content.ImageRegistry;
-import org.bowline.api.content.ImageRegistry.Mirror;
+import org.bowline.registry.api.ImageRegistry;
+import org.bowline.registry.api.ImageRegistry.Mirror;
 
 /** A registry that has only an address. */
 record FakeRegistry(String address) implements ImageRegistry {

@@ -6,7 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.bowline.api.Actor;
-import org.bowline.api.content.ImageRegistry;
+import org.bowline.registry.api.ImageRegistry;
 import org.bowline.testkit.CommandRunner;
 import org.bowline.testkit.CommandRunner.Ran;
 import org.junit.jupiter.api.Test;

@@ -17,7 +17,7 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.bowline.api.Reason;
 import org.bowline.api.content.Image;
-import org.bowline.api.content.ImageRegistry;
+import org.bowline.registry.api.ImageRegistry;
 import org.bowline.api.content.Images;
 import org.bowline.base.file.AtomicFiles;
 import org.jspecify.annotations.Nullable;

@@ -14,7 +14,7 @@ import java.util.TreeMap;
 import java.util.function.Supplier;
 import org.bowline.api.cluster.LogPage;
 import org.bowline.api.cluster.RoleState;
-import org.bowline.api.content.ImageRegistry;
+import org.bowline.registry.api.ImageRegistry;
 import org.bowline.api.content.Images;
 import org.bowline.api.identity.HostId;
 import org.bowline.api.identity.IpLiteral;

@@ -1,4 +1,4 @@
-package org.bowline.api.content;
+package org.bowline.registry.api;
 
 import java.io.IOException;
 import java.util.List;
