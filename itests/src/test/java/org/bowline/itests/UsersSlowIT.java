@@ -1,5 +1,8 @@
 package org.bowline.itests;
 
+import java.util.HashMap;
+import java.util.Locale;
+import com.fasterxml.jackson.databind.JsonNode;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -252,8 +255,35 @@ class UsersSlowIT {
         }
     }
 
+    /** Runs after the test that reads the audit log, because it fills that with refusals. */
     @Test
     @Order(7)
+    void everyRouteRefusesALowerRoleAndAClientWithoutAToken() throws Exception {
+        Map<String, String> lowerRoles = Map.of("metrics", "pull", "viewer", "metrics", "operator", "viewer", "deployer", "operator", "admin", "deployer");
+        Map<String, Rest> tooLow = new HashMap<>();
+        for (var roles : lowerRoles.entrySet()) {
+            String token = run(alpha, "", "user:token-add", "below-" + roles.getKey(), "--role", roles.getValue());
+            tooLow.put(roles.getKey(), new Rest(alpha.url(), token.strip()));
+        }
+        Rest anonymous = new Rest(alpha.url(), "");
+        JsonNode paths = alpha.rest().get("/openapi.json").path("paths");
+        assertThat(paths.fieldNames()).toIterable().contains("/host/backup", "/host/reboot", "/join-tokens", "/registry", "/metrics");
+
+        for (var path : paths.properties()) {
+            String url = path.getKey().replaceAll("\\{\\w+}", "x");
+            for (var operation : path.getValue().properties()) {
+                String method = operation.getKey().toUpperCase(Locale.ROOT);
+                String role = operation.getValue().required("x-bowline-role").asText();
+                if (!role.equals("anyone")) {
+                    assertThat(anonymous.send(method, url, BodyPublishers.noBody()).status()).as("%s %s without a token", method, url).isEqualTo(401);
+                    assertThat(tooLow.get(role).send(method, url, BodyPublishers.noBody()).status()).as("%s %s below %s", method, url, role).isEqualTo(403);
+                }
+            }
+        }
+    }
+
+    @Test
+    @Order(8)
     void aHostLetsUsersInWithoutItsLeaderAndKeepsTheAdminWhenItIsUnlinked() throws Exception {
         alpha.kill();
         beta.kill();
