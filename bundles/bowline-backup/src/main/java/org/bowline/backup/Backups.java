@@ -1,6 +1,5 @@
 package org.bowline.backup;
 
-import org.bowline.api.RefusalType;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -14,6 +13,7 @@ import java.util.Set;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.stream.Stream;
 import org.bowline.api.Actor;
+import org.bowline.api.RefusalType;
 import org.bowline.api.RefusedException;
 import org.bowline.api.audit.Audit;
 import org.bowline.api.audit.AuditEvent;
@@ -56,10 +56,21 @@ public final class Backups {
     /** So many bytes from the beginning of a backup are enough for {@link #plan}. */
     public static final int HEAD = 1 << 20;
 
-    static final RefusalType BACKUP_INVALID = RefusalType.of("backup-invalid", 400, "This is not a whole backup of a host", "Use the file as host:backup has written it.");
-    static final RefusalType ORIGINAL_RUNS = RefusalType.of("original-runs", 409, "The host of this backup still runs",
+    static final RefusalType BACKUP_INVALID = RefusalType.of(
+            "backup-invalid",
+            400,
+            "This is not a whole backup of a host",
+            "Use the file as host:backup has written it.");
+    static final RefusalType ORIGINAL_RUNS = RefusalType.of(
+            "original-runs",
+            409,
+            "The host of this backup still runs",
             "Switch it off for good first. To add another host, link a new one instead.");
-    static final RefusalType RESTORE_FAILED = RefusalType.of("restore-failed", 409, "The backup cannot be restored here, and nothing was changed", "Correct that, and try again.");
+    static final RefusalType RESTORE_FAILED = RefusalType.of(
+            "restore-failed",
+            409,
+            "The backup cannot be restored here, and nothing was changed",
+            "Correct that, and try again.");
 
     private static final Logger LOG = LoggerFactory.getLogger(Backups.class);
     private static final String RESTORE = "host.restore";
@@ -223,8 +234,7 @@ public final class Backups {
         }
         try {
             if (isReady()) {
-                throw new RefusedException(
-                        RESTORE_FAILED, "Another backup is restored when the agent restarts");
+                throw new RefusedException(RESTORE_FAILED, "Another backup is restored when the agent restarts");
             }
             return unpackOrDelete(backup, actor);
         } finally {

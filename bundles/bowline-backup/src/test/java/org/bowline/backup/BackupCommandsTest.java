@@ -1,17 +1,17 @@
 package org.bowline.backup;
 
-import org.bowline.backup.shell.HostBackupCommand;
-import org.bowline.backup.shell.HostRestoreCommand;
-import org.bowline.testkit.LoopbackNetwork;
-import org.bowline.testkit.MemoryGroup;
-import org.junit.jupiter.api.AutoClose;
-import org.junit.jupiter.api.BeforeEach;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.bowline.backup.shell.HostBackupCommand;
+import org.bowline.backup.shell.HostRestoreCommand;
 import org.bowline.testkit.CommandRunner;
+import org.bowline.testkit.LoopbackNetwork;
+import org.bowline.testkit.MemoryGroup;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -45,7 +45,9 @@ class BackupCommandsTest {
 
     @Test
     void aRestoreShowsItsPlanAndAsks() throws Exception {
-        assertThat(shell.run("host:restore", file, "--dry-run").out()).contains("edge-9", "The agent restarts").doesNotContain("no content");
+        assertThat(shell.run("host:restore", file, "--dry-run").out())
+                .contains("edge-9", "The agent restarts")
+                .doesNotContain("no content");
         assertThat(shell.run("host:restore", file).error()).contains("-y");
         assertThat(shell.run("host:restore", file + "s", "-y").code()).isEqualTo(2);
         assertThat(machine.restarts).hasValue(0);

@@ -1,11 +1,9 @@
 package org.bowline.backup;
 
-import org.bowline.backup.Machine.Part;
-import static org.bowline.backup.Machine.IDENTITY;
-import static org.bowline.backup.Machine.STORE;
-import org.bowline.api.RefusalType;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.bowline.backup.Machine.IDENTITY;
+import static org.bowline.backup.Machine.STORE;
 
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -21,10 +19,11 @@ import java.util.zip.GZIPOutputStream;
 import org.assertj.core.api.ThrowingConsumer;
 import org.bowline.api.Actor;
 import org.bowline.api.Refusal;
+import org.bowline.api.RefusalType;
 import org.bowline.api.RefusedException;
-import org.bowline.api.identity.BackupPart;
 import org.bowline.api.identity.BackupPart.Kind;
 import org.bowline.api.identity.Endpoint;
+import org.bowline.backup.Machine.Part;
 import org.bowline.base.file.AtomicFiles;
 import org.bowline.base.hash.Sha256;
 import org.bowline.base.json.Json;

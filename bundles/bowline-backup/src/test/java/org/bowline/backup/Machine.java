@@ -1,6 +1,5 @@
 package org.bowline.backup;
 
-
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -94,4 +93,3 @@ final class Machine implements Closeable {
         peers.close();
     }
 }
-

@@ -1,6 +1,5 @@
 package org.bowline.jointokens;
 
-import org.bowline.api.RefusalType;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -16,6 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.bowline.api.Actor;
 import org.bowline.api.Refusal;
+import org.bowline.api.RefusalType;
 import org.bowline.api.RefusedException;
 import org.bowline.api.audit.Audit;
 import org.bowline.api.group.Attempt;
@@ -41,7 +41,8 @@ import org.osgi.service.component.annotations.Reference;
  * Join tokens link many hosts without a person at each: a new host finds one in its {@code bowline.yaml}, and links
  * itself when it starts. The group's log keeps each token's hash, end and remaining uses, so every leader accepts it.
  *
- * <p>A token ends by the wall clock, since no other clock is common to all leaders and outlives a restart. It is valid only from its creation on, so a clock that is years behind does not make it last.
+ * <p>A token ends by the wall clock, since no other clock is common to all leaders and outlives a restart. It is valid
+ * only from its creation on, so a clock that is years behind does not make it last.
  *
  * <p>Safe for use by any thread. Only {@link #create} and {@link #revoke} wait, for the commit.
  */
@@ -53,9 +54,15 @@ public final class JoinTokens implements TokenAuthority {
     /** The most hosts that one token can link. */
     public static final int MAX_USES = 1000;
 
-    static final RefusalType JOIN_TOKEN_INVALID = RefusalType.of("join-token-invalid", 400, "Such a join token cannot be created", "Correct the value that is named.");
-    static final RefusalType JOIN_TOKEN_EXISTS = RefusalType.of("join-token-exists", 409, "A join token of that name exists", "Choose another name, or revoke that token first.");
-    static final RefusalType JOIN_TOKEN_UNKNOWN = RefusalType.of("join-token-unknown", 404, "No such join token", "Look at the list of join tokens.");
+    static final RefusalType JOIN_TOKEN_INVALID = RefusalType.of(
+            "join-token-invalid", 400, "Such a join token cannot be created", "Correct the value that is named.");
+    static final RefusalType JOIN_TOKEN_EXISTS = RefusalType.of(
+            "join-token-exists",
+            409,
+            "A join token of that name exists",
+            "Choose another name, or revoke that token first.");
+    static final RefusalType JOIN_TOKEN_UNKNOWN =
+            RefusalType.of("join-token-unknown", 404, "No such join token", "Look at the list of join tokens.");
 
     private static final String SLICE = "join-tokens";
     private static final int MAX_TOKENS = 100;

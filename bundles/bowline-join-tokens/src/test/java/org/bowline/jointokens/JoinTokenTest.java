@@ -1,7 +1,5 @@
 package org.bowline.jointokens;
 
-import org.bowline.testkit.CommandRunner;
-import org.bowline.jointokens.shell.JoinTokenCommands;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 import static org.assertj.core.api.Assertions.tuple;
@@ -29,7 +27,9 @@ import org.bowline.api.operation.Operation.Status;
 import org.bowline.api.pairing.HostRow;
 import org.bowline.api.pairing.LinkView;
 import org.bowline.base.hash.Sha256;
+import org.bowline.jointokens.shell.JoinTokenCommands;
 import org.bowline.pairing.TokenPairing;
+import org.bowline.testkit.CommandRunner;
 import org.bowline.testkit.LoopbackNetwork;
 import org.bowline.testkit.LoopbackPeers;
 import org.bowline.testkit.MemoryAudit;
@@ -252,12 +252,16 @@ class JoinTokenTest {
     @Test
     void theShellCreatesATokenAsYamlListsItAndRevokesIt() throws Exception {
         CommandRunner shell = new CommandRunner(List.of(JoinTokenCommands.class.getClasses()), a.tokens);
-        assertThat(shell.run("link:join-token-create", "rack-7", "--uses", "0").code()).isEqualTo(2);
+        assertThat(shell.run("link:join-token-create", "rack-7", "--uses", "0").code())
+                .isEqualTo(2);
 
-        String yaml = shell.run("link:join-token-create", "rack-7", "--uses", "3").out();
+        String yaml =
+                shell.run("link:join-token-create", "rack-7", "--uses", "3").out();
 
         assertThat(yaml.replaceAll("(?m)^#.*\n", "")).startsWith("join:").contains("token: rack-7.");
-        assertThat(shell.run("link:join-tokens", "--no-format", "-c", "name,left").out()).isEqualTo("rack-7\t3\n");
+        assertThat(shell.run("link:join-tokens", "--no-format", "-c", "name,left")
+                        .out())
+                .isEqualTo("rack-7\t3\n");
         assertThat(shell.run("link:join-token-revoke", "rack-7").code()).isZero();
         assertThat(a.tokens.list()).isEmpty();
     }

@@ -1,6 +1,5 @@
 package org.bowline.power;
 
-import org.bowline.api.RefusalType;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
@@ -10,6 +9,7 @@ import java.util.Locale;
 import java.util.Optional;
 import org.bowline.api.Actor;
 import org.bowline.api.Reason;
+import org.bowline.api.RefusalType;
 import org.bowline.api.RefusedException;
 import org.bowline.api.audit.Audit;
 import org.bowline.api.group.Group;
@@ -25,7 +25,10 @@ import org.osgi.service.component.annotations.Reference;
  * Reboots or powers off this machine, where {@code system.apply} allows it. It uses a transient systemd timer, so a
  * refusal is known at once, and the machine goes down only after the response. Thread-safe.
  */
-@Component(service = Power.class, configurationPid = "bowline.settings", configurationPolicy = ConfigurationPolicy.REQUIRE)
+@Component(
+        service = Power.class,
+        configurationPid = "bowline.settings",
+        configurationPolicy = ConfigurationPolicy.REQUIRE)
 public final class Power {
     /** What the machine is asked to do. */
     public enum Action {
@@ -52,10 +55,20 @@ public final class Power {
         String root() default "/";
     }
 
-    private static final RefusalType SYSTEM_APPLY_OFF = RefusalType.of("system-apply-off", 409, "Bowline may not change this operating system",
+    private static final RefusalType SYSTEM_APPLY_OFF = RefusalType.of(
+            "system-apply-off",
+            409,
+            "Bowline may not change this operating system",
             "Set system.apply: true in etc/bowline.yaml and restart the agent as root.");
-    private static final RefusalType HOST_NOT_CONFIRMED = RefusalType.of("host-not-confirmed", 400, "The name is not that of this host", "If you mean this host, confirm with its name.");
-    private static final RefusalType POWER_FAILED = RefusalType.of("power-failed", 409, "The machine cannot be rebooted or shut down",
+    private static final RefusalType HOST_NOT_CONFIRMED = RefusalType.of(
+            "host-not-confirmed",
+            400,
+            "The name is not that of this host",
+            "If you mean this host, confirm with its name.");
+    private static final RefusalType POWER_FAILED = RefusalType.of(
+            "power-failed",
+            409,
+            "The machine cannot be rebooted or shut down",
             "It needs systemd, and an agent that runs as root: see What needs root in docs/operating.md.");
 
     /** Below {@code system.root}, never from the PATH: a test with another root cannot reach the real program. */
@@ -111,8 +124,7 @@ public final class Power {
      *
      * @param name the name of this host, as proof that the caller means this one
      * @return the plan that is carried out
-     * @throws RefusedException {@code SYSTEM_APPLY_OFF}, {@code HOST_NOT_CONFIRMED},
-     *     {@code POWER_FAILED}
+     * @throws RefusedException {@code SYSTEM_APPLY_OFF}, {@code HOST_NOT_CONFIRMED}, {@code POWER_FAILED}
      */
     public Plan schedule(Action action, String name, Actor actor) throws IOException {
         String verb = action.name().toLowerCase(Locale.ROOT);

@@ -6,8 +6,8 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.bowline.api.content.CatalogItem;
-import org.bowline.registry.api.ImageRegistry.Mirror;
 import org.bowline.base.hash.Sha256;
+import org.bowline.registry.api.ImageRegistry.Mirror;
 
 /** The files that make container engines pull from this host's registry. */
 final class EngineConfigs {

@@ -1,6 +1,5 @@
 package org.bowline.registry;
 
-import org.bowline.api.RefusalType;
 import java.io.IOException;
 import java.net.Inet4Address;
 import java.net.InetAddress;
@@ -15,18 +14,19 @@ import java.util.Objects;
 import java.util.Optional;
 import org.bowline.api.Actor;
 import org.bowline.api.Refusal;
+import org.bowline.api.RefusalType;
 import org.bowline.api.RefusedException;
 import org.bowline.api.audit.Audit;
 import org.bowline.api.content.Catalog;
 import org.bowline.api.content.ContentStore;
-import org.bowline.registry.api.ImageRegistry;
-import org.bowline.registry.api.ImageRegistry.Mirror;
 import org.bowline.api.content.Images;
 import org.bowline.api.identity.Identity;
 import org.bowline.api.identity.IpLiteral;
 import org.bowline.api.identity.TokenCheck;
 import org.bowline.base.file.AtomicFiles;
 import org.bowline.base.jetty.ConnectionLimiter;
+import org.bowline.registry.api.ImageRegistry;
+import org.bowline.registry.api.ImageRegistry.Mirror;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.ConfigurationPolicy;
@@ -47,7 +47,10 @@ import org.slf4j.LoggerFactory;
 @Designate(ocd = HostRegistry.Config.class)
 public final class HostRegistry implements ImageRegistry {
 
-    private static final RefusalType MIRROR_NOT_WRITTEN = RefusalType.of("mirror-not-written", 409, "The file was not written",
+    private static final RefusalType MIRROR_NOT_WRITTEN = RefusalType.of(
+            "mirror-not-written",
+            409,
+            "The file was not written",
             "Add what content:registry prints for this engine to the file yourself.");
 
     private static final Logger LOG = LoggerFactory.getLogger(HostRegistry.class);

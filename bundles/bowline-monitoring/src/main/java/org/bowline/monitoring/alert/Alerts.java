@@ -1,12 +1,12 @@
 package org.bowline.monitoring.alert;
 
-import org.bowline.api.RefusalType;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.bowline.api.Actor;
+import org.bowline.api.RefusalType;
 import org.bowline.api.RefusedException;
 import org.bowline.api.Subscription;
 import org.bowline.api.audit.Audit;
@@ -32,10 +32,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Notifies the receivers in the setting {@code bowline.alerts} of events that need a person. Thread-safe. Owns the thread {@code bowline-alerts}, which looks once a second while
- * there is a receiver, and otherwise only when the group has changed.
+ * Notifies the receivers in the setting {@code bowline.alerts} of events that need a person. Thread-safe. Owns the
+ * thread {@code bowline-alerts}, which looks once a second while there is a receiver, and otherwise only when the group
+ * has changed.
  */
-@Component(service = Alerts.class, immediate = true, configurationPid = "bowline.settings", configurationPolicy = ConfigurationPolicy.REQUIRE)
+@Component(
+        service = Alerts.class,
+        immediate = true,
+        configurationPid = "bowline.settings",
+        configurationPolicy = ConfigurationPolicy.REQUIRE)
 public final class Alerts {
     /**
      * Whether a receiver has taken a message.
@@ -51,7 +56,11 @@ public final class Alerts {
         boolean apply() default false;
     }
 
-    private static final RefusalType NO_ALERT_RECEIVER = RefusalType.of("no-alert-receiver", 409, "Alerts have no receiver", "Set a webhook or a command under Alerts, on the Configuration page.");
+    private static final RefusalType NO_ALERT_RECEIVER = RefusalType.of(
+            "no-alert-receiver",
+            409,
+            "Alerts have no receiver",
+            "Set a webhook or a command under Alerts, on the Configuration page.");
 
     private static final Logger LOG = LoggerFactory.getLogger(Alerts.class);
     private static final String PID = AlertsForm.PID;

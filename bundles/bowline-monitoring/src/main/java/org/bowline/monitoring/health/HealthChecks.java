@@ -1,6 +1,5 @@
 package org.bowline.monitoring.health;
 
-import org.bowline.api.RefusalType;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -8,6 +7,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.bowline.api.RefusalType;
 import org.bowline.api.RefusedException;
 import org.bowline.api.peers.HealthCheck;
 import org.osgi.service.component.annotations.Component;
@@ -17,7 +17,10 @@ import org.osgi.service.component.annotations.ReferencePolicy;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Runs the same checks that decide whether this host is Healthy in the table of hosts. Thread-safe; waits for the checks, never for other hosts. */
+/**
+ * Runs the same checks that decide whether this host is Healthy in the table of hosts. Thread-safe; waits for the
+ * checks, never for other hosts.
+ */
 @Component(service = HealthChecks.class)
 public final class HealthChecks {
     /**
@@ -32,7 +35,8 @@ public final class HealthChecks {
         }
     }
 
-    private static final RefusalType HEALTH_TAG_UNKNOWN = RefusalType.of("health-tag-unknown", 404, "No health check has that tag", "Use one of those named, or * for all checks.");
+    private static final RefusalType HEALTH_TAG_UNKNOWN = RefusalType.of(
+            "health-tag-unknown", 404, "No health check has that tag", "Use one of those named, or * for all checks.");
 
     private static final Logger LOG = LoggerFactory.getLogger(HealthChecks.class);
 
@@ -52,8 +56,7 @@ public final class HealthChecks {
         List<String> wanted = asked.stream()
                 .filter(tag -> !tag.isEmpty() && !tag.startsWith("-"))
                 .toList();
-        Set<String> known =
-                all.stream().flatMap(HealthChecks::words).collect(Collectors.toCollection(TreeSet::new));
+        Set<String> known = all.stream().flatMap(HealthChecks::words).collect(Collectors.toCollection(TreeSet::new));
         for (String tag : wanted) {
             if (!tag.equals("*") && !known.contains(tag)) {
                 throw new RefusedException(HEALTH_TAG_UNKNOWN, tag + " is none of " + String.join(", ", known));

@@ -36,8 +36,8 @@ import org.osgi.service.component.annotations.Reference;
  * Reads the logs and the state of hosts. Each host hides its secrets before it answers. A host that leads may read
  * every host, another one only itself.
  *
- * <p>Safe for use by any thread. Each call may be refused with {@code HOST_UNKNOWN} or {@code USE_THE_LEADER}.
- * While it writes a support bundle it has the threads {@code bowline-support}.
+ * <p>Safe for use by any thread. Each call may be refused with {@code HOST_UNKNOWN} or {@code USE_THE_LEADER}. While it
+ * writes a support bundle it has the threads {@code bowline-support}.
  */
 @Component(service = Diagnostics.class)
 public final class Diagnostics {

@@ -2,6 +2,7 @@ package org.bowline.monitoring.health;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -69,15 +70,21 @@ class HealthCheckRoutesTest {
 
     @Test
     void anUnknownTagIsRefused() {
-        assertThatThrownBy(() -> get(Optional.of("dsik"))).isInstanceOfSatisfying(RefusedException.class, e -> assertThat(e.refusal().code()).isEqualTo("health-tag-unknown"));
+        assertThatThrownBy(() -> get(Optional.of("dsik")))
+                .isInstanceOfSatisfying(
+                        RefusedException.class,
+                        e -> assertThat(e.refusal().code()).isEqualTo("health-tag-unknown"));
     }
 
     @Test
     void checksOfOneNameShareAMetricThatFailsIfAnyFails() throws IOException {
-        checks.checks = List.of(check("disk", Result.Status.OK), check("ups", Result.Status.WARN), check("ups", Result.Status.OK));
+        checks.checks = List.of(
+                check("disk", Result.Status.OK), check("ups", Result.Status.WARN), check("ups", Result.Status.OK));
         List<String> samples = new ArrayList<>();
 
-        routes.collect(TestServices.proxy(Metrics.class, (self, method, arguments) -> samples.add(((String[]) arguments[3])[1] + "=" + arguments[2])));
+        routes.collect(TestServices.proxy(
+                Metrics.class,
+                (self, method, arguments) -> samples.add(((String[]) arguments[3])[1] + "=" + arguments[2])));
 
         assertThat(samples).containsExactly("disk=1", "ups=0");
     }

@@ -1,7 +1,5 @@
 package org.bowline.monitoring.health;
 
-import org.bowline.testkit.CommandRunner;
-import org.bowline.monitoring.shell.HealthCommand;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -13,6 +11,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 import org.apache.felix.hc.api.Result;
+import org.bowline.monitoring.shell.HealthCommand;
+import org.bowline.testkit.CommandRunner;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -58,7 +58,9 @@ class HealthChecksTest {
 
     @Test
     void theShellReportsAFailedCheckAndExitsWithNine() throws Exception {
-        health.checks = List.of(passing("disk", "storage"), felix(() -> new Result(Result.Status.WARN, "Low battery"), Map.of("hc.name", "ups")));
+        health.checks = List.of(
+                passing("disk", "storage"),
+                felix(() -> new Result(Result.Status.WARN, "Low battery"), Map.of("hc.name", "ups")));
         CommandRunner shell = new CommandRunner(List.of(HealthCommand.class), health);
 
         CommandRunner.Ran ran = shell.run("diag:health", "--tags", "ups");

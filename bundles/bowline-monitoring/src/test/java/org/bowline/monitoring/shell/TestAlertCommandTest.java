@@ -1,6 +1,7 @@
 package org.bowline.monitoring.shell;
 
 import static org.assertj.core.api.Assertions.assertThat;
+
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;

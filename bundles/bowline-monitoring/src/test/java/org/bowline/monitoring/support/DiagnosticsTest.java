@@ -1,8 +1,5 @@
 package org.bowline.monitoring.support;
 
-import org.bowline.testkit.CommandRunner;
-import org.bowline.monitoring.shell.AgentLogsCommand;
-import org.bowline.monitoring.shell.SupportCommand;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -30,6 +27,9 @@ import org.bowline.api.identity.HostId;
 import org.bowline.api.peers.ProtocolHandler;
 import org.bowline.api.transport.Channel;
 import org.bowline.api.transport.Frames;
+import org.bowline.monitoring.shell.AgentLogsCommand;
+import org.bowline.monitoring.shell.SupportCommand;
+import org.bowline.testkit.CommandRunner;
 import org.bowline.testkit.Fuzz;
 import org.bowline.testkit.LoopbackNetwork;
 import org.bowline.testkit.LoopbackPeers;
@@ -196,7 +196,11 @@ class DiagnosticsTest {
     }
 
     private CommandRunner shell() {
-        return new CommandRunner(List.of(AgentLogsCommand.class, SupportCommand.class), CommandRunner.pairingWith(beta.id, "beta"), leader.identity, leader.diagnostics);
+        return new CommandRunner(
+                List.of(AgentLogsCommand.class, SupportCommand.class),
+                CommandRunner.pairingWith(beta.id, "beta"),
+                leader.identity,
+                leader.diagnostics);
     }
 
     @Test
@@ -216,7 +220,8 @@ class DiagnosticsTest {
         Path file = folder.resolve("support.zip");
         board.reachable(beta.id, false);
 
-        assertThat(shell.run("diag:support", "--all", "--dry-run").out()).contains("Hosts: alpha", "Left out: beta is unreachable", "bowline.log", "Private keys");
+        assertThat(shell.run("diag:support", "--all", "--dry-run").out())
+                .contains("Hosts: alpha", "Left out: beta is unreachable", "bowline.log", "Private keys");
         assertThat(shell.run("diag:support", "-o", file.toString()).error()).contains("bowline.log", "-y");
         assertThat(file).doesNotExist();
     }
@@ -232,7 +237,8 @@ class DiagnosticsTest {
         assertThat(ran.code()).isEqualTo(9);
         assertThat(ran.error()).contains("It is not complete: beta is unreachable");
         assertThat(unzip(Files.readAllBytes(file))).containsEntry("alpha/bowline.log", "hello from alpha\n");
-        assertThat(shell.run("diag:support", "-y", "-o", file.toString()).error()).contains("exists");
+        assertThat(shell.run("diag:support", "-y", "-o", file.toString()).error())
+                .contains("exists");
     }
 
     @Test

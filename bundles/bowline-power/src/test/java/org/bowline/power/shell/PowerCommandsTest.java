@@ -1,26 +1,26 @@
 package org.bowline.power.shell;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
+import org.bowline.api.Actor;
 import org.bowline.api.audit.AuditEvent;
-import org.junit.jupiter.api.io.TempDir;
 import org.bowline.api.group.Change;
 import org.bowline.api.group.Commit;
 import org.bowline.api.group.Member;
+import org.bowline.power.Power;
+import org.bowline.testkit.CommandRunner;
 import org.bowline.testkit.MemoryAudit;
 import org.bowline.testkit.MemoryGroup;
 import org.bowline.testkit.TestConfig;
 import org.bowline.testkit.TestHost;
 import org.bowline.testkit.TestIdentity;
-import static org.assertj.core.api.Assertions.assertThat;
-
-import java.util.List;
-import org.bowline.api.Actor;
-import org.bowline.power.Power;
-import org.bowline.testkit.CommandRunner;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 class PowerCommandsTest {
     private final TestIdentity identity = new TestIdentity();
@@ -34,7 +34,8 @@ class PowerCommandsTest {
         Path programs = Files.createDirectories(root.resolve("usr/bin"));
         Files.createSymbolicLink(programs.resolve("systemd-run"), Path.of("/usr/bin/true"));
         TestHost host = TestHost.linkable("edge-1", root);
-        MemoryGroup group = new MemoryGroup(new MemoryGroup.World(), new Member(identity.id(), identity.key(), host.facts(), 0));
+        MemoryGroup group =
+                new MemoryGroup(new MemoryGroup.World(), new Member(identity.id(), identity.key(), host.facts(), 0));
         TestIdentity other = new TestIdentity();
         Member follower = new Member(other.id(), other.key(), TestHost.linkableFacts("edge-2"), 0);
         group.commit(Commit.of(Actor.SYSTEM, new Change.Admit(follower)));
