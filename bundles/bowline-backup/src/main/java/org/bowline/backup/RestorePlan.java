@@ -15,8 +15,4 @@ import org.bowline.api.identity.HostId;
  * @param effects sentences for people
  * @param refused why it cannot be restored here; empty if it can
  */
-public record RestorePlan(HostId host, String name, Instant time, List<String> effects, Optional<Reason> refused) {
-    public RestorePlan {
-        effects = List.copyOf(effects);
-    }
-}
+public record RestorePlan(HostId host, String name, Instant time, List<String> effects, Optional<Reason> refused) {}

@@ -1,5 +1,10 @@
 package org.bowline.power;
 
+import org.bowline.spi.rest.RoutePaths;
+import org.bowline.spi.rest.Routes;
+import org.bowline.spi.rest.Exchange;
+import org.bowline.spi.rest.Role;
+import org.bowline.spi.rest.Route;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
@@ -26,10 +31,11 @@ import org.osgi.service.component.annotations.Reference;
  * refusal is known at once, and the machine goes down only after the response. Thread-safe.
  */
 @Component(
-        service = Power.class,
+        service = {Power.class, Routes.class},
         configurationPid = "bowline.settings",
         configurationPolicy = ConfigurationPolicy.REQUIRE)
-public final class Power {
+@RoutePaths({"/host/reboot", "/host/poweroff"})
+public final class Power implements Routes {
     /** What the machine is asked to do. */
     public enum Action {
         /** It starts again. */
@@ -47,6 +53,8 @@ public final class Power {
      * @param refused why it cannot be done; empty if it can be tried
      */
     public record Plan(String host, int delaySeconds, List<String> warnings, Optional<Reason> refused) {}
+
+    record Confirmation(Optional<String> name) {}
 
     /** {@code system.apply} and {@code system.root} of {@code bowline.yaml}. */
     public @interface Config {
@@ -151,5 +159,29 @@ public final class Power {
             throw new RefusedException(POWER_FAILED, String.valueOf(e.getMessage()), e);
         }
         return plan;
+    }
+
+    @Override
+    public List<Route> routes() {
+        return List.of(
+                route("/host/reboot", Action.REBOOT, "Reboots"),
+                route("/host/poweroff", Action.POWEROFF, "Shuts down"));
+    }
+
+    private Route route(String path, Action action, String verb) {
+        String summary = verb + " this machine after a few seconds. Requires system.apply, root, and the host's name.";
+        return Route.of("POST", path, Role.ADMIN, summary, exchange -> schedule(exchange, action))
+                .withBody(Confirmation.class)
+                .withDryRun(Plan.class)
+                .returns(202, Plan.class);
+    }
+
+    private void schedule(Exchange exchange, Action action) throws IOException {
+        if (exchange.dryRun()) {
+            exchange.respond(plan());
+            return;
+        }
+        String name = exchange.body(Confirmation.class).name().orElse("");
+        exchange.respond(202, schedule(action, name, exchange.actor()));
     }
 }

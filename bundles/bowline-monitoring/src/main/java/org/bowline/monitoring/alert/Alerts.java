@@ -1,5 +1,10 @@
 package org.bowline.monitoring.alert;
 
+import org.bowline.spi.rest.RoutePaths;
+import org.bowline.spi.rest.Routes;
+import org.bowline.spi.rest.ItemList;
+import org.bowline.spi.rest.Role;
+import org.bowline.spi.rest.Route;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -37,11 +42,12 @@ import org.slf4j.LoggerFactory;
  * has changed.
  */
 @Component(
-        service = Alerts.class,
+        service = {Alerts.class, Routes.class},
         immediate = true,
         configurationPid = "bowline.settings",
         configurationPolicy = ConfigurationPolicy.REQUIRE)
-public final class Alerts {
+@RoutePaths("/alerts/test")
+public final class Alerts implements Routes {
     /**
      * Whether a receiver has taken a message.
      *
@@ -188,5 +194,16 @@ public final class Alerts {
             audit.record(AuditEvent.failed(actor, "alert.test", receiver.name(), e));
             return new Delivery(receiver.name(), false, String.valueOf(e.getMessage()));
         }
+    }
+
+    @Override
+    public List<Route> routes() {
+        return List.of(Route.of(
+                        "POST",
+                        "/alerts/test",
+                        Role.ADMIN,
+                        "Sends a test alert from this host to all receivers, and waits for them.",
+                        exchange -> exchange.respond(new ItemList<>(test(exchange.actor()))))
+                .returnsList(Delivery.class));
     }
 }

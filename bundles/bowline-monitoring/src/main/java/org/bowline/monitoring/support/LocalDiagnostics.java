@@ -1,5 +1,9 @@
 package org.bowline.monitoring.support;
 
+import org.bowline.api.peers.ProtocolHandler;
+import org.bowline.api.transport.Channel;
+import org.bowline.api.transport.DeadlineInput;
+import org.bowline.api.transport.Frames;
 import com.fasterxml.jackson.databind.ObjectWriter;
 import com.fasterxml.jackson.datatype.jdk8.Jdk8Module;
 import java.io.IOException;
@@ -34,11 +38,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Answers questions for this host's log and state, with secrets hidden. It outlives the modules that it reads. */
-@Component(service = LocalDiagnostics.class)
-public final class LocalDiagnostics {
+@Component(service = {LocalDiagnostics.class, ProtocolHandler.class})
+public final class LocalDiagnostics implements ProtocolHandler {
     private static final Logger LOG = LoggerFactory.getLogger(LocalDiagnostics.class);
     private static final int LONGEST = 1 << 20; // characters of a file; as JSON, it has to fit into an answer
     private static final int AUDIT_LINES = 500;
+
+    /** Between two questions, the asker may wait for a slow download. */
+    private static final Duration IDLE = Duration.ofMinutes(1);
 
     @Reference(cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC)
     @Nullable
@@ -161,5 +168,24 @@ public final class LocalDiagnostics {
             text.append("\n\n");
         });
         return text.toString();
+    }
+
+    @Override
+    public String protocol() {
+        return DiagProtocol.NAME;
+    }
+
+    /** Answers the hosts that lead the group, and nobody else. */
+    @Override
+    public void handle(Channel channel) throws IOException {
+        while (group.view().voters().contains(channel.peer())) {
+            Optional<byte[]> question =
+                    Frames.read(channel, new DeadlineInput(channel, IDLE), DiagProtocol.MAX_QUESTION);
+            if (question.isEmpty()) {
+                return;
+            }
+            Frames.send(channel, Json.bytes(answer(Json.read(question.get(), DiagProtocol.Question.class))));
+        }
+        throw new IOException(channel.peer() + " does not lead");
     }
 }

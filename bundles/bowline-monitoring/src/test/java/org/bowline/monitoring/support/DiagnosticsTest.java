@@ -76,7 +76,7 @@ class DiagnosticsTest {
             peers = new LoopbackPeers(network.join(endpoint, identity, trust), trust);
             group = new MemoryGroup(world, member, trust);
             LocalDiagnostics local = new LocalDiagnostics(base, host, group, audit);
-            peers.host(new DiagHandler(group, local));
+            peers.host(local);
             diagnostics = new Diagnostics(group, peers, new MemoryPresence(board, id, "boot"), audit, local);
             if (!machines.isEmpty()) {
                 leader.group.commit(Commit.of(ANN, new Change.Admit(member)));
