@@ -1,10 +1,8 @@
 package org.bowline.itests;
 
-import java.util.HashMap;
-import java.util.Locale;
-import com.fasterxml.jackson.databind.JsonNode;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.net.CookieManager;
 import java.net.URI;
@@ -19,7 +17,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
@@ -259,7 +259,17 @@ class UsersSlowIT {
     @Test
     @Order(7)
     void everyRouteRefusesALowerRoleAndAClientWithoutAToken() throws Exception {
-        Map<String, String> lowerRoles = Map.of("metrics", "pull", "viewer", "metrics", "operator", "viewer", "deployer", "operator", "admin", "deployer");
+        Map<String, String> lowerRoles = Map.of(
+                "metrics",
+                "pull",
+                "viewer",
+                "metrics",
+                "operator",
+                "viewer",
+                "deployer",
+                "operator",
+                "admin",
+                "deployer");
         Map<String, Rest> tooLow = new HashMap<>();
         for (var roles : lowerRoles.entrySet()) {
             String token = run(alpha, "", "user:token-add", "below-" + roles.getKey(), "--role", roles.getValue());
@@ -267,7 +277,9 @@ class UsersSlowIT {
         }
         Rest anonymous = new Rest(alpha.url(), "");
         JsonNode paths = alpha.rest().get("/openapi.json").path("paths");
-        assertThat(paths.fieldNames()).toIterable().contains("/host/backup", "/host/reboot", "/join-tokens", "/registry", "/metrics");
+        assertThat(paths.fieldNames())
+                .toIterable()
+                .contains("/host/backup", "/host/reboot", "/join-tokens", "/registry", "/metrics");
 
         for (var path : paths.properties()) {
             String url = path.getKey().replaceAll("\\{\\w+}", "x");
@@ -275,8 +287,16 @@ class UsersSlowIT {
                 String method = operation.getKey().toUpperCase(Locale.ROOT);
                 String role = operation.getValue().required("x-bowline-role").asText();
                 if (!role.equals("anyone")) {
-                    assertThat(anonymous.send(method, url, BodyPublishers.noBody()).status()).as("%s %s without a token", method, url).isEqualTo(401);
-                    assertThat(tooLow.get(role).send(method, url, BodyPublishers.noBody()).status()).as("%s %s below %s", method, url, role).isEqualTo(403);
+                    assertThat(anonymous
+                                    .send(method, url, BodyPublishers.noBody())
+                                    .status())
+                            .as("%s %s without a token", method, url)
+                            .isEqualTo(401);
+                    assertThat(tooLow.get(role)
+                                    .send(method, url, BodyPublishers.noBody())
+                                    .status())
+                            .as("%s %s below %s", method, url, role)
+                            .isEqualTo(403);
                 }
             }
         }

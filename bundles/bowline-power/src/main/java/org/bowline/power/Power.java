@@ -1,10 +1,5 @@
 package org.bowline.power;
 
-import org.bowline.spi.rest.RoutePaths;
-import org.bowline.spi.rest.Routes;
-import org.bowline.spi.rest.Exchange;
-import org.bowline.spi.rest.Role;
-import org.bowline.spi.rest.Route;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
@@ -21,6 +16,11 @@ import org.bowline.api.group.Group;
 import org.bowline.api.group.GroupView;
 import org.bowline.api.identity.Host;
 import org.bowline.base.process.SystemProgram;
+import org.bowline.spi.rest.Exchange;
+import org.bowline.spi.rest.Role;
+import org.bowline.spi.rest.Route;
+import org.bowline.spi.rest.RoutePaths;
+import org.bowline.spi.rest.Routes;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.ConfigurationPolicy;

@@ -13,13 +13,13 @@ import java.util.stream.Stream;
 import org.bowline.api.Reason;
 import org.bowline.api.Refusal;
 import org.bowline.api.RefusalType;
-import org.bowline.registry.api.ImageRegistry;
 import org.bowline.api.content.Images;
 import org.bowline.base.process.LocalPorts;
 import org.bowline.driver.container.manifest.KubernetesManifest;
 import org.bowline.driver.container.manifest.Pod;
 import org.bowline.driver.container.podman.NodePods;
 import org.bowline.driver.container.podman.Podman;
+import org.bowline.registry.api.ImageRegistry;
 
 /** Finds out for a plan what this host lacks to run its pods. Changes nothing; waits for the disk and for podman. */
 record PodPreflight(Podman podman, Images images, Optional<ImageRegistry.View> registry, String address) {

@@ -1,10 +1,5 @@
 package org.bowline.monitoring.alert;
 
-import org.bowline.spi.rest.RoutePaths;
-import org.bowline.spi.rest.Routes;
-import org.bowline.spi.rest.ItemList;
-import org.bowline.spi.rest.Role;
-import org.bowline.spi.rest.Route;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -25,6 +20,11 @@ import org.bowline.api.settings.Settings;
 import org.bowline.api.update.Updates;
 import org.bowline.base.connection.ConnectionDeadlines;
 import org.bowline.base.thread.ReconcileLoop;
+import org.bowline.spi.rest.ItemList;
+import org.bowline.spi.rest.Role;
+import org.bowline.spi.rest.Route;
+import org.bowline.spi.rest.RoutePaths;
+import org.bowline.spi.rest.Routes;
 import org.jspecify.annotations.Nullable;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;

@@ -1,9 +1,5 @@
 package org.bowline.monitoring.support;
 
-import org.bowline.api.peers.ProtocolHandler;
-import org.bowline.api.transport.Channel;
-import org.bowline.api.transport.DeadlineInput;
-import org.bowline.api.transport.Frames;
 import com.fasterxml.jackson.databind.ObjectWriter;
 import com.fasterxml.jackson.datatype.jdk8.Jdk8Module;
 import java.io.IOException;
@@ -23,8 +19,12 @@ import org.bowline.api.cluster.LogPage;
 import org.bowline.api.group.Group;
 import org.bowline.api.identity.Host;
 import org.bowline.api.pairing.Pairing;
+import org.bowline.api.peers.ProtocolHandler;
 import org.bowline.api.settings.Setting;
 import org.bowline.api.settings.Settings;
+import org.bowline.api.transport.Channel;
+import org.bowline.api.transport.DeadlineInput;
+import org.bowline.api.transport.Frames;
 import org.bowline.api.update.Updates;
 import org.bowline.base.json.Json;
 import org.jspecify.annotations.Nullable;

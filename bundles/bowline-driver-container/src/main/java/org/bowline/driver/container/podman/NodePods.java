@@ -14,12 +14,12 @@ import java.util.TreeMap;
 import java.util.function.Supplier;
 import org.bowline.api.cluster.LogPage;
 import org.bowline.api.cluster.RoleState;
-import org.bowline.registry.api.ImageRegistry;
 import org.bowline.api.content.Images;
 import org.bowline.api.identity.HostId;
 import org.bowline.api.identity.IpLiteral;
 import org.bowline.base.process.FileTree;
 import org.bowline.driver.container.manifest.Pod;
+import org.bowline.registry.api.ImageRegistry;
 import org.jspecify.annotations.Nullable;
 
 /**
