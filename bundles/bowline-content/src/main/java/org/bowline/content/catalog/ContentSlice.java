@@ -236,7 +236,10 @@ public final class ContentSlice {
                     return count;
                 }
                 changes.add(change);
-                preconditions.add(unchanged(slice, digest.value(), entry));
+                preconditions.add(
+                        entry.isPresent()
+                                ? slice.unchanged(digest.value(), entry.get())
+                                : slice.absent(digest.value()));
             }
         }
         return drafts.size();
@@ -252,10 +255,6 @@ public final class ContentSlice {
             named.merge(one.name(), one, (old, next) -> next.revision() > old.revision() ? next : old);
         }
         return named.values().stream().limit(MAX_NAMES).toList();
-    }
-
-    private static <T> Precondition unchanged(Slice<T> slice, String key, Optional<Entry<T>> entry) {
-        return entry.map(there -> slice.unchanged(key, there)).orElseGet(() -> slice.absent(key));
     }
 
     /**

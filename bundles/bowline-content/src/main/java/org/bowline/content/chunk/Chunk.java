@@ -1,5 +1,6 @@
 package org.bowline.content.chunk;
 
+import java.nio.ByteBuffer;
 import org.bowline.api.content.Digest;
 
 /**
@@ -16,5 +17,13 @@ public record Chunk(Digest digest, int length) {
         if (length < 1 || length > ChunkingParameters.MAX_CHUNK) {
             throw new IllegalArgumentException("chunk of " + length + " bytes");
         }
+    }
+
+    /** The {@link #ENCODED} bytes of this chunk in a list. */
+    public byte[] encode() {
+        return ByteBuffer.allocate(ENCODED)
+                .put(Digests.bytes(digest))
+                .putInt(length)
+                .array();
     }
 }

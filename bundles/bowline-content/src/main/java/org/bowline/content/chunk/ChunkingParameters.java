@@ -87,9 +87,4 @@ public record ChunkingParameters(int way, int min, int average, int max) {
     public long maxChunks(long size) {
         return size / min + maxShortChunks(size);
     }
-
-    /** Where the shortest chunk is as long as the longest, it cuts chunks of one size. */
-    FastCdc cutter() {
-        return new FastCdc(min, average, max);
-    }
 }

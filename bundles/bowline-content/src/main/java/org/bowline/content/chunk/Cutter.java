@@ -37,8 +37,8 @@ public final class Cutter {
     int cut(byte[] bytes, int from, int to) {
         choose(bytes, from, to);
         int length = tar.memberLeft() > 0
-                ? member.cutter().cut(bytes, from, (int) Math.min(to, from + tar.memberLeft()))
-                : cutting().cutter().cut(bytes, from, to);
+                ? FastCdc.cut(member, bytes, from, (int) Math.min(to, from + tar.memberLeft()))
+                : FastCdc.cut(cutting(), bytes, from, to);
         return pass(bytes, from, length);
     }
 

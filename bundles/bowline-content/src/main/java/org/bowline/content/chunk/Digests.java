@@ -2,7 +2,8 @@ package org.bowline.content.chunk;
 
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
+import java.io.OutputStream;
+import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.util.HexFormat;
 import org.bowline.api.content.Digest;
@@ -13,30 +14,18 @@ public final class Digests {
     /** Bytes of a hash. */
     public static final int LENGTH = 32;
 
-    private static final int READ = 64 << 10; // bytes
-
     private Digests() {}
-
-    /** A fresh digest. */
-    public static MessageDigest start() {
-        return Sha256.digest();
-    }
 
     /** The digest of those bytes. */
     public static Digest digest(byte[] bytes, int off, int len) {
-        MessageDigest sha = start();
+        MessageDigest sha = Sha256.digest();
         sha.update(bytes, off, len);
         return named(sha.digest());
     }
 
     /** The digest of all that a stream still has; does not close it. */
     public static Digest digest(InputStream in) throws IOException {
-        MessageDigest sha = start();
-        byte[] buffer = new byte[READ];
-        for (int n = in.read(buffer); n >= 0; n = in.read(buffer)) {
-            sha.update(buffer, 0, n);
-        }
-        return named(sha.digest());
+        return new Digest(Digest.PREFIX + Sha256.copy(in, Long.MAX_VALUE, OutputStream.nullOutputStream()));
     }
 
     /** The name of a hash that was taken. */
@@ -49,7 +38,8 @@ public final class Digests {
         return HexFormat.of().parseHex(digest.hex());
     }
 
-    static byte[] of(String text) {
-        return start().digest(text.getBytes(StandardCharsets.UTF_8));
+    /** The digest that a file of the store is named by. */
+    public static Digest named(Path file) {
+        return new Digest(Digest.PREFIX + file.getFileName());
     }
 }

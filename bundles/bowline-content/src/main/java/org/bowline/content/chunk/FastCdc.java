@@ -1,6 +1,8 @@
 package org.bowline.content.chunk;
 
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import org.bowline.base.hash.Sha256;
 
 /**
  * Cuts where the content says so, hence at the same places after bytes were put in or taken out: FastCDC (Xia et al.,
@@ -14,20 +16,7 @@ final class FastCdc {
     private static final int NORMALISED = 2; // bits; level 2 of the paper
     private static final long[] GEAR = gearTable();
 
-    private final int min;
-    private final int average;
-    private final int max;
-    private final long hard;
-    private final long easy;
-
-    FastCdc(int min, int average, int max) {
-        this.min = min;
-        this.average = average;
-        this.max = max;
-        int bits = Integer.numberOfTrailingZeros(average);
-        hard = topBits(bits + NORMALISED);
-        easy = topBits(bits - NORMALISED);
-    }
+    private FastCdc() {}
 
     /**
      * The 256 numbers behind the rolling hash. Number {@code i} is the first eight bytes, big endian, of the SHA-256 of
@@ -37,7 +26,8 @@ final class FastCdc {
     static long[] gearTable() {
         long[] table = new long[256];
         for (int i = 0; i < table.length; i++) {
-            table[i] = ByteBuffer.wrap(Digests.of("bowline gear 1: " + i)).getLong();
+            byte[] text = ("bowline gear 1: " + i).getBytes(StandardCharsets.UTF_8);
+            table[i] = ByteBuffer.wrap(Sha256.digest().digest(text)).getLong();
         }
         return table;
     }
@@ -47,16 +37,20 @@ final class FastCdc {
     }
 
     /**
-     * The length of the chunk that begins at {@code from}.
+     * The length of the chunk that begins at {@code from}. If the shortest and the longest size are equal, all chunks
+     * have that size.
      *
      * @param to the end of the available bytes: at least the longest chunk, or the end of the content
      */
-    int cut(byte[] bytes, int from, int to) {
-        int end = Math.min(to, from + max);
-        int middle = Math.min(end, from + average);
+    static int cut(ChunkingParameters sizes, byte[] bytes, int from, int to) {
+        int bits = Integer.numberOfTrailingZeros(sizes.average());
+        long hard = topBits(bits + NORMALISED);
+        long easy = topBits(bits - NORMALISED);
+        int end = Math.min(to, from + sizes.max());
+        int middle = Math.min(end, from + sizes.average());
         long[] gear = GEAR;
         long hash = 0;
-        int at = from + min;
+        int at = from + sizes.min();
         for (; at < middle; at++) {
             hash = (hash << 1) + gear[bytes[at] & 0xff];
             if ((hash & hard) == 0) {

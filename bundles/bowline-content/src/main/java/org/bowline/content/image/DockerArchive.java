@@ -16,7 +16,7 @@ import org.bowline.api.content.Image;
  * configurations and layers but no manifests, so they are written here. Every host must write the same bytes: their
  * form must never change.
  */
-final class DockerArchive {
+record DockerArchive(ArchiveFiles files) {
 
     static final String LIST = "manifest.json";
 
@@ -24,12 +24,6 @@ final class DockerArchive {
     private static final String DESCRIPTOR = "{\"mediaType\":\"%s\",\"digest\":\"%s\",\"size\":%s}";
     private static final String MANIFEST = "{\"schemaVersion\":2,\"mediaType\":\"%s\",\"config\":%s,\"layers\":[%s]}";
     private static final Pattern DIGEST_IN_NAME = Pattern.compile("(?:.*[/:])?([0-9a-f]{64})(?:\\.json|\\.tar\\.gz)?");
-
-    private final ArchiveFiles files;
-
-    DockerArchive(ArchiveFiles files) {
-        this.files = files;
-    }
 
     /** Adds the images that are listed in a folder of the archive, by their digests. */
     void read(String folder, Map<Digest, ImageParts> images) throws IOException {

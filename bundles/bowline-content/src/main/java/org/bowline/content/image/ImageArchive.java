@@ -99,7 +99,6 @@ public final class ImageArchive {
     private static Map<Digest, ImageParts> read(ArchiveFiles files, String name) throws IOException {
         Map<Digest, ImageParts> found = new LinkedHashMap<>();
         Set<String> done = new HashSet<>();
-        DockerArchive docker = new DockerArchive(files);
         boolean several =
                 files.lists().stream().map(ArchiveFiles::folder).distinct().count() > 1;
         for (String list : files.lists()) {
@@ -110,7 +109,7 @@ public final class ImageArchive {
                     done.add(folder);
                 }
             } else if (!done.contains(folder)) {
-                docker.read(folder, found);
+                new DockerArchive(files).read(folder, found);
             }
         }
         return found;

@@ -3,6 +3,7 @@ package org.bowline.content.image;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -20,7 +21,6 @@ import org.bowline.api.content.Image;
 import org.bowline.api.content.Images;
 import org.bowline.api.group.Entry;
 import org.bowline.content.catalog.ContentSlice;
-import org.jspecify.annotations.Nullable;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
@@ -36,7 +36,8 @@ public final class StoredImages implements Images {
 
     private final ContentStore store;
     private final ContentSlice listing;
-    private final Map<Digest, ImageArchive> cache = new LinkedHashMap<>(16, 0.75f, true); // LRU; guarded by itself
+    private final Map<Digest, ImageArchive> cache =
+            Collections.synchronizedMap(new LinkedHashMap<>(16, 0.75f, true)); // LRU
     private final Map<Digest, Reason> invalid = new HashMap<>(); // guarded by this
     private final Object sharingLock = new Object();
 
@@ -110,19 +111,13 @@ public final class StoredImages implements Images {
         if (store.size(item.digest()).isEmpty()) {
             throw new RefusedException(Refusal.CONTENT_NOT_HERE, item.name() + " is not whole on this host");
         }
-        ImageArchive known = cached(item.digest());
+        ImageArchive known = cache.get(item.digest());
         return known != null ? known : read(item);
-    }
-
-    private @Nullable ImageArchive cached(Digest digest) {
-        synchronized (cache) {
-            return cache.get(digest);
-        }
     }
 
     /** One at a time: parsing may take 50 MiB, and an engine asks for several blobs at once. */
     private synchronized ImageArchive read(CatalogItem item) throws IOException {
-        ImageArchive archive = cached(item.digest());
+        ImageArchive archive = cache.get(item.digest());
         if (archive != null) {
             return archive;
         }

@@ -62,7 +62,7 @@ public final class ArrivingChunks {
     }
 
     /** Waits on a monitor that the caller holds; answers false if the deadline has passed already. */
-    static boolean await(Object monitor, long deadline) throws InterruptedIOException {
+    public static boolean await(Object monitor, long deadline) throws InterruptedIOException {
         long left = deadline - System.nanoTime();
         try {
             TimeUnit.NANOSECONDS.timedWait(monitor, left);

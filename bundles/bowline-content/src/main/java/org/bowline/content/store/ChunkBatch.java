@@ -18,7 +18,7 @@ public final class ChunkBatch implements AutoCloseable {
     private final StoreLayout layout;
     private final ParallelForce force;
     private final Set<Digest> unforced;
-    private final Runnable closed;
+    private final Consumer<ChunkBatch> closed;
 
     private final List<Chunk> chunks = new ArrayList<>(); // guarded by this
 
@@ -27,7 +27,7 @@ public final class ChunkBatch implements AutoCloseable {
         this.layout = layout;
         this.unforced = unforced;
         this.force = force;
-        this.closed = () -> closed.accept(this);
+        this.closed = closed;
     }
 
     synchronized void add(Chunk chunk) {
@@ -66,6 +66,6 @@ public final class ChunkBatch implements AutoCloseable {
 
     @Override
     public void close() {
-        closed.run();
+        closed.accept(this);
     }
 }

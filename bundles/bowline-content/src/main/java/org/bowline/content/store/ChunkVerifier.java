@@ -87,7 +87,7 @@ public final class ChunkVerifier {
             return false;
         }
         try (InputStream in = found.get()) {
-            return Digests.digest(in).equals(digest(file));
+            return Digests.digest(in).equals(Digests.named(file));
         } catch (ClosedChannelException e) {
             throw e; // this thread was interrupted, which says nothing of the disk
         } catch (IOException e) {
@@ -106,7 +106,7 @@ public final class ChunkVerifier {
 
     private boolean setAside(Path file) throws IOException {
         long size = Files.size(file);
-        Digest digest = digest(file);
+        Digest digest = Digests.named(file);
         Path place = layout.damaged(digest);
         Files.move(file, place, StandardCopyOption.ATOMIC_MOVE);
         unforced.remove(digest);
@@ -114,9 +114,5 @@ public final class ChunkVerifier {
         alarm();
         LOG.warn("The disk has damaged {}: it is kept as {}, and fetched again", file, place);
         return true;
-    }
-
-    private static Digest digest(Path file) {
-        return new Digest(Digest.PREFIX + file.getFileName());
     }
 }

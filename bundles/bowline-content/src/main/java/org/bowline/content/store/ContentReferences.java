@@ -14,6 +14,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.bowline.api.content.Digest;
 import org.bowline.base.file.AtomicFiles;
 import org.bowline.base.json.Json;
+import org.bowline.content.chunk.Digests;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -47,8 +48,7 @@ public final class ContentReferences<T> {
 
     private void load(Path file, Class<T> type) {
         try {
-            Digest digest = new Digest(Digest.PREFIX + file.getFileName());
-            all.put(digest, Json.MAPPER.readValue(file.toFile(), type));
+            all.put(Digests.named(file), Json.MAPPER.readValue(file.toFile(), type));
         } catch (IOException | IllegalArgumentException e) {
             LOG.warn("{} cannot be read; its content is fetched again if the group wants it", file, e);
         }

@@ -79,19 +79,15 @@ final class GarbageCollector {
         done = false;
         gate.sweeping(true);
         try {
-            long freed = sweepAll();
+            DigestSet chunks = new DigestSet();
+            DigestSet objects = new DigestSet();
+            mark(chunks, objects);
+            long freed = sweepChunks(chunks) + gate.alone(() -> sweepDirectory(layout.objects(), objects));
             done = !stopped;
             return freed;
         } finally {
             gate.sweeping(false);
         }
-    }
-
-    private long sweepAll() throws IOException {
-        DigestSet chunks = new DigestSet();
-        DigestSet objects = new DigestSet();
-        mark(chunks, objects);
-        return sweepChunks(chunks) + gate.alone(() -> sweepDirectory(layout.objects(), objects));
     }
 
     private void mark(DigestSet chunks, DigestSet objects) throws IOException {
@@ -159,15 +155,14 @@ final class GarbageCollector {
         long freed = 0;
         try (DirectoryStream<Path> files = Files.newDirectoryStream(directory)) {
             for (Path file : files) {
-                String name = String.valueOf(file.getFileName());
-                long mark = DigestSet.shorten(name);
+                long mark = DigestSet.shorten(String.valueOf(file.getFileName()));
                 if (stopped) {
                     return freed;
                 }
                 if (!marks.contains(mark) && !gate.isFresh(mark)) {
                     long size = Files.size(file);
                     Files.delete(file);
-                    unforced.remove(new Digest(Digest.PREFIX + name));
+                    unforced.remove(Digests.named(file));
                     capacity.giveBack(size);
                     freed += size;
                 }

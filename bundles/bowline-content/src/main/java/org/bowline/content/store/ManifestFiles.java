@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.bowline.api.content.Digest;
 import org.bowline.base.file.AtomicFiles;
+import org.bowline.base.hash.Sha256;
 import org.bowline.content.chunk.Chunk;
 import org.bowline.content.chunk.ChunkList;
 import org.bowline.content.chunk.Digests;
@@ -38,13 +39,9 @@ public final class ManifestFiles {
         this.force = force;
     }
 
-    private boolean has(Digest digest) {
-        return Files.exists(layout.object(digest));
-    }
-
     /** Whether it is here, for a caller that relies on it and has noted that before: no sweep deletes it. */
     public boolean hold(Digest digest) throws IOException {
-        return gate.store(digest, () -> has(digest));
+        return gate.store(digest, () -> Files.exists(layout.object(digest)));
     }
 
     /** Its bytes as they are; empty if it is not here. The caller closes them. */
@@ -92,7 +89,7 @@ public final class ManifestFiles {
     /** A manifest being written. Not safe for use by several threads. */
     public final class Draft implements Closeable {
         private final Path file = layout.newTemporary();
-        private final MessageDigest sha = Digests.start();
+        private final MessageDigest sha = Sha256.digest();
         private final DataOutputStream out;
         private long length;
 
@@ -107,9 +104,7 @@ public final class ManifestFiles {
         }
 
         public void chunk(Chunk chunk) throws IOException {
-            out.write(Digests.bytes(chunk.digest()));
-            out.writeInt(chunk.length());
-            length += Chunk.ENCODED;
+            raw(chunk.encode());
         }
 
         /** Bytes as another host sent them. */

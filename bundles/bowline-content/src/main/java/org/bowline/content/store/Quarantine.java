@@ -15,6 +15,7 @@ import org.bowline.api.Refusal;
 import org.bowline.api.RefusedException;
 import org.bowline.api.content.ContentStore.Parser;
 import org.bowline.api.content.Digest;
+import org.bowline.content.chunk.Digests;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -55,7 +56,7 @@ public final class Quarantine {
     private static List<Digest> list(Path folder) throws IOException {
         List<Digest> found = new ArrayList<>();
         try (DirectoryStream<Path> files = Files.newDirectoryStream(folder, "[0-9a-f]".repeat(64))) {
-            files.forEach(file -> found.add(new Digest(Digest.PREFIX + file.getFileName())));
+            files.forEach(file -> found.add(Digests.named(file)));
         }
         return found;
     }
@@ -88,7 +89,8 @@ public final class Quarantine {
     /** See {@link org.bowline.api.content.ContentStore#parse}. */
     <T> T parse(Digest content, Parser<T> parser) throws IOException {
         if (contains(content)) {
-            throw refusal(content);
+            throw new RefusedException(
+                    Refusal.CONTENT_QUARANTINED, "Parsing " + content + " crashed this host's agent");
         }
         begin(content);
         try {
@@ -100,10 +102,6 @@ public final class Quarantine {
         } finally {
             end(content);
         }
-    }
-
-    private static RefusedException refusal(Digest content) {
-        return new RefusedException(Refusal.CONTENT_QUARANTINED, "Parsing " + content + " crashed this host's agent");
     }
 
     /** A full disk must not keep a cluster from starting, so the parser runs even if the marker cannot be written. */

@@ -11,7 +11,6 @@ import java.util.Iterator;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.bowline.base.thread.NamedThreads;
-import org.jspecify.annotations.Nullable;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Deactivate;
@@ -34,7 +33,7 @@ public final class Scrubber {
 
     private final DiskContentStore store;
     private final CountDownLatch closed = new CountDownLatch(1);
-    private @Nullable Thread thread;
+    private final Thread thread = new NamedThreads("bowline-content-scrub", 0).newThread(this::loop);
 
     @Activate
     public Scrubber(@Reference DiskContentStore store) {
@@ -43,16 +42,14 @@ public final class Scrubber {
 
     @Activate
     void start() {
-        thread = NamedThreads.start("bowline-content-scrub", this::loop);
+        thread.start();
     }
 
     /** Ends after the file that is being read. */
     @Deactivate
     void stop() throws InterruptedException {
         closed.countDown();
-        if (thread != null) {
-            thread.join(TimeUnit.SECONDS.toMillis(5));
-        }
+        thread.join(TimeUnit.SECONDS.toMillis(5));
     }
 
     private void loop() {

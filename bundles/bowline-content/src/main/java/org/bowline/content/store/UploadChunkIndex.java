@@ -2,14 +2,12 @@ package org.bowline.content.store;
 
 import java.io.IOException;
 import java.io.RandomAccessFile;
-import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.ThreadLocalRandom;
 import org.bowline.content.chunk.Chunk;
-import org.bowline.content.chunk.Digests;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -58,17 +56,10 @@ public final class UploadChunkIndex {
         if (length < MIN_LENGTH) {
             return;
         }
-        Listed now = announcement().isPresent() ? listed : null;
-        if (now == null) {
-            now = begin(upload, length);
-        }
+        Listed now = listed != null && announcement().isPresent() ? listed : begin(upload, length);
         if (now.upload().equals(upload)) {
             now.chunks().seek(count * Chunk.ENCODED);
-            now.chunks()
-                    .write(ByteBuffer.allocate(Chunk.ENCODED)
-                            .put(Digests.bytes(chunk.digest()))
-                            .putInt(chunk.length())
-                            .array());
+            now.chunks().write(chunk.encode());
             count++;
             addedAt = System.nanoTime();
             notifyAll();

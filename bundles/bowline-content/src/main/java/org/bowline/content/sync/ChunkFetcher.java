@@ -2,7 +2,6 @@ package org.bowline.content.sync;
 
 import java.io.DataInputStream;
 import java.io.IOException;
-import java.io.InterruptedIOException;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -58,22 +57,12 @@ final class ChunkFetcher implements ContentClient.Sink {
                     if (!receive() && download.isRelayed()) {
                         return false;
                     }
-                } else if (download.isEnding() || !awaitUpload()) {
+                } else if (download.isEnding() || !queue.awaitUnread(RECHECK)) {
                     return true;
                 }
             }
         } finally {
             asked.forEach(queue::failed);
-        }
-    }
-
-    /** Answers false if no more chunks will be listed. */
-    private boolean awaitUpload() throws InterruptedIOException {
-        try {
-            return queue.awaitUnread(RECHECK);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new InterruptedIOException("interrupted");
         }
     }
 

@@ -2,6 +2,7 @@ package org.bowline.content.sync;
 
 import java.io.Closeable;
 import java.io.IOException;
+import java.io.InterruptedIOException;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Comparator;
@@ -13,10 +14,10 @@ import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.concurrent.TimeUnit;
 import org.bowline.api.content.Digest;
 import org.bowline.content.chunk.Chunk;
 import org.bowline.content.chunk.ChunkList;
+import org.bowline.content.store.ArrivingChunks;
 import org.bowline.content.store.ChunkBatch;
 import org.bowline.content.store.DiskContentStore;
 
@@ -85,9 +86,9 @@ final class ChunkQueue implements Closeable {
     }
 
     /** Waits at most that long for chunks that were not looked at; answers false if none will come. */
-    synchronized boolean awaitUnread(Duration limit) throws InterruptedException {
+    synchronized boolean awaitUnread(Duration limit) throws InterruptedIOException {
         if (waitsForUpload()) {
-            TimeUnit.NANOSECONDS.timedWait(this, limit.toNanos());
+            ArrivingChunks.await(this, System.nanoTime() + limit.toNanos());
         }
         return !complete || !lists.isEmpty();
     }

@@ -228,11 +228,10 @@ final class FetchQueue {
     }
 
     private long promisedToOthers(Digest digest) {
-        long promised = 0;
-        for (ItemFetch one : running.values()) {
-            promised += one.item().digest().equals(digest) ? 0 : one.promised();
-        }
-        return promised;
+        return running.values().stream()
+                .filter(one -> !one.item().digest().equals(digest))
+                .mapToLong(ItemFetch::promised)
+                .sum();
     }
 
     /** Tries at once what waits for another attempt. */

@@ -73,7 +73,12 @@ final class HeldContentReconciler {
             Digest digest = ref.item().digest();
             Entry<CatalogItem> listed = wanted.entries().get(digest);
             if (listed != null) {
-                seen(ref, listed, wanted.view().id()).ifPresent(now -> changed.put(digest, now));
+                CatalogItem item = listed.value().withManifest(ref.item().manifest());
+                ContentReference now =
+                        ContentReference.listed(item, wanted.view().id(), listed.revision());
+                if (!now.equals(ref)) {
+                    changed.put(digest, now);
+                }
             } else if (!ref.aside().isEmpty() && aside.ids().contains(ref.aside())) {
                 continue; // it stays, and is not listed
             } else if (aside.items().containsKey(digest)) {
@@ -118,13 +123,6 @@ final class HeldContentReconciler {
     private static boolean isForeign(ContentReference ref, WantedContent wanted) {
         return !ref.group().equals(wanted.view().id())
                 && wanted.ancestor(ref.group()).isEmpty();
-    }
-
-    /** The reference with what the group lists now; empty if it has that already. */
-    private static Optional<ContentReference> seen(ContentReference ref, Entry<CatalogItem> listed, String group) {
-        CatalogItem item = listed.value().withManifest(ref.item().manifest());
-        ContentReference now = ContentReference.listed(item, group, listed.revision());
-        return now.equals(ref) ? Optional.empty() : Optional.of(now);
     }
 
     private void forgetFetches(WantedContent wanted, SetAsideContent aside) throws IOException {
@@ -173,8 +171,7 @@ final class HeldContentReconciler {
         if (!store.checks().manifest(item.manifest())) {
             return false;
         }
-        try (ChunkList.Opened opened = store.manifests().open(item.manifest())) {
-            ChunkList list = opened.chunks();
+        try (ChunkList list = store.manifests().open(item.manifest()).chunks()) {
             for (var next = list.next(); next.isPresent(); next = list.next()) {
                 if (!store.chunks().has(next.get())) {
                     return false;

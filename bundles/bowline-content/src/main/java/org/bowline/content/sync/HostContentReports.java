@@ -2,7 +2,6 @@ package org.bowline.content.sync;
 
 import java.util.Collection;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -75,13 +74,10 @@ public final class HostContentReports {
     /** Those items that a reachable host reports as Synced. */
     Set<Digest> held(List<Entry<CatalogItem>> entries) {
         Collection<ContentReport> reports = reachable().values();
-        Set<Digest> held = new HashSet<>();
-        for (Entry<CatalogItem> entry : entries) {
-            if (reports.stream().anyMatch(report -> has(report, entry.value(), entry.revision()))) {
-                held.add(entry.value().digest());
-            }
-        }
-        return held;
+        return entries.stream()
+                .filter(entry -> reports.stream().anyMatch(report -> has(report, entry.value(), entry.revision())))
+                .map(entry -> entry.value().digest())
+                .collect(Collectors.toSet());
     }
 
     private Map<HostId, ContentReport> reachable() {

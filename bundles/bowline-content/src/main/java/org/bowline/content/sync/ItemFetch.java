@@ -83,8 +83,7 @@ final class ItemFetch {
      * @throws org.bowline.api.RefusedException {@code STORE_FULL}
      */
     void reserveSpace(ChunkBatch found) throws IOException {
-        long missing = count(found);
-        store.require(missing, promisedToOthers.getAsLong());
+        store.require(count(found), promisedToOthers.getAsLong());
     }
 
     /** Throws {@link ContentFetch.NoSourceException} if a chunk is still missing after the transfer. */
@@ -141,8 +140,7 @@ final class ItemFetch {
     /** Some chunks were here before, and the disk may have damaged them since. */
     private void requireUndamaged() throws IOException {
         boolean undamaged = true;
-        try (ChunkList.Opened opened = store.manifests().open(item.manifest())) {
-            ChunkList list = opened.chunks();
+        try (ChunkList list = store.manifests().open(item.manifest()).chunks()) {
             for (var next = list.next(); next.isPresent(); next = list.next()) {
                 undamaged &= store.checks().chunk(next.get().digest());
             }

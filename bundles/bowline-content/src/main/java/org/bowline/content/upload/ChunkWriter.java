@@ -6,8 +6,10 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.Semaphore;
+import org.bowline.base.thread.NamedThreads;
 import org.bowline.content.chunk.Chunk;
 import org.bowline.content.chunk.ChunkList;
 import org.bowline.content.chunk.Digests;
@@ -26,7 +28,8 @@ final class ChunkWriter implements AutoCloseable {
 
     private final DiskContentStore store;
     private final UploadFiles files;
-    private final ExecutorService thread;
+    private final ExecutorService thread =
+            Executors.newSingleThreadExecutor(new NamedThreads("bowline-content-upload"));
     private final ChunkList.Visitor stored;
     private final ChunkBatch batch;
     private final Semaphore waiting = new Semaphore(MAX_WAITING);
@@ -41,16 +44,13 @@ final class ChunkWriter implements AutoCloseable {
     private volatile @Nullable IOException failed;
 
     /**
-     * @param thread runs one task at a time, in order
      * @param noted bytes of the chunks that are noted already
      * @param stored called for each chunk as soon as it can be read from the store
      */
-    ChunkWriter(
-            DiskContentStore store, UploadFiles files, ExecutorService thread, long noted, ChunkList.Visitor stored) {
+    ChunkWriter(DiskContentStore store, UploadFiles files, long noted, ChunkList.Visitor stored) {
         this.stored = stored;
         this.store = store;
         this.files = files;
-        this.thread = thread;
         this.noted = noted;
         this.batch = store.batch();
     }
@@ -136,5 +136,6 @@ final class ChunkWriter implements AutoCloseable {
     @Override
     public void close() {
         batch.close();
+        thread.shutdown();
     }
 }

@@ -15,7 +15,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
@@ -29,10 +28,9 @@ import org.bowline.api.content.Digest;
 import org.bowline.api.content.UploadValidator;
 import org.bowline.api.content.Uploads;
 import org.bowline.api.group.Group;
-import org.bowline.base.thread.NamedThreads;
+import org.bowline.base.thread.ThreadPools;
 import org.bowline.content.catalog.ContentSlice;
 import org.bowline.content.store.DiskContentStore;
-import org.jspecify.annotations.Nullable;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Deactivate;
@@ -72,7 +70,7 @@ public final class DiskUploads implements Uploads {
     private final Map<String, OpenUpload> open = new ConcurrentHashMap<>();
     private final PlainUploads plain;
     private final UploadLimits limits;
-    private @Nullable ScheduledExecutorService stale;
+    private final ScheduledExecutorService stale = ThreadPools.timer("bowline-content-stale");
 
     /** Opens the uploads that a restart has interrupted. */
     @Activate
@@ -108,10 +106,7 @@ public final class DiskUploads implements Uploads {
 
     @Activate
     void start() {
-        ScheduledExecutorService thread =
-                Executors.newSingleThreadScheduledExecutor(new NamedThreads("bowline-content-stale"));
-        thread.scheduleWithFixedDelay(this::dropStale, 1, 1, TimeUnit.HOURS);
-        stale = thread;
+        stale.scheduleWithFixedDelay(this::dropStale, 1, 1, TimeUnit.HOURS);
     }
 
     /**
@@ -120,10 +115,7 @@ public final class DiskUploads implements Uploads {
     @Deactivate
     void stop() {
         open.values().forEach(upload -> upload.files().leave());
-        ScheduledExecutorService thread = stale;
-        if (thread != null) {
-            thread.shutdown();
-        }
+        stale.shutdown();
     }
 
     private void reopen(Path directory) throws IOException {
@@ -188,7 +180,7 @@ public final class DiskUploads implements Uploads {
         }
         limits.requireSpace(description);
         String id = newId();
-        UploadFiles files = new UploadFiles(store, store.layout().uploads().resolve(id));
+        UploadFiles files = directory(id);
         files.create(description);
         OpenUpload upload = new OpenUpload(id, description, files, store);
         upload.touch(nanoTime.getAsLong());
@@ -263,7 +255,7 @@ public final class DiskUploads implements Uploads {
     }
 
     private CatalogItem publish(OpenUpload upload, OpenUpload.Whole bytes) throws IOException {
-        try (FolderUpload decompressed = new FolderUpload(store, newDirectory())) {
+        try (FolderUpload decompressed = new FolderUpload(store, directory(newId()))) {
             return publication.publish(upload, bytes, decompressed);
         } catch (RefusedException e) {
             if (e.refusal().status() == HttpURLConnection.HTTP_BAD_REQUEST) { // the same bytes would fail again
@@ -273,8 +265,8 @@ public final class DiskUploads implements Uploads {
         }
     }
 
-    private UploadFiles newDirectory() {
-        return new UploadFiles(store, store.layout().uploads().resolve(newId()));
+    private UploadFiles directory(String id) {
+        return new UploadFiles(store, store.layout().uploads().resolve(id));
     }
 
     /** One at a time; it holds as much memory as an append, and never waits for a sender. */
@@ -312,7 +304,7 @@ public final class DiskUploads implements Uploads {
         RefusedException.throwIf(group.view().cannotChange(Instant.now())); // before all the bytes are sent
         SenderStream sender = new SenderStream(archive, nanoTime);
         try (OpenUpload.Claim slot = slots.next(actor.name(), sender);
-                FolderUpload folder = new FolderUpload(store, newDirectory())) {
+                FolderUpload folder = new FolderUpload(store, directory(newId()))) {
             folder.read(sender);
             Unpacked unpacked = new Unpacked(publication.publish(folder, actor), folder.added());
             LOG.info("Added {}", ContentSlice.text(unpacked.items()));

@@ -10,15 +10,13 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import org.bowline.api.DisplayName;
 import org.bowline.api.Refusal;
 import org.bowline.api.RefusedException;
 import org.bowline.api.content.Kind;
 import org.bowline.api.content.Uploads;
 import org.bowline.base.archive.TarReader;
-import org.bowline.base.thread.NamedThreads;
+import org.bowline.base.hash.Sha256;
 import org.bowline.content.catalog.ContentSlice;
 import org.bowline.content.chunk.ChunkList;
 import org.bowline.content.chunk.Chunker;
@@ -113,16 +111,13 @@ final class FolderUpload implements Closeable {
             directory.create();
             created = true;
         }
-        ExecutorService thread = Executors.newSingleThreadExecutor(new NamedThreads("bowline-content-upload"));
-        try (ChunkWriter writer = new ChunkWriter(store, directory, thread, 0, chunk -> {})) {
+        try (ChunkWriter writer = new ChunkWriter(store, directory, 0, chunk -> {})) {
             try {
                 return reading.into(new Chunker(), writer);
             } finally {
                 writer.settle(); // also after a failure: no chunk may be written after the sweep
                 added += writer.added();
             }
-        } finally {
-            thread.shutdown();
         }
     }
 
@@ -190,7 +185,7 @@ final class FolderUpload implements Closeable {
     /** Hashes one file, and hands its chunks to the writer. */
     private static final class Cutting implements Chunker.Sink {
         private final ChunkWriter writer;
-        private final MessageDigest sha = Digests.start();
+        private final MessageDigest sha = Sha256.digest();
         private final long most;
         private long size;
         private long chunks;

@@ -8,15 +8,13 @@ import java.security.MessageDigest;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
 import org.bowline.api.Refusal;
 import org.bowline.api.RefusedException;
 import org.bowline.api.content.Digest;
 import org.bowline.api.content.Uploads.Upload;
-import org.bowline.base.thread.NamedThreads;
+import org.bowline.base.hash.Sha256;
 import org.bowline.content.chunk.Chunk;
 import org.bowline.content.chunk.ChunkList;
 import org.bowline.content.chunk.Chunker;
@@ -116,9 +114,7 @@ final class OpenUpload {
      */
     long promised(long now, Duration kept) {
         boolean left = !lock.isLocked() && untouched(now) >= kept.toNanos();
-        return left || description.length() == UploadDescription.UNKNOWN
-                ? 0
-                : Math.max(0, description.length() - offset);
+        return left || length().isEmpty() ? 0 : Math.max(0, description.length() - offset);
     }
 
     private OptionalLong length() {
@@ -139,15 +135,14 @@ final class OpenUpload {
 
     /** Takes the lock at once, or refuses: another request holds it. */
     Claim claim() throws RefusedException {
-        Optional<Claim> claim = claimIfIdle();
-        if (claim.isEmpty()) {
-            throw new RefusedException(Refusal.UPLOAD_OFFSET, "Another request is sending bytes of this upload");
-        }
+        Claim claim = claimIfIdle()
+                .orElseThrow(() ->
+                        new RefusedException(Refusal.UPLOAD_OFFSET, "Another request is sending bytes of this upload"));
         if (dropped) {
-            claim.get().close();
+            claim.close();
             throw unknown(id);
         }
-        return claim.get();
+        return claim;
     }
 
     /** Takes the lock at once; empty if another request holds it. */
@@ -268,16 +263,13 @@ final class OpenUpload {
 
     /** Cuts, stores and forces to the disk. If it fails, the offset tells how much was kept. */
     private void write(Known before, Chunker chunker, Feeding feeding) throws IOException {
-        ExecutorService thread = Executors.newSingleThreadExecutor(new NamedThreads("bowline-content-upload"));
         ChunkList.Visitor stored = chunk -> store.uploadIndex().add(id, description.length(), chunk);
-        try (ChunkWriter writer = new ChunkWriter(store, files, thread, cut, stored)) {
+        try (ChunkWriter writer = new ChunkWriter(store, files, cut, stored)) {
             try {
                 feeding.into(new Storing(before.sha(), writer, bytesLeft()));
             } finally {
                 settle(chunker, writer);
             }
-        } finally {
-            thread.shutdown();
         }
     }
 
@@ -326,13 +318,11 @@ final class OpenUpload {
     }
 
     private Known restored() throws IOException {
-        Known now = known;
-        if (now == null) {
+        if (known == null) {
             requireChunks();
-            now = restore();
-            known = now;
+            known = restore();
         }
-        return now;
+        return known;
     }
 
     private Chunker chunker(Known before) throws IOException {
@@ -342,15 +332,13 @@ final class OpenUpload {
     }
 
     private Known restore() throws IOException {
-        MessageDigest sha = Digests.start();
+        MessageDigest sha = Sha256.digest();
         Cutter cutter = new Cutter();
-        try (ChunkList list = files.chunks()) {
-            for (var chunk = list.next(); chunk.isPresent(); chunk = list.next()) {
-                byte[] bytes = bytes(chunk.get());
-                sha.update(bytes);
-                cutter.replay(bytes);
-            }
-        }
+        files.chunks().forEach(chunk -> {
+            byte[] bytes = bytes(chunk);
+            sha.update(bytes);
+            cutter.replay(bytes);
+        });
         sha.update(files.tail(cut));
         ended = cutter.hasEnded();
         return new Known(sha, cutter);

@@ -15,7 +15,6 @@ import org.bowline.base.file.AtomicFiles;
 import org.bowline.base.json.Json;
 import org.bowline.content.chunk.Chunk;
 import org.bowline.content.chunk.ChunkList;
-import org.bowline.content.chunk.Digests;
 import org.bowline.content.store.DiskContentStore;
 
 /**
@@ -100,17 +99,9 @@ final class UploadFiles {
     synchronized void append(List<Chunk> chunks) throws IOException {
         requireOwn();
         ByteBuffer entries = ByteBuffer.allocate(chunks.size() * Chunk.ENCODED);
-        for (Chunk chunk : chunks) {
-            entries.put(Digests.bytes(chunk.digest())).putInt(chunk.length());
-        }
-        entries.flip();
-        try (FileChannel file = FileChannel.open(list, StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
-            file.position(file.size());
-            while (entries.hasRemaining()) {
-                file.write(entries);
-            }
-            file.force(true);
-        }
+        chunks.forEach(chunk -> entries.put(chunk.encode()));
+        Files.write(list, entries.array(), StandardOpenOption.CREATE, StandardOpenOption.APPEND);
+        AtomicFiles.force(list);
     }
 
     /** Replaces the bytes after the last cut; safe when it returns. */

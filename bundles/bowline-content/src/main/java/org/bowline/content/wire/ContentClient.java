@@ -3,7 +3,6 @@ package org.bowline.content.wire;
 import java.io.ByteArrayOutputStream;
 import java.io.Closeable;
 import java.io.DataInputStream;
-import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -18,6 +17,7 @@ import java.util.function.LongSupplier;
 import org.bowline.api.content.Digest;
 import org.bowline.api.identity.HostId;
 import org.bowline.api.transport.Channel;
+import org.bowline.base.io.BulkInputStream;
 import org.bowline.content.chunk.ChunkEncoding;
 import org.bowline.content.chunk.Digests;
 
@@ -58,34 +58,20 @@ public final class ContentClient implements Closeable {
      * Gives an answer up that comes too slowly: after 30 s it must have brought 16 KiB a second on average. So a chunk
      * takes 64 s at most, even if a byte comes now and then. The channel's own timeout limits each single read.
      */
-    private final class RateCheckedInput extends FilterInputStream {
-        RateCheckedInput(InputStream in) {
-            super(in);
-        }
+    private final class RateCheckedInput extends BulkInputStream {
+        private final InputStream source;
 
-        private void check() throws SlowException {
-            long taken = nanoTime.getAsLong() - started;
-            if (taken > FREE_TIME.toNanos() && received < taken / 1_000_000 * MIN_RATE / 1000) {
-                throw new SlowException(received + " bytes of an answer in " + taken / 1_000_000_000 + " s");
-            }
-        }
-
-        @Override
-        public int read() throws IOException {
-            check();
-            return in.read();
+        RateCheckedInput(InputStream source) {
+            this.source = source;
         }
 
         @Override
         public int read(byte[] into, int off, int len) throws IOException {
-            check();
-            return in.read(into, off, len);
-        }
-
-        @Override
-        public long skip(long n) throws IOException {
-            check();
-            return in.skip(n);
+            long taken = nanoTime.getAsLong() - started;
+            if (taken > FREE_TIME.toNanos() && received < taken / 1_000_000 * MIN_RATE / 1000) {
+                throw new SlowException(received + " bytes of an answer in " + taken / 1_000_000_000 + " s");
+            }
+            return source.read(into, off, len);
         }
     }
 

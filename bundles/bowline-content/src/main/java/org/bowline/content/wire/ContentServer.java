@@ -61,7 +61,13 @@ public final class ContentServer implements ProtocolHandler {
             return;
         }
         try {
-            serve(channel);
+            DataInputStream in = new DataInputStream(new BufferedInputStream(channel.input(), QUESTIONS));
+            ContentResponder responder = new ContentResponder(store, memory, maxWait, channel.output(), sent);
+            while (true) {
+                responder.answer(ContentFrame.read(in), in);
+            }
+        } catch (EOFException e) {
+            return; // the asker is done
         } finally {
             slots.release(channel);
         }
@@ -70,17 +76,5 @@ public final class ContentServer implements ProtocolHandler {
     /** Bytes of payload that were sent so far. */
     long sent() {
         return sent.sum();
-    }
-
-    private void serve(Channel channel) throws IOException {
-        DataInputStream in = new DataInputStream(new BufferedInputStream(channel.input(), QUESTIONS));
-        ContentResponder responder = new ContentResponder(store, memory, maxWait, channel.output(), sent);
-        try {
-            while (true) {
-                responder.answer(ContentFrame.read(in), in);
-            }
-        } catch (EOFException e) {
-            return; // the asker is done
-        }
     }
 }

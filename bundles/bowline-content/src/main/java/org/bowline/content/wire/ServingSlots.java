@@ -1,7 +1,6 @@
 package org.bowline.content.wire;
 
 import java.time.Duration;
-import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.function.LongSupplier;
@@ -38,13 +37,11 @@ final class ServingSlots {
                 return false;
             }
             if (taken.size() >= max) {
-                Iterator<Map.Entry<Channel, Long>> slots = taken.entrySet().iterator();
-                Map.Entry<Channel, Long> first = slots.next();
-                if (now - first.getValue() < MIN_TIME.toNanos()) {
+                oldest = taken.keySet().iterator().next();
+                if (now - taken.get(oldest) < MIN_TIME.toNanos()) {
                     return false;
                 }
-                oldest = first.getKey();
-                slots.remove();
+                taken.remove(oldest);
             }
             taken.put(channel, now);
         }

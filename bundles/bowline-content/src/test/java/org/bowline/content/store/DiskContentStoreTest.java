@@ -23,6 +23,7 @@ import org.bowline.api.RefusedException;
 import org.bowline.api.content.CatalogItem;
 import org.bowline.api.content.Digest;
 import org.bowline.api.content.Kind;
+import org.bowline.base.hash.Sha256;
 import org.bowline.content.chunk.Chunk;
 import org.bowline.content.chunk.ChunkingParameters;
 import org.bowline.content.chunk.Digests;
@@ -77,7 +78,7 @@ class DiskContentStoreTest {
     private CatalogItem put(byte[]... parts) throws IOException {
         List<Chunk> chunks = new ArrayList<>();
         int size = 0;
-        var whole = Digests.start();
+        var whole = Sha256.digest();
         try (ChunkBatch batch = store.batch();
                 ManifestFiles.Draft draft = store.manifests().draft()) {
             for (byte[] part : parts) {
