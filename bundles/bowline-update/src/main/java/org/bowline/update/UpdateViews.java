@@ -13,8 +13,6 @@ import org.bowline.api.Reason;
 import org.bowline.api.Refusal;
 import org.bowline.api.RefusedException;
 import org.bowline.api.content.CatalogItem;
-import org.bowline.api.content.Digest;
-import org.bowline.api.group.Entry;
 import org.bowline.api.group.Member;
 import org.bowline.api.identity.HostId;
 import org.bowline.api.update.HostRollout;
@@ -62,7 +60,6 @@ record UpdateViews(ReleaseSlice slice, HostStatuses hosts, RolloutChecks checks,
                 cannotOrder(now, publishers),
                 now.view().members().stream().map(member -> host(member, now)).toList(),
                 slice.past().stream()
-                        .map(entry -> entry.value())
                         .map(past -> new UpdatesView.Ordered(
                                 past.number(),
                                 past.title(),
@@ -136,7 +133,6 @@ record UpdateViews(ReleaseSlice slice, HostStatuses hosts, RolloutChecks checks,
     /** How the rollout ended that was ordered then; empty if the group does not know. */
     Optional<RolloutHistoryEntry> ended(Instant orderedAt) {
         return slice.past().stream()
-                .map(Entry::value)
                 .filter(past ->
                         past.at() == orderedAt.toEpochMilli() && !past.outcome().isEmpty())
                 .findFirst();
@@ -204,15 +200,12 @@ record UpdateViews(ReleaseSlice slice, HostStatuses hosts, RolloutChecks checks,
 
     /** What ordering a release would do. */
     UpdatePlan plan(VerifiedRelease release, Set<HostId> first) throws RefusedException {
-        if (release.manifest().isEmpty()) {
-            release.required();
-        }
+        ReleaseManifest manifest =
+                release.manifest().isPresent() ? release.manifest().get() : release.required();
         ReleaseSlice.Snapshot now = slice.snapshot();
         RolloutChecks.requireMembers(now, first);
-        ReleaseManifest manifest = release.manifest().orElseThrow();
-        List<ReleaseView.Part> parts = FeatureSets.parts(
-                manifest, product, FeatureSets.full(product, now.want().parts()));
         List<ExtraFeature> before = now.want().parts();
+        List<ReleaseView.Part> parts = FeatureSets.parts(manifest, product, FeatureSets.full(product, before));
         List<String> restarts = restarts(parts, before, FeatureSets.with(before, manifest, release.digest()));
         return new UpdatePlan(
                 manifest.title(),
@@ -229,43 +222,42 @@ record UpdateViews(ReleaseSlice slice, HostStatuses hosts, RolloutChecks checks,
     UpdatePlan planRemoval(String name) throws RefusedException {
         ReleaseSlice.Snapshot now = slice.snapshot();
         WantedReleases rest = checks.without(now, name);
-        List<ReleaseView.Part> parts = FeatureSets.between(
-                FeatureSets.full(product, now.want().parts()), FeatureSets.full(product, rest.parts()));
-        List<String> restarts = restarts(parts, now.want().parts(), rest.parts());
-        return new UpdatePlan(
-                Rollout.removalOf(name),
-                parts,
-                restarts.isEmpty() ? FeatureSets.greatest(parts) : UpdateImpact.WARM,
-                restarts,
-                steps(now, Optional.empty(), Set.of()),
-                stays(true),
-                RolloutChecks.reason(() -> checks.requireRemoval(now, rest)));
+        return planChange(now, Rollout.removalOf(name), now.want(), rest, () -> checks.requireRemoval(now, rest));
     }
 
     /** What going back would do. */
     UpdatePlan planRollBack() throws RefusedException {
         ReleaseSlice.Snapshot now = slice.snapshot();
         Rollout from = checks.toGoBackFrom(now);
+        return planChange(now, "back from " + from.title(), from.set(), from.before(), () -> {
+            checks.wayBack(now);
+            checks.requireWayBack(now);
+        });
+    }
+
+    /** The plan of a rollout that brings no release. */
+    private UpdatePlan planChange(
+            ReleaseSlice.Snapshot now,
+            String title,
+            WantedReleases from,
+            WantedReleases to,
+            RolloutChecks.Check check) {
         List<ReleaseView.Part> parts = new ArrayList<>();
-        if (!from.set().sameAgent(from.before())) {
+        if (!from.sameAgent(to)) {
             parts.add(FeatureSets.agent(
-                    from.set().agent().orElse(product.version()),
-                    from.before().agent().orElse(product.version())));
+                    from.agent().orElse(product.version()), to.agent().orElse(product.version())));
         }
-        parts.addAll(FeatureSets.between(
-                FeatureSets.full(product, from.set().parts()),
-                FeatureSets.full(product, from.before().parts())));
-        List<String> restarts =
-                restarts(parts, from.set().parts(), from.before().parts());
+        parts.addAll(
+                FeatureSets.between(FeatureSets.full(product, from.parts()), FeatureSets.full(product, to.parts())));
+        List<String> restarts = restarts(parts, from.parts(), to.parts());
         return new UpdatePlan(
-                "back from " + from.title(),
+                title,
                 parts,
                 restarts.isEmpty() ? FeatureSets.greatest(parts) : UpdateImpact.WARM,
                 restarts,
                 steps(now, Optional.empty(), Set.of()),
                 stays(true),
-                RolloutChecks.reason(() -> checks.wayBack(now))
-                        .or(() -> RolloutChecks.reason(() -> checks.requireWayBack(now))));
+                RolloutChecks.reason(check));
     }
 
     /** None are listed if the whole agent restarts. */
@@ -314,9 +306,8 @@ record UpdateViews(ReleaseSlice slice, HostStatuses hosts, RolloutChecks checks,
 
     /** Shows a release whose content is still being fetched. */
     static VerifiedRelease coming(CatalogItem item) {
-        Digest digest = item.digest();
         return new VerifiedRelease(
-                digest,
+                item.digest(),
                 Optional.empty(),
                 List.of(),
                 new Reason(Refusal.CONTENT_NOT_HERE, item.name() + " is not all on this host yet"));

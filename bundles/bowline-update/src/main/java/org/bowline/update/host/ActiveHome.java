@@ -35,11 +35,11 @@ public final class ActiveHome {
         this.running = running;
         this.product = product;
         this.own = own;
-        this.ownVersion = running.equals(OWN) ? product.version() : versionOf(own, product);
+        this.ownVersion = running.equals(OWN) ? product.version() : versionOf(own);
     }
 
     /** A home that cannot be read counts as the oldest. */
-    private static String versionOf(Path own, InstalledProduct product) {
+    private static String versionOf(Path own) {
         try {
             return InstalledProduct.read(own).version();
         } catch (IOException e) {

@@ -51,14 +51,8 @@ public final class InstallMonitor {
     }
 
     private void follow(UpdateStateFile saved, InstallerState state) throws IOException {
-        Optional<UpdateAttempt> tried =
-                saved.tried().filter(last -> !last.order().isEmpty());
-        if (tried.isEmpty()) {
-            return;
-        }
-        UpdateAttempt last = tried.get();
-        boolean live = last.outcome() == Outcome.OPEN || last.outcome() == Outcome.KEPT;
-        if (!live) {
+        UpdateAttempt last = saved.last();
+        if (last == null || last.order().isEmpty() || !last.isLive()) {
             return;
         }
         if (last.outcome() == Outcome.OPEN && isLost(last, state)) {

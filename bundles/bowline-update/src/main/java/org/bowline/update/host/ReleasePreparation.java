@@ -54,10 +54,13 @@ public record ReleasePreparation(ContentStore content, ReleaseStore releases, Ac
         List<Digest> missing = new ArrayList<>();
         requireWayBack(home, saved);
         if (!homes.runs(home) && !home.equals(ActiveHome.OWN)) {
-            prepareHome(target, home, publishers, byDigest, missing);
-        }
-        if (!missing.isEmpty()) {
-            return new Prepared(byDigest, missing, Optional.empty(), List.of());
+            Digest digest = target.want().home().orElseThrow();
+            Optional<ReleaseManifest> ready = ready(digest, publishers, true);
+            if (ready.isEmpty()) {
+                return new Prepared(Map.of(), List.of(digest), Optional.empty(), List.of());
+            }
+            requireAgent(home, ready.get());
+            byDigest.put(digest, ready.get());
         }
         InstalledProduct product = homes.product(home);
         List<ExtraFeature> parts = FeatureSets.beyond(product, target.want().parts());
@@ -130,24 +133,11 @@ public record ReleasePreparation(ContentStore content, ReleaseStore releases, Ac
         }
     }
 
-    private void prepareHome(
-            HostTarget target,
-            String home,
-            Publishers publishers,
-            Map<Digest, ReleaseManifest> byDigest,
-            List<Digest> missing)
-            throws IOException {
-        Digest digest = target.want().home().orElseThrow();
-        Optional<ReleaseManifest> ready = ready(digest, publishers, true);
-        if (ready.isEmpty()) {
-            missing.add(digest);
-        } else if (!home.equals(ready.get().product())) {
+    private static void requireAgent(String version, ReleaseManifest manifest) throws RefusedException {
+        if (!version.equals(manifest.product())) {
             throw new RefusedException(
                     Refusal.RELEASE_MISMATCH,
-                    "The order names the agent %s, which %s does not bring"
-                            .formatted(home, ready.get().title()));
-        } else {
-            byDigest.put(digest, ready.get());
+                    "The order names the agent %s, which %s does not bring".formatted(version, manifest.title()));
         }
     }
 

@@ -6,13 +6,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bowline.api.RefusedException;
 import org.bowline.api.content.Digest;
 import org.bowline.api.update.HostRollout;
+import org.bowline.base.installer.FeatureVersions;
 import org.bowline.base.installer.InstallPhase;
 import org.bowline.base.installer.InstallerState;
 import org.bowline.update.host.UpdateAttempt.Outcome;
@@ -211,11 +211,9 @@ public final class ReleaseReconciler {
     }
 
     private String keptInstead(Round round) {
-        Map<String, String> kept = new TreeMap<>(round.features());
-        kept.entrySet()
-                .removeAll(
-                        FeatureSets.full(product, round.target().want().parts()).entrySet());
-        return "The installer kept " + FeatureSets.text(kept);
+        Map<String, String> wanted =
+                FeatureSets.full(product, round.target().want().parts());
+        return "The installer kept " + round.installer().features().without(new FeatureVersions(wanted));
     }
 
     /** Whether what was ordered last for this is all that the installer makes of it. */

@@ -47,6 +47,11 @@ record UpdateAttempt(
         return new UpdateAttempt(order, set, want, rollout, attempt, next, why, keys, home, peers, ui);
     }
 
+    /** Whether the installer has the order, or has installed it. */
+    boolean isLive() {
+        return outcome == Outcome.OPEN || outcome == Outcome.KEPT;
+    }
+
     /** Whether the whole agent was to be exchanged. */
     boolean cold() {
         return !home.isEmpty();

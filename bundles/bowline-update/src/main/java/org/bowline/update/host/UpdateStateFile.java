@@ -57,9 +57,7 @@ record UpdateStateFile(long count, @Nullable UpdateAttempt last, WantedReleases 
 
     /** What this host has now, or comes to; empty if it forgot that or never came to anything. */
     Optional<WantedReleases> held() {
-        Optional<WantedReleases> taken = tried().filter(attempt -> attempt.outcome() == UpdateAttempt.Outcome.OPEN
-                        || attempt.outcome() == UpdateAttempt.Outcome.KEPT)
-                .map(UpdateAttempt::want);
+        Optional<WantedReleases> taken = tried().filter(UpdateAttempt::isLive).map(UpdateAttempt::want);
         return taken.or(() -> Optional.of(has)).filter(want -> !want.equals(WantedReleases.NOTHING));
     }
 

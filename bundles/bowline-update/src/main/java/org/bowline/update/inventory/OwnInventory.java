@@ -79,11 +79,9 @@ record OwnInventory(BundleContext context, ServiceComponentRuntime components) {
         if (!components.isComponentEnabled(description)) {
             return List.of(new ComponentRow(description.name, "disabled", ""));
         }
-        List<ComponentRow> rows = new ArrayList<>();
-        for (ComponentConfigurationDTO each : components.getComponentConfigurationDTOs(description)) {
-            rows.add(row(description.name, each));
-        }
-        return rows;
+        return components.getComponentConfigurationDTOs(description).stream()
+                .map(each -> row(description.name, each))
+                .toList();
     }
 
     private static ComponentRow row(String name, ComponentConfigurationDTO configuration) {

@@ -133,7 +133,9 @@ public record RolloutChecks(
     public WantedReleases without(ReleaseSlice.Snapshot now, String name) throws RefusedException {
         List<ExtraFeature> parts = new ArrayList<>(now.want().parts());
         boolean found = parts.removeIf(part -> part.feature().equals(name)
-                || manifest(part).filter(release -> release.name().equals(name)).isPresent());
+                || manifest(part.release())
+                        .filter(release -> release.name().equals(name))
+                        .isPresent());
         if (!found) {
             String has = parts.stream().map(ExtraFeature::feature).collect(Collectors.joining(", "));
             throw new RefusedException(
@@ -148,7 +150,7 @@ public record RolloutChecks(
         RefusedException.throwIf(now.run().filter(run -> !run.over()).map(RolloutChecks::underWay));
         RefusedException.throwIf(now.want().parts().stream()
                 .filter(part -> !rest.parts().contains(part))
-                .flatMap(part -> manifest(part).stream())
+                .flatMap(part -> manifest(part.release()).stream())
                 .filter(release -> !release.wayBack())
                 .findFirst()
                 .map(release ->
@@ -161,8 +163,8 @@ public record RolloutChecks(
         return PackageWiring.of(product, before, after, known);
     }
 
-    private Optional<ReleaseManifest> manifest(ExtraFeature part) {
-        return known.apply(part.release()).flatMap(VerifiedRelease::manifest);
+    private Optional<ReleaseManifest> manifest(Digest release) {
+        return known.apply(release).flatMap(VerifiedRelease::manifest);
     }
 
     /** That a release, signed by a publisher of this host, fits what the group has. */
@@ -188,11 +190,7 @@ public record RolloutChecks(
         if (!again && agent.equals(Optional.of(product.version()))) {
             throw new RefusedException(Refusal.RELEASE_UNFIT, "This agent is " + product.version() + " already");
         }
-        FeatureSets.requireFit(
-                product,
-                now.want().parts(),
-                manifest,
-                release -> known.apply(release).flatMap(VerifiedRelease::manifest));
+        FeatureSets.requireFit(product, now.want().parts(), manifest, this::manifest);
     }
 
     /** Whether it brings anew all that a paused rollout had begun to bring. */

@@ -148,10 +148,7 @@ public record RolloutControl(
 
     /** In the history; its line may be too old to be there. */
     private void end(Rollout old, String outcome, List<Change> changes) {
-        slice.past().stream()
-                .map(Entry::value)
-                .filter(past -> past.number() == old.number())
-                .findFirst()
+        slice.past(old)
                 .ifPresent(past -> changes.add(slice.put(RolloutHistoryEntry.key(past.number()), past.ended(outcome))));
     }
 
@@ -171,7 +168,7 @@ public record RolloutControl(
         long number = 1
                 + slice.past().stream()
                         .findFirst()
-                        .map(past -> past.value().number())
+                        .map(RolloutHistoryEntry::number)
                         .orElse(0L);
         String random =
                 HexFormat.of().toHexDigits((short) ThreadLocalRandom.current().nextInt());
@@ -205,8 +202,7 @@ public record RolloutControl(
                 new RolloutHistoryEntry(run.number(), run.title(), signedBy, run.orderedBy(), run.orderedAt(), "")));
         slice.past().stream()
                 .skip(ReleaseSlice.MOST_PAST - 1)
-                .forEach(old -> changes.add(
-                        slice.remove(RolloutHistoryEntry.key(old.value().number()))));
+                .forEach(old -> changes.add(slice.remove(RolloutHistoryEntry.key(old.number()))));
         return changes;
     }
 

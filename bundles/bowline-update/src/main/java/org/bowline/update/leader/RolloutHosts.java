@@ -135,14 +135,9 @@ final class RolloutHosts {
 
     /** Whether it need not be waited for any longer. */
     boolean away(HostId host) {
-        if (reachable(host)) {
-            return false;
-        }
         PresenceReport said = heard.get(host);
-        if (said != null && said.age().compareTo(AWAY_AFTER) >= 0) {
-            return true;
-        }
-        return isPast(lostSince, host, AWAY_AFTER);
+        boolean silent = said != null && said.age().compareTo(AWAY_AFTER) >= 0;
+        return !reachable(host) && (silent || isPast(lostSince, host, AWAY_AFTER));
     }
 
     /** Whether it has been away for so long that it will hardly come back by itself. */

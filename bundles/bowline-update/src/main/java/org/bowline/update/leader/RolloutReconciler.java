@@ -126,7 +126,10 @@ public final class RolloutReconciler {
             if (next.state() == RolloutView.State.DONE) {
                 changes.add(slice.put(WantedReleases.KEY, next.set()));
             }
-            RolloutHistoryEntry past = pastOf(next);
+            RolloutHistoryEntry past = slice.past(next)
+                    .orElseGet(() -> new RolloutHistoryEntry(
+                            next.number(), next.title(), List.of(), next.orderedBy(), next.orderedAt(), ""))
+                    .ended(next.outcome());
             changes.add(slice.put(RolloutHistoryEntry.key(past.number()), past));
             LOG.info("The rollout of {} has ended: {}", next.title(), past.outcome());
         }
@@ -136,15 +139,5 @@ public final class RolloutReconciler {
                         ReleaseSlice.still(Rollout.KEY, now.rollout()),
                         ReleaseSlice.still(UpdateFreeze.KEY, now.frozen())),
                 Actor.SYSTEM));
-    }
-
-    private RolloutHistoryEntry pastOf(Rollout run) {
-        RolloutHistoryEntry begun = slice.past().stream()
-                .map(Entry::value)
-                .filter(past -> past.number() == run.number())
-                .findFirst()
-                .orElseGet(() -> new RolloutHistoryEntry(
-                        run.number(), run.title(), List.of(), run.orderedBy(), run.orderedAt(), ""));
-        return begun.ended(run.outcome());
     }
 }

@@ -78,7 +78,7 @@ record RolloutTransitions(RolloutHosts hosts, CanaryTimer canary, RolloutTiming 
                 run.lanes().stream().filter(HostRolloutValue::failed).toList();
         if (failed.size() <= run.maxFailures()) {
             return lostCanary(run)
-                    .map(lane -> run.to(State.STOPPED, lost(lane)))
+                    .map(lane -> run.to(State.STOPPED, lane.name() + " has not been heard of since it began"))
                     .orElse(run);
         }
         String why = failed.get(0).failure();
@@ -93,10 +93,6 @@ record RolloutTransitions(RolloutHosts hosts, CanaryTimer canary, RolloutTiming 
                 .filter(lane -> lane.lost() && hosts.lost(lane.host()))
                 .filter(lane -> !proven(run))
                 .findFirst();
-    }
-
-    private static String lost(HostRolloutValue lane) {
-        return lane.name() + " has not been heard of since it began";
     }
 
     /** Whether it works on some host; what leads back worked before. */

@@ -244,14 +244,6 @@ public final class FeatureSets {
                 .orElse(UpdateImpact.HOT);
     }
 
-    /** {@code name/version name/version}, by name. */
-    public static String text(Map<String, String> features) {
-        return new TreeMap<>(features)
-                .entrySet().stream()
-                        .map(feature -> feature.getKey() + "/" + feature.getValue())
-                        .collect(Collectors.joining(" "));
-    }
-
     /** Names a set: equal for equal parts, whatever their order. */
     public static String hash(List<ExtraFeature> parts) {
         String all = parts.stream()

@@ -30,7 +30,10 @@ public final class RolloutSequence {
                 .thenComparing(member -> member.facts().name())
                 .thenComparing(Member::id));
         List<Member> canaries = first.isEmpty()
-                ? List.of(order.get(canary(view, order, well)))
+                ? List.of(order.stream()
+                        .filter(member -> well.test(member.id()))
+                        .findFirst()
+                        .orElse(order.get(0)))
                 : order.stream().filter(member -> first.contains(member.id())).toList();
         List<Slot> slots = new ArrayList<>();
         canaries.forEach(
@@ -47,16 +50,6 @@ public final class RolloutSequence {
             slots.add(new Slot(member.id(), member.facts().name(), wave));
         }
         return List.copyOf(slots);
-    }
-
-    /** The first that is well; where none is, the first of all. */
-    private static int canary(GroupView view, List<Member> order, Predicate<HostId> well) {
-        for (int at = 0; at < order.size(); at++) {
-            if (well.test(order.get(at).id())) {
-                return at;
-            }
-        }
-        return 0;
     }
 
     private static int rank(GroupView view, HostId host) {

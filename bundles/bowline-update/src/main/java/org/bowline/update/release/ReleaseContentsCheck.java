@@ -126,8 +126,6 @@ public final class ReleaseContentsCheck {
 
     private static RefusedException mismatch(String found, @Nullable Exception cause) {
         String detail = found.length() <= LONGEST_DETAIL ? found : found.substring(0, LONGEST_DETAIL) + "…";
-        return cause == null
-                ? new RefusedException(Refusal.RELEASE_MISMATCH, detail)
-                : new RefusedException(Refusal.RELEASE_MISMATCH, detail, cause);
+        return new RefusedException(Refusal.RELEASE_MISMATCH, detail, cause);
     }
 }

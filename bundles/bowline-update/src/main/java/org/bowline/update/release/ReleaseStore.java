@@ -113,8 +113,7 @@ public final class ReleaseStore {
      * @param repositories whose releases stay too
      */
     public void keepOnly(Set<Digest> needed, Set<String> repositories) throws IOException {
-        Set<Path> neededFiles =
-                new HashSet<>(needed.stream().map(this::envelope).toList());
+        List<Path> neededFiles = needed.stream().map(this::envelope).toList();
         Set<String> paths = new HashSet<>();
         List<Path> others = new ArrayList<>();
         for (Path file : envelopes()) {

@@ -106,11 +106,9 @@ public final class ReleaseVerifier {
      */
     public VerifiedRelease verify(Digest digest) throws IOException {
         Publishers with = refresh();
-        synchronized (this) {
-            VerifiedRelease known = verified.get(digest);
-            if (known != null) {
-                return known;
-            }
+        Optional<VerifiedRelease> known = known(digest);
+        if (known.isPresent()) {
+            return known.get();
         }
         VerifiedRelease made;
         try (StagingFolder.Folder files = staging.folder();

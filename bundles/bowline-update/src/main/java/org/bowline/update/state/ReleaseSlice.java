@@ -3,10 +3,8 @@ package org.bowline.update.state;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import org.bowline.api.Actor;
 import org.bowline.api.group.Change;
@@ -91,16 +89,19 @@ public final class ReleaseSlice {
     }
 
     /** The history, the newest first. */
-    public List<Entry<RolloutHistoryEntry>> past() {
-        List<Entry<RolloutHistoryEntry>> past = new ArrayList<>();
-        for (Map.Entry<String, Entry<JsonNode>> each : slice.all().entrySet()) {
-            if (each.getKey().startsWith(RolloutHistoryEntry.PREFIX)) {
-                read(each.getKey(), each.getValue(), RolloutHistoryEntry.class).ifPresent(past::add);
-            }
-        }
-        past.sort(Comparator.comparing(
-                (Entry<RolloutHistoryEntry> entry) -> -entry.value().number()));
-        return past;
+    public List<RolloutHistoryEntry> past() {
+        return slice.all().entrySet().stream()
+                .filter(each -> each.getKey().startsWith(RolloutHistoryEntry.PREFIX))
+                .flatMap(each -> read(each.getKey(), each.getValue(), RolloutHistoryEntry.class).stream())
+                .map(Entry::value)
+                .sorted(Comparator.comparingLong(RolloutHistoryEntry::number).reversed())
+                .toList();
+    }
+
+    /** The history entry of that rollout; empty if it is too old. */
+    public Optional<RolloutHistoryEntry> past(Rollout run) {
+        return get(RolloutHistoryEntry.key(run.number()), RolloutHistoryEntry.class)
+                .map(Entry::value);
     }
 
     private <T> Optional<Entry<T>> get(String key, Class<T> type) {
