@@ -26,7 +26,7 @@ final class AgentHomes {
     private static final String RETURNED = "returned";
 
     private final Path folder;
-    private final Optional<String> running;
+    private final String running;
     private final String trial;
 
     /**
@@ -35,13 +35,13 @@ final class AgentHomes {
      */
     AgentHomes(Path folder, @Nullable String running, @Nullable String trial) {
         this.folder = folder;
-        this.running = Optional.ofNullable(running).filter(name -> !name.isEmpty());
+        this.running = running == null ? "" : running;
         this.trial = trial == null ? "" : trial;
     }
 
     /** Whether this JVM runs that home; an empty name is any home. */
     boolean runs(String home) {
-        return home.isEmpty() || running.filter(home::equals).isPresent();
+        return home.isEmpty() || home.equals(running);
     }
 
     /** Whether this JVM is on trial by that order. */

@@ -16,15 +16,9 @@ import org.slf4j.LoggerFactory;
  * file by itself whenever it ends ({@code -XX:ArchiveClassesAtExit}), also where the next one is waited for, so it only
  * notes what belongs in there ({@code -XX:+RecordDynamicDumpInfo}, <a href="https://openjdk.org/jeps/350">JEP 350</a>).
  */
-final class ClassArchive {
+record ClassArchive(Path file) {
     private static final Logger LOG = LoggerFactory.getLogger(ClassArchive.class);
     private static final String COMMANDS = "com.sun.management:type=DiagnosticCommand";
-
-    private final Path file;
-
-    ClassArchive(Path file) {
-        this.file = file;
-    }
 
     /**
      * Writes the file if it is not there. Nothing else runs in this JVM meanwhile, for some seconds. Without the file

@@ -1,11 +1,11 @@
 package org.bowline.installer;
 
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
 import org.bowline.base.installer.FeatureVersions;
 
 /**
@@ -49,14 +49,9 @@ record ComponentSnapshot(List<BundleStatus> bundles, Map<String, ComponentStatus
     }
 
     ComponentBaseline before() {
-        return new ComponentBaseline(components.keySet(), satisfied());
-    }
-
-    private Set<String> satisfied() {
-        return components.entrySet().stream()
-                .filter(each -> each.getValue().satisfied())
-                .map(Map.Entry::getKey)
-                .collect(Collectors.toSet());
+        Set<String> satisfied = new HashSet<>(components.keySet());
+        satisfied.removeIf(name -> !components.get(name).satisfied());
+        return new ComponentBaseline(components.keySet(), satisfied);
     }
 
     /** The active bundles, of the modules and of those names. */

@@ -71,7 +71,7 @@ final class JvmAgentProcess implements AgentProcess {
 
     @Override
     public void at(String step) {
-        if (halt.filter(step::equals).isPresent()) {
+        if (haltsAt(step)) {
             Runtime.getRuntime().halt(KILLED);
         }
     }

@@ -33,7 +33,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** The modules as Karaf's features service has them. */
-final class KarafFeatures implements InstalledFeatures {
+record KarafFeatures(BundleContext context, FeaturesService service, ServiceComponentRuntime components)
+        implements InstalledFeatures {
     private static final Logger LOG = LoggerFactory.getLogger(KarafFeatures.class);
 
     private static final String RESOLVER = "org.ops4j.pax.url.mvn"; // a PID
@@ -44,16 +45,6 @@ final class KarafFeatures implements InstalledFeatures {
     private static final String ROOT = FeaturesService.ROOT_REGION;
     private static final Pattern REQUIREMENT = Pattern.compile("feature:([^/]+)(?:/[\\[(]?([^,\\])]+).*)?");
     private static final int WORKS = ComponentConfigurationDTO.SATISFIED | ComponentConfigurationDTO.ACTIVE;
-
-    private final BundleContext context;
-    private final FeaturesService service;
-    private final ServiceComponentRuntime components;
-
-    KarafFeatures(BundleContext context, FeaturesService service, ServiceComponentRuntime components) {
-        this.context = context;
-        this.service = service;
-        this.components = components;
-    }
 
     @Override
     public FeatureVersions features() {

@@ -3,7 +3,6 @@ package org.bowline.installer;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import org.bowline.base.installer.FeatureVersions;
 
 /** Whether the modules are those that were ordered, and work as they did before. */
@@ -11,8 +10,7 @@ record PostInstallCheck(FeatureVersions bundles, ComponentBaseline before) {
 
     /** What is wrong; empty if all is well. */
     Optional<String> problem(ComponentSnapshot look) {
-        Optional<String> bundle = bundleProblem(look);
-        return bundle.isPresent() ? bundle : componentProblem(look);
+        return bundleProblem(look).or(() -> failure(look)).or(() -> unsatisfied(look));
     }
 
     /** Whether each bundle is active in its version, and in no other one besides. */
@@ -44,20 +42,19 @@ record PostInstallCheck(FeatureVersions bundles, ComponentBaseline before) {
     }
 
     /** A failed activation is named first: what waits for a failed component is only its consequence. */
-    private Optional<String> componentProblem(ComponentSnapshot look) {
-        Map<String, ComponentSnapshot.ComponentStatus> sorted = new TreeMap<>(look.components());
-        for (Map.Entry<String, ComponentSnapshot.ComponentStatus> component : sorted.entrySet()) {
-            if (component.getValue().failed() && matters(component.getKey())) {
-                return Optional.of(
-                        component.getKey() + " failed: " + component.getValue().failure());
-            }
-        }
-        for (Map.Entry<String, ComponentSnapshot.ComponentStatus> component : sorted.entrySet()) {
-            if (!component.getValue().satisfied() && before.satisfied().contains(component.getKey())) {
-                return Optional.of(component.getKey() + " lacks what it needs");
-            }
-        }
-        return Optional.empty();
+    private Optional<String> failure(ComponentSnapshot look) {
+        return look.components().entrySet().stream()
+                .filter(each -> each.getValue().failed() && matters(each.getKey()))
+                .min(Map.Entry.comparingByKey())
+                .map(each -> each.getKey() + " failed: " + each.getValue().failure());
+    }
+
+    private Optional<String> unsatisfied(ComponentSnapshot look) {
+        return look.components().entrySet().stream()
+                .filter(each ->
+                        !each.getValue().satisfied() && before.satisfied().contains(each.getKey()))
+                .min(Map.Entry.comparingByKey())
+                .map(each -> each.getKey() + " lacks what it needs");
     }
 
     /** A component that did not work before the order does not count against it. */
@@ -67,7 +64,6 @@ record PostInstallCheck(FeatureVersions bundles, ComponentBaseline before) {
 
     /** Whether a component failed, which does not heal by waiting. */
     boolean hopeless(ComponentSnapshot look) {
-        return look.components().entrySet().stream()
-                .anyMatch(each -> each.getValue().failed() && matters(each.getKey()));
+        return failure(look).isPresent();
     }
 }

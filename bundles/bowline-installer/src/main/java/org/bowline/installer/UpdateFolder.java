@@ -16,16 +16,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** The folder {@code <data>/update}, as the installer reads and writes it. One thread at a time uses it. */
-final class UpdateFolder {
+record UpdateFolder(Path folder) {
     private static final String BEFORE = "before.properties";
     private static final String CLEAN_CACHE = "clean-cache";
     private static final Logger LOG = LoggerFactory.getLogger(UpdateFolder.class);
-
-    private final Path folder;
-
-    UpdateFolder(Path folder) {
-        this.folder = folder;
-    }
 
     /** The order's file as it is, whatever it says; without any property if there is none. */
     Properties order() {
