@@ -2,7 +2,6 @@ package org.bowline.audit.heads;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Arrays;
@@ -48,18 +47,15 @@ public final class AuditHeads {
         }
     }
 
+    private record Reported(long number, String hash) {}
+
     public AuditHeads(Path directory) {
         file = new StateFile(directory.resolve("heads.json"));
     }
 
     /** What a host says of its newest line, for presence. */
     public static byte[] said(long number, String hash) {
-        return Json.MAPPER
-                .createObjectNode()
-                .put("number", number)
-                .put("hash", hash)
-                .toString()
-                .getBytes(StandardCharsets.UTF_8);
+        return Json.bytes(new Reported(number, hash));
     }
 
     /** Remembers what is new in what the members say, and forgets who left long ago. */

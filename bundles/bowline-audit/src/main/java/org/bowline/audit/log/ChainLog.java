@@ -8,6 +8,7 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import org.bowline.api.Actor;
@@ -305,8 +306,7 @@ public final class ChainLog implements Closeable {
         if (to == null || file == null) {
             throw new IOException("the log is not open");
         }
-        byte[] bytes = new byte[line.length + 1];
-        System.arraycopy(line, 0, bytes, 0, line.length);
+        byte[] bytes = Arrays.copyOf(line, line.length + 1);
         bytes[line.length] = '\n';
         to.append(bytes);
         long time = ClockJumpIndex.time(line).orElse(tail.time());
@@ -322,7 +322,7 @@ public final class ChainLog implements Closeable {
         return output == null ? 0 : output.length();
     }
 
-    /** Each line a later one, so that pages by time lose none; a clock set back is follpending. */
+    /** Each line a later one, so that pages by time lose none; a clock set back is followed. */
     private Instant time() {
         long now = clock.millis();
         boolean soon = now <= tail.time() && tail.time() - now < SMALL_STEP;

@@ -114,8 +114,7 @@ public final class LineCodec {
 
     /** Cut to its most; half letters, which JSON cannot carry, become question marks. */
     private static String clean(String text, int most) {
-        String cut = text.length() > most ? text.substring(0, most) : text;
-        return UntrustedText.wellFormed(cut);
+        return UntrustedText.wellFormed(text.substring(0, Math.min(most, text.length())));
     }
 
     /**

@@ -11,7 +11,6 @@ import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
@@ -23,21 +22,11 @@ import org.bowline.base.file.AtomicFiles;
  * The directory of the log, which its owner alone may enter, and its files {@code <number of the first line, 16
  * digits>.jsonl}, which its owner alone may read.
  */
-final class LogFiles {
+record LogFiles(Path directory) {
     private static final Pattern NAME = Pattern.compile("[0-9]{16}\\.jsonl");
 
     private static final String RESERVE = "reserve";
     private static final int RESERVE_BYTES = 64 << 10;
-
-    private final Path directory;
-
-    LogFiles(Path directory) {
-        this.directory = directory;
-    }
-
-    Path directory() {
-        return directory;
-    }
 
     /** Makes the directory if need be, and shuts it to others. */
     void prepare() throws IOException {
@@ -50,11 +39,10 @@ final class LogFiles {
     /** All files, the oldest first. */
     List<LogFileSnapshot> list() throws IOException {
         try (Stream<Path> all = Files.list(directory)) {
-            List<Path> files = all.filter(file -> NAME.matcher(name(file)).matches())
-                    .sorted(Comparator.comparing(LogFiles::name))
-                    .toList();
             List<LogFileSnapshot> found = new ArrayList<>();
-            for (Path file : files) {
+            for (Path file : all.filter(one -> NAME.matcher(name(one)).matches())
+                    .sorted()
+                    .toList()) {
                 found.add(new LogFileSnapshot(file, Long.parseLong(name(file).substring(0, 16)), Files.size(file)));
             }
             return found;

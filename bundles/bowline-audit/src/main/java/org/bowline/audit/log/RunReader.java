@@ -4,6 +4,7 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.StandardOpenOption;
+import java.util.Objects;
 import org.bowline.audit.log.ClockJumpIndex.Run;
 import org.jspecify.annotations.Nullable;
 
@@ -44,9 +45,8 @@ final class RunReader implements Closeable {
     }
 
     void open() throws IOException {
-        FileChannel opened = FileChannel.open(extent.file(), StandardOpenOption.READ);
-        file = opened;
-        lines = new BackwardReader(opened, run.start(), cut(opened));
+        file = FileChannel.open(extent.file(), StandardOpenOption.READ);
+        lines = new BackwardReader(file, run.start(), cut(file));
         next = read();
     }
 
@@ -55,10 +55,7 @@ final class RunReader implements Closeable {
     }
 
     StoredLine next() throws IOException {
-        StoredLine given = next;
-        if (given == null) {
-            throw new IllegalStateException("nothing is left of this run");
-        }
+        StoredLine given = Objects.requireNonNull(next, "nothing is left of this run");
         next = read();
         return given;
     }
@@ -89,10 +86,7 @@ final class RunReader implements Closeable {
     }
 
     private @Nullable StoredLine read() throws IOException {
-        BackwardReader from = lines;
-        if (from == null) {
-            return null;
-        }
+        BackwardReader from = Objects.requireNonNull(lines);
         for (byte[] raw = from.previous(); raw != null; raw = from.previous()) {
             StoredLine found = LineCodec.readOrNull(raw);
             if (found != null && found.parsed().time().toEpochMilli() < before) {

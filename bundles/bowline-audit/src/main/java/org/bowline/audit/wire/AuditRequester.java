@@ -11,6 +11,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
 import org.bowline.api.audit.AuditLine;
 import org.bowline.api.identity.HostId;
 import org.bowline.api.peers.Peers;
@@ -20,7 +21,6 @@ import org.bowline.audit.log.ChainCheck;
 import org.bowline.audit.log.LineCodec;
 import org.bowline.base.connection.ConnectionDeadlines;
 import org.bowline.base.connection.ConnectionDeadlines.Deadline;
-import org.jspecify.annotations.Nullable;
 
 /** The asking side of {@code audit/1}. What a host answers is believed only of itself. */
 public final class AuditRequester {
@@ -32,45 +32,9 @@ public final class AuditRequester {
     private final Peers peers;
     private final ConnectionDeadlines timeouts = new ConnectionDeadlines("bowline-audit-limit");
 
-    /**
-     * Lines of one host, the newest first.
-     *
-     * @param more whether there are older ones
-     * @param cut whether older ones that were asked for were left out, as they are too many bytes
-     */
-    public record Lines(List<AuditLine> lines, boolean more, boolean cut) {}
-
     private interface Taker {
         /** Whether more shall come. */
         boolean take(byte[] line) throws IOException;
-    }
-
-    /** Takes the lines of a page, up to so many bytes. */
-    private static final class PageTaker implements Taker {
-        private final HostId host;
-        private final int most;
-        private final Optional<Instant> before;
-        private final List<AuditLine> lines = new ArrayList<>();
-        private long bytes;
-
-        PageTaker(HostId host, int most, Optional<Instant> before) {
-            this.host = host;
-            this.most = most;
-            this.before = before;
-        }
-
-        @Override
-        public boolean take(byte[] raw) throws IOException {
-            AuditLine line = LineCodec.read(raw).parsed();
-            boolean asked = lines.size() < most
-                    && before.map(PagePosition.of(line)::isBefore).orElse(true);
-            if (!asked || !line.host().equals(host)) {
-                throw new IOException("it answers lines that it was not asked for");
-            }
-            lines.add(line);
-            bytes += raw.length;
-            return bytes <= AuditLogReader.MOST_BYTES;
-        }
     }
 
     public AuditRequester(Peers peers) {
@@ -83,21 +47,30 @@ public final class AuditRequester {
     }
 
     /**
-     * Asks a host for its newest lines.
+     * Asks a host for its newest lines, and adds them to a page.
      *
-     * @param after lines before this time are of no use
      * @throws IOException if it cannot be reached, or answers nonsense; a sentence for people
      */
-    public Lines page(HostId host, int most, Optional<Instant> before, Optional<Instant> after) throws IOException {
+    void page(HostId host, int most, Optional<Instant> before, PageMerge into) throws IOException {
         AuditFrame question = AuditFrame.of(
                 AuditFrame.PAGE,
                 new AuditFrame.Page(
                         most,
                         before.map(time -> PagePosition.before(host, time)).orElse(null),
-                        after.map(Instant::toEpochMilli).orElse(null)));
-        PageTaker taker = new PageTaker(host, most, before);
-        AuditFrame.End end = ask(host, question, LONGEST_PAGE, taker);
-        return new Lines(taker.lines, end.more(), end.cut());
+                        into.oldestNeeded().map(Instant::toEpochMilli).orElse(null)));
+        List<AuditLine> lines = new ArrayList<>();
+        AtomicLong bytes = new AtomicLong();
+        AuditFrame.End end = ask(host, question, LONGEST_PAGE, raw -> {
+            AuditLine line = LineCodec.read(raw).parsed();
+            boolean asked = lines.size() < most
+                    && before.map(PagePosition.of(line)::isBefore).orElse(true);
+            if (!asked || !line.host().equals(host)) {
+                throw new IOException("it answers lines that it was not asked for");
+            }
+            lines.add(line);
+            return bytes.addAndGet(raw.length) <= AuditLogReader.MOST_BYTES;
+        });
+        into.add(lines, end.more(), end.cut());
     }
 
     /** Hands every line of a host's log to that check, one after the other. */
@@ -129,9 +102,7 @@ public final class AuditRequester {
 
     private static AuditFrame.End take(Channel channel, Taker taker) throws IOException {
         InputStream in = new BufferedInputStream(channel.input(), BUFFER);
-        for (@Nullable AuditFrame frame = AuditFrame.read(channel, in);
-                frame != null;
-                frame = AuditFrame.read(channel, in)) {
+        for (AuditFrame frame = AuditFrame.read(channel, in); frame != null; frame = AuditFrame.read(channel, in)) {
             switch (frame.kind()) {
                 case AuditFrame.LINE -> {
                     if (!taker.take(frame.payload())) {

@@ -66,8 +66,7 @@ public final class PageFanOut {
             return;
         }
         try {
-            AuditRequester.Lines page = requester.page(host, most, before, into.oldestNeeded());
-            into.add(page.lines(), page.more(), page.cut());
+            requester.page(host, most, before, into);
         } catch (IOException e) {
             LOG.debug("No lines of {}", host, e);
             into.missing(host, String.valueOf(e.getMessage()));

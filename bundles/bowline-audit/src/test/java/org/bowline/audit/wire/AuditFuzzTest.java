@@ -73,7 +73,9 @@ class AuditFuzzTest {
                     ChainCheck check = new ChainCheck(HOST, List.of());
                     try {
                         asking.check(HOST, check);
-                        return List.of(check.verdict(), asking.page(HOST, 10, Optional.empty(), Optional.empty()));
+                        PageMerge merge = new PageMerge(10);
+                        asking.page(HOST, 10, Optional.empty(), merge);
+                        return List.of(check.verdict(), merge.page());
                     } catch (IOException e) {
                         return e.getMessage(); // which people read
                     } finally {
