@@ -57,6 +57,5 @@ public final class JoinTokensRoutes implements Routes {
 
     private void revoke(Exchange exchange) throws IOException {
         tokens.revoke(exchange.pathParameter("name"), exchange.actor());
-        exchange.noContent();
     }
 }

@@ -112,13 +112,11 @@ public final class ContentRoutes implements Routes, EventSource {
 
     private void retire(Exchange exchange) throws IOException {
         catalog.retire(digest(exchange.pathParameter("digest")), exchange.query("name"), exchange.actor());
-        exchange.noContent();
     }
 
     private void retireFolder(Exchange exchange) throws IOException {
         String folder = exchange.query("folder").orElseThrow(() -> Exchange.invalid("folder is missing"));
         catalog.retireFolder(folder, exchange.actor());
-        exchange.noContent();
     }
 
     private void download(Exchange exchange) throws IOException {
@@ -136,7 +134,6 @@ public final class ContentRoutes implements Routes, EventSource {
 
     private void retry(Exchange exchange) {
         catalog.retryNow();
-        exchange.noContent();
     }
 
     private CatalogItem item(Exchange exchange) throws RefusedException {

@@ -41,10 +41,8 @@ record Download(CatalogItem item, long size, Source source) {
             response.setStatus(HttpServletResponse.SC_REQUESTED_RANGE_NOT_SATISFIABLE);
             return;
         }
-        range.ifPresent(part -> {
-            response.setHeader("Content-Range", part.header(size));
-            response.setStatus(HttpServletResponse.SC_PARTIAL_CONTENT);
-        });
+        range.ifPresent(part -> response.setHeader("Content-Range", part.header(size)));
+response.setStatus(range.isPresent() ? HttpServletResponse.SC_PARTIAL_CONTENT : HttpServletResponse.SC_OK);
         response.setContentType("application/octet-stream");
         response.setHeader("Content-Disposition", "attachment; filename*=UTF-8''" + fileName());
         ByteRange part = range.orElse(new ByteRange(0, size));

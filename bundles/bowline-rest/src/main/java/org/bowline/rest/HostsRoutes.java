@@ -93,10 +93,7 @@ public final class HostsRoutes implements Routes, EventSource {
 
     /** Addresses are the host's own: pairing refuses every change with the rule. */
     private void change(Exchange exchange) throws IOException {
-        HostId host = exchange.host("id");
-        List<String> addresses = exchange.body(Wanted.class).addresses();
-        pairing.changeAddresses(host, addresses, exchange.actor());
-        exchange.noContent();
+        pairing.changeAddresses(exchange.host("id"), exchange.body(Wanted.class).addresses(), exchange.actor());
     }
 
     /** Unlinks a host, on a leader a follower, on a follower itself; or forgets it. */
@@ -107,16 +104,13 @@ public final class HostsRoutes implements Routes, EventSource {
             ActionPlan.Action action = forget ? ActionPlan.Action.FORGET : ActionPlan.Action.UNLINK;
             boolean itself = row.self() && !forget;
             exchange.respond(pairing.plan(action, itself ? Optional.empty() : Optional.of(row.id())));
-            return;
-        }
-        if (forget) {
+            } else if (forget) {
             pairing.forget(row.id(), exchange.actor());
         } else if (row.self()) {
             pairing.unlink(exchange.actor());
         } else {
             pairing.unlink(row.id(), exchange.actor());
         }
-        exchange.noContent();
     }
 
     private void check(Exchange exchange) throws IOException {

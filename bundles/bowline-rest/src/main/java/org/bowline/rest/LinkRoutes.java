@@ -116,19 +116,17 @@ public final class LinkRoutes implements Routes, EventSource {
     private void unlink(Exchange exchange) throws IOException {
         if (exchange.dryRun()) {
             exchange.respond(pairing.plan(ActionPlan.Action.UNLINK, Optional.empty()));
-            return;
-        }
-        pairing.unlink(exchange.actor());
-        exchange.noContent();
+            } else {
+pairing.unlink(exchange.actor());
+}
     }
 
     private void newIdentity(Exchange exchange) throws IOException {
         if (exchange.dryRun()) {
             exchange.respond(pairing.plan(ActionPlan.Action.NEW_IDENTITY, Optional.empty()));
-            return;
-        }
-        pairing.newIdentity(exchange.actor());
-        exchange.noContent();
+            } else {
+pairing.newIdentity(exchange.actor());
+}
     }
 
     private Optional<LinkView.Operation> known(String id) {

@@ -88,7 +88,6 @@ public final class OperationsRoutes implements Routes {
             ClusterRoles.require(exchange.role(), new ClusterChange.Delete(), clusters.view());
         }
         found.provider().cancel(found.operation().id(), exchange.actor());
-        exchange.noContent();
     }
 
     private Found find(String id) throws RefusedException {

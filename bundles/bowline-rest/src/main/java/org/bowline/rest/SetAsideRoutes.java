@@ -130,7 +130,6 @@ public final class SetAsideRoutes implements Routes, EventSource {
         }
         group.dropAside(aside.id());
         records.record(AuditEvent.done(exchange.actor(), "group.drop-aside", aside.id(), what));
-        exchange.noContent();
     }
 
     private Drop plan(String what) {

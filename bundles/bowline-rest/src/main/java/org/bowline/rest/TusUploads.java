@@ -61,7 +61,6 @@ final class TusUploads {
         exchange.setHeader("Tus-Version", VERSION);
         exchange.setHeader("Tus-Extension", "creation,termination,checksum");
         exchange.setHeader("Tus-Checksum-Algorithm", UploadPart.ALGORITHM);
-        exchange.noContent();
     }
 
     void create(Exchange exchange) throws IOException {
@@ -106,13 +105,13 @@ final class TusUploads {
         }
         CatalogItem done = ended.get(id);
         if (done != null && offset == done.size()) {
-            answer(exchange, offset);
+            exchange.setHeader("Upload-Offset", Long.toString(offset));
             return;
         }
         try (UploadPart slice = UploadPart.of(exchange)) {
             Uploads.Upload upload = uploads.append(id, offset, slice.bytes());
             finishIfWhole(upload);
-            answer(exchange, upload.offset());
+            exchange.setHeader("Upload-Offset", Long.toString(upload.offset()));
         } catch (RefusedException e) {
             if (e.refusal() != Refusal.CHECKSUM_MISMATCH) {
                 throw e;
@@ -132,13 +131,8 @@ final class TusUploads {
         Uploads.Upload upload = find(exchange);
         uploads.cancel(upload.id());
         records.record(AuditEvent.done(exchange.actor(), "content.cancel", "", upload.name()));
-        exchange.noContent();
     }
 
-    private static void answer(Exchange exchange, long offset) {
-        exchange.setHeader("Upload-Offset", Long.toString(offset));
-        exchange.noContent();
-    }
 
     private static void begin(Exchange exchange) throws IOException {
         exchange.setHeader("Tus-Resumable", VERSION);

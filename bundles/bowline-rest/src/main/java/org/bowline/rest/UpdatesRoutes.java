@@ -187,13 +187,11 @@ public final class UpdatesRoutes implements Routes, EventSource {
     private void pause(Exchange exchange) throws IOException {
         mustBeNewest(exchange);
         updates.pause(exchange.actor());
-        exchange.noContent();
     }
 
     private void resume(Exchange exchange) throws IOException {
         mustBeNewest(exchange);
         updates.resume(exchange.actor());
-        exchange.noContent();
     }
 
     /** So that nobody rolls back another rollout than the one they looked at. */
@@ -210,12 +208,10 @@ public final class UpdatesRoutes implements Routes, EventSource {
             throw Exchange.invalid("A freeze has a reason, for people");
         }
         updates.freeze(reason.strip(), exchange.actor());
-        exchange.noContent();
     }
 
     private void unfreeze(Exchange exchange) throws IOException {
         updates.freeze("", exchange.actor());
-        exchange.noContent();
     }
 
     private void show(Exchange exchange) throws IOException {

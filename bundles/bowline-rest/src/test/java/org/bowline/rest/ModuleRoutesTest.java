@@ -57,9 +57,9 @@ class ModuleRoutesTest {
                                         LOCKED, exchange.actor().name());
                             })
                             .withBody(Draft.class),
-                    Route.of("GET", "/notes/metrics", Role.METRICS, "Does nothing.", Exchange::noContent),
-                    Route.of("GET", "/hosts/{name}", Role.ANYONE, "Exists already.", Exchange::noContent),
-                    Route.of("GET", "/elsewhere", Role.ANYONE, "Is outside the paths.", Exchange::noContent));
+                    Route.of("GET", "/notes/metrics", Role.METRICS, "Does nothing.", exchange -> {}),
+                    Route.of("GET", "/hosts/{name}", Role.ANYONE, "Exists already.", exchange -> {}),
+                    Route.of("GET", "/elsewhere", Role.ANYONE, "Is outside the paths.", exchange -> {}));
         }
     }
 

@@ -63,6 +63,5 @@ public final class CertificateRoutes implements Routes {
 
     private void remove(Exchange exchange) throws IOException {
         certificate.remove(exchange.actor());
-        exchange.noContent();
     }
 }

@@ -198,7 +198,6 @@ public final class SessionRoutes implements Routes {
                 .flatMap(access.sessions::end)
                 .ifPresent(user -> ended(exchange, user));
         ServletExchange.of(exchange).response().addCookie(cookie("", 0));
-        exchange.noContent();
     }
 
     private void ended(Exchange exchange, String user) {

@@ -87,7 +87,6 @@ public final class SetupRoutes implements Routes {
             throw e;
         }
         records.record(AuditEvent.done(new Actor(name, "rest"), ACTION, name, "First admin, from " + source));
-        exchange.noContent();
     }
 
     private void setUp(Exchange exchange, FirstAdmin first) throws IOException {

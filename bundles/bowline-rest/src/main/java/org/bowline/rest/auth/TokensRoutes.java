@@ -49,6 +49,5 @@ public final class TokensRoutes implements Routes {
 
     private void remove(Exchange exchange) throws IOException {
         accounts.revokeToken(exchange.pathParameter("id"), exchange.actor());
-        exchange.noContent();
     }
 }

@@ -85,24 +85,20 @@ public final class UsersRoutes implements Routes {
         }
         accounts.addUser(
                 user.name(), user.role(), scope.equals("group"), user.password().toCharArray(), exchange.actor());
-        exchange.noContent();
     }
 
     private void changeRole(Exchange exchange) throws IOException {
         String role = exchange.body(NewRole.class).role();
         accounts.changeRole(exchange.pathParameter("name"), role, exchange.actor());
-        exchange.noContent();
     }
 
     private void resetPassword(Exchange exchange) throws IOException {
         String password = exchange.body(NewPassword.class).password();
         accounts.resetPassword(exchange.pathParameter("name"), password.toCharArray(), exchange.actor());
-        exchange.noContent();
     }
 
     private void remove(Exchange exchange) throws IOException {
         accounts.removeUser(exchange.pathParameter("name"), exchange.actor());
-        exchange.noContent();
     }
 
     private void listSessions(Exchange exchange) throws IOException {
@@ -111,6 +107,5 @@ public final class UsersRoutes implements Routes {
 
     private void endSession(Exchange exchange) throws IOException {
         accounts.endSession(exchange.pathParameter("id"), exchange.actor());
-        exchange.noContent();
     }
 }

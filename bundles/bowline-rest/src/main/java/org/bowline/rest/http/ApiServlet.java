@@ -173,7 +173,8 @@ public final class ApiServlet extends HttpServlet {
                 exchange.refuseFields();
             }
         }
-        route.handler().handle(exchange);
+        exchange.setStatus(HttpServletResponse.SC_NO_CONTENT); // unless the handler responds
+route.handler().handle(exchange);
     }
 
     private static String path(HttpServletRequest request) {

@@ -11,7 +11,8 @@ import org.bowline.api.identity.HostId;
 import org.osgi.annotation.versioning.ProviderType;
 
 /**
- * One request and its response. Use it only on the handler's thread, and respond once. Methods that read the request
+ * One request and its response. Use it only on the handler's thread, and respond at most once; if the handler does not
+ * respond, the status is 204. Methods that read the request
  * refuse invalid input with {@link Refusal#REQUEST_INVALID}.
  */
 @ProviderType
@@ -72,10 +73,6 @@ public interface Exchange {
         respond(200, value);
     }
 
-    /** Responds with status 204. */
-    default void noContent() {
-        setStatus(204);
-    }
 
     /** Refuses a client whose role does not cover {@code needed}, for requests that need more than their route. */
     default void require(Role needed) throws RefusedException {
