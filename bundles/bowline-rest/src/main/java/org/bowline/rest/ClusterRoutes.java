@@ -113,7 +113,7 @@ public final class ClusterRoutes implements Routes, EventSource {
                         "/cluster",
                         Role.OPERATOR,
                         "Deletes the cluster; only this host leads afterwards." + MORE,
-                        this::delete),
+                        exchange -> order(exchange, new ClusterChange.Delete())),
                 change("POST", "/cluster/upgrade", Role.DEPLOYER, "Upgrades one node at a time.", this::upgrade)
                         .withBody(Version.class),
                 change("POST", "/cluster/rollback", Role.DEPLOYER, "Reverts the last upgrade.", this::rollback),
@@ -178,10 +178,6 @@ public final class ClusterRoutes implements Routes, EventSource {
                 ? Optional.empty()
                 : Optional.of(ContentRoutes.digest(wanted.content().get()));
         order(exchange, new ClusterChange.Create(wanted.name(), wanted.driver(), content, nodes));
-    }
-
-    private void delete(Exchange exchange) throws IOException {
-        order(exchange, new ClusterChange.Delete());
     }
 
     private void add(Exchange exchange) throws IOException {

@@ -56,7 +56,7 @@ public final class ContentRoutes implements Routes, EventSource {
                                 "/content/{digest}",
                                 Role.VIEWER,
                                 "Shows an item; one that was set aside requires admin.",
-                                this::show)
+                                exchange -> exchange.respond(ContentItem.of(item(exchange))))
                         .returns(ContentItem.class),
                 Route.of(
                                 "DELETE",
@@ -85,7 +85,7 @@ public final class ContentRoutes implements Routes, EventSource {
                         "/sync/retry",
                         Role.OPERATOR,
                         "Retries failed transfers on this host now, and releases its quarantined content.",
-                        this::retry));
+                        exchange -> catalog.retryNow()));
     }
 
     @Override
@@ -104,10 +104,6 @@ public final class ContentRoutes implements Routes, EventSource {
 
     private void list(Exchange exchange) throws IOException {
         ServletExchange.of(exchange).respondLarge(() -> new ItemList<>(ContentItem.all(catalog)));
-    }
-
-    private void show(Exchange exchange) throws IOException {
-        exchange.respond(ContentItem.of(item(exchange)));
     }
 
     private void retire(Exchange exchange) throws IOException {
@@ -130,10 +126,6 @@ public final class ContentRoutes implements Routes, EventSource {
     private void matrix(Exchange exchange) throws IOException {
         boolean brief = exchange.flag("brief");
         ServletExchange.of(exchange).respondLarge(() -> brief ? RestViews.unsynced(catalog) : RestViews.sync(catalog));
-    }
-
-    private void retry(Exchange exchange) {
-        catalog.retryNow();
     }
 
     private CatalogItem item(Exchange exchange) throws RefusedException {

@@ -65,7 +65,7 @@ public final class HostsRoutes implements Routes, EventSource {
                                 "/hosts/{id}/check",
                                 Role.OPERATOR,
                                 "Checks each address of a host from here.",
-                                this::check)
+                                exchange -> exchange.respond(pairing.check(exchange.host("id"))))
                         .returns(ReachabilityCheck.class));
     }
 
@@ -111,10 +111,6 @@ public final class HostsRoutes implements Routes, EventSource {
         } else {
             pairing.unlink(row.id(), exchange.actor());
         }
-    }
-
-    private void check(Exchange exchange) throws IOException {
-        exchange.respond(pairing.check(exchange.host("id")));
     }
 
     private HostRow row(HostId id) throws RefusedException {

@@ -46,7 +46,7 @@ public final class LeaderRoutes implements Routes, EventSource {
                                 "/leader",
                                 Role.VIEWER,
                                 "Shows whether this host leads. Viewers do not see the token.",
-                                this::show)
+                                exchange -> exchange.respond(RestViews.leader(leader(exchange), exchange.role())))
                         .returns(LeaderView.class),
                 Route.of("POST", "/leader", Role.OPERATOR, "Starts token generation.", this::start)
                         .returns(LeaderView.class),
@@ -74,7 +74,7 @@ public final class LeaderRoutes implements Routes, EventSource {
                                 "/leader/token",
                                 Role.OPERATOR,
                                 "Shows the pairing token; a new one if the current one is about to expire.",
-                                this::token)
+                                exchange -> exchange.respond(shown(exchange)))
                         .returns(TokenView.class),
                 Route.of("GET", "/leader/token.txt", Role.OPERATOR, "Shows the pairing token as one line.", this::text)
                         .returns(200, "text/plain"),
@@ -99,10 +99,6 @@ public final class LeaderRoutes implements Routes, EventSource {
     @Override
     public Subscription watch(Runnable changed) {
         return pairing.watch(changed);
-    }
-
-    private void show(Exchange exchange) throws IOException {
-        exchange.respond(RestViews.leader(leader(exchange), exchange.role()));
     }
 
     private void start(Exchange exchange) throws IOException {
@@ -130,10 +126,6 @@ public final class LeaderRoutes implements Routes, EventSource {
 
     private ActionPlan plan(ActionPlan.Action action) throws IOException {
         return pairing.plan(action, Optional.empty());
-    }
-
-    private void token(Exchange exchange) throws IOException {
-        exchange.respond(shown(exchange));
     }
 
     private void text(Exchange exchange) throws IOException {

@@ -1,5 +1,10 @@
 package org.bowline.rest;
 
+import java.util.List;
+import org.bowline.spi.rest.Role;
+import org.bowline.spi.rest.Route;
+import org.bowline.spi.rest.RoutePaths;
+import org.bowline.spi.rest.Routes;
 import java.util.function.Supplier;
 import org.bowline.api.StartupProblem;
 import org.bowline.api.content.Catalog;
@@ -12,9 +17,12 @@ import org.osgi.service.component.annotations.Reference;
 import org.osgi.service.component.annotations.ReferenceCardinality;
 import org.osgi.service.component.annotations.ReferencePolicy;
 
-/** Whether the modules for linking and content are running. Thread-safe. */
-@Component(service = Readiness.class)
-public final class Readiness {
+/** Whether the modules for linking and content are running, also as {@code /api/v1/health}. Thread-safe. */
+@Component(service = {Readiness.class, Routes.class})
+@RoutePaths("/health")
+public final class Readiness implements Routes {
+private record Health(boolean ready, String reason) {}
+
     @Reference(cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC)
     @Nullable
     volatile Group group;
@@ -34,8 +42,10 @@ public final class Readiness {
     @Nullable
     volatile Supplier<?> installer;
 
-    @Activate // wiring only
-    public Readiness() {}
+    @Override
+public List<Route> routes() {
+return List.of(Route.of("GET", "/health", Role.ANYONE, "Shows whether the agent is ready.", exchange -> exchange.respond(new Health(ready(), reason()))).returns(Health.class));
+}
 
     /** Whether this host can link and hold content now. */
     boolean ready() {
@@ -43,7 +53,7 @@ public final class Readiness {
     }
 
     /** Why this host is not ready, for people; empty if it is. */
-    String reason() {
+    private String reason() {
         String problem = StartupProblem.trouble(installer);
         if (ready() || !problem.isEmpty()) {
             return problem;

@@ -61,7 +61,7 @@ public final class UpdatesRoutes implements Routes, EventSource {
                                 "/updates",
                                 Role.VIEWER,
                                 "Shows releases, the newest rollout, and the history.",
-                                this::list)
+                                exchange -> exchange.respond(updates.view()))
                         .returns(UpdatesView.class),
                 Route.of(
                                 "POST",
@@ -134,10 +134,6 @@ public final class UpdatesRoutes implements Routes, EventSource {
     @Override
     public Subscription watch(Runnable changed) {
         return updates.watch(changed);
-    }
-
-    private void list(Exchange exchange) throws IOException {
-        exchange.respond(updates.view());
     }
 
     private void start(Exchange exchange) throws IOException {

@@ -27,7 +27,7 @@ import org.bowline.rest.auth.SessionRoutes;
 import org.bowline.rest.auth.SetupRoutes;
 import org.bowline.rest.auth.TestAccess;
 import org.bowline.rest.auth.TestRestSettings;
-import org.bowline.rest.auth.TokensRoutes;
+
 import org.bowline.rest.auth.UsersRoutes;
 import org.bowline.rest.http.ApiServlet;
 import org.bowline.rest.http.HttpsListener;
@@ -165,7 +165,7 @@ public final class TestApi implements AutoCloseable {
         all.add(new ContentRoutes(content, content));
         all.add(new DiagnosticsRoutes(group.group));
         all.add(new EventsRoutes(hub));
-        all.add(new HealthRoutes(modules));
+        all.add(modules);
         all.add(new HostsRoutes(pairing, modules));
         all.add(new ImagesRoutes(new FakeImages()));
         all.add(new ShellRoutes((in, out, user, source) -> in.transferTo(out)));
@@ -177,7 +177,7 @@ public final class TestApi implements AutoCloseable {
         all.add(new UploadsRoutes(content, content, access.records));
         all.add(new SessionRoutes(access.access, access.records));
         all.add(new SetupRoutes(access.access, identity, access.records, access.banner));
-        all.add(new TokensRoutes(access.accounts));
+        
         all.add(new CertificateRoutes(access.certificate));
         all.add(new UsersRoutes(access.accounts));
         return all;

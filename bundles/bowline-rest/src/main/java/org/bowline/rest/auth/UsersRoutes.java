@@ -1,5 +1,6 @@
 package org.bowline.rest.auth;
 
+import java.util.OptionalInt;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -14,9 +15,9 @@ import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
 
-/** {@code /api/v1/users} and {@code /api/v1/sessions}: who can sign in on this host, and who is signed in. */
+/** {@code /api/v1/users}, {@code /sessions} and {@code /tokens}: who can sign in on this host, and who is signed in. */
 @Component
-@RoutePaths({"/users", "/sessions"})
+@RoutePaths({"/users", "/sessions", "/tokens"})
 public final class UsersRoutes implements Routes {
     private record NewUser(String name, String role, Optional<String> scope, String password) {
         @Override
@@ -26,6 +27,8 @@ public final class UsersRoutes implements Routes {
     }
 
     private record NewRole(String role) {}
+
+private record WantedToken(String name, String role, OptionalInt days) {}
 
     private record NewPassword(String password) {
         @Override
@@ -67,10 +70,16 @@ public final class UsersRoutes implements Routes {
                         "/users/{name}",
                         Role.ADMIN,
                         "Removes a user, but never the last admin.",
-                        this::remove),
+                        exchange -> accounts.removeUser(exchange.pathParameter("name"), exchange.actor())),
                 Route.of("GET", "/sessions", Role.ADMIN, "Lists the sessions on this host.", this::listSessions)
                         .returnsList(Accounts.SessionRow.class),
-                Route.of("DELETE", "/sessions/{id}", Role.ADMIN, "Ends a session.", this::endSession));
+                Route.of("DELETE", "/sessions/{id}", Role.ADMIN, "Ends a session.", this::endSession),
+Route.of("GET", "/tokens", Role.ADMIN, "Lists the API tokens, without their secrets.", this::listTokens)
+.returnsList(Accounts.TokenRow.class),
+Route.of("POST", "/tokens", Role.ADMIN, "Creates an API token, which is shown only once.", this::addToken)
+.withBody(WantedToken.class)
+.returns(201, Accounts.NewToken.class),
+Route.of("DELETE", "/tokens/{id}", Role.ADMIN, "Revokes an API token.", this::revokeToken));
     }
 
     private void list(Exchange exchange) throws IOException {
@@ -97,15 +106,24 @@ public final class UsersRoutes implements Routes {
         accounts.resetPassword(exchange.pathParameter("name"), password.toCharArray(), exchange.actor());
     }
 
-    private void remove(Exchange exchange) throws IOException {
-        accounts.removeUser(exchange.pathParameter("name"), exchange.actor());
-    }
-
     private void listSessions(Exchange exchange) throws IOException {
         exchange.respond(new ItemList<>(accounts.sessions()));
     }
 
     private void endSession(Exchange exchange) throws IOException {
         accounts.endSession(exchange.pathParameter("id"), exchange.actor());
+    }
+
+    private void listTokens(Exchange exchange) throws IOException {
+        exchange.respond(new ItemList<>(accounts.tokens()));
+    }
+
+    private void addToken(Exchange exchange) throws IOException {
+        WantedToken wanted = exchange.body(WantedToken.class);
+        exchange.respond(201, accounts.makeToken(wanted.name(), wanted.role(), wanted.days(), exchange.actor()));
+    }
+
+    private void revokeToken(Exchange exchange) throws IOException {
+        accounts.revokeToken(exchange.pathParameter("id"), exchange.actor());
     }
 }
