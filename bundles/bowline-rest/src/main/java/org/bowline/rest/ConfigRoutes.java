@@ -1,5 +1,6 @@
 package org.bowline.rest;
 
+import java.util.Objects;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
@@ -108,22 +109,20 @@ public final class ConfigRoutes implements Routes, EventSource {
         Map<String, List<Setting.OnHost>> standing = new HashMap<>();
         settings.all().forEach(setting -> standing.put(setting.pid(), setting.hosts()));
         List<Line> lines = new ArrayList<>();
-        for (SettingChange change : settings.journal()) { // the newest first
-            List<Setting.OnHost> hosts = standing.remove(change.pid());
-            lines.add(new Line(change, hosts == null ? List.of() : hosts));
-        }
-        exchange.respond(new ItemList<>(lines));
+for (SettingChange change : settings.journal()) { // the newest first
+lines.add(new Line(change, Objects.requireNonNullElse(standing.remove(change.pid()), List.of())));
+}
+exchange.respond(new ItemList<>(lines));
     }
 
     private void show(Exchange exchange) throws IOException {
         String pid = exchange.pathParameter("pid");
-        answer(
-                exchange,
-                settings.all().stream()
+        Setting found = settings.all().stream()
                         .filter(setting -> setting.pid().equals(pid))
                         .findFirst()
                         .orElseThrow(
-                                () -> new RefusedException(Refusal.SETTING_UNKNOWN, "No setting is called " + pid)));
+                                () -> new RefusedException(Refusal.SETTING_UNKNOWN, "No setting is called " + pid));
+answer(exchange, found);
     }
 
     private static void answer(Exchange exchange, Setting setting) throws IOException {

@@ -120,7 +120,7 @@ public final class ContentRoutes implements Routes, EventSource {
         long size = store.size(item.digest())
                 .orElseThrow(() ->
                         new RefusedException(Refusal.CONTENT_NOT_HERE, item.name() + " is not whole on this host"));
-        new Download(item, size, offset -> store.open(item.digest(), offset)).respond(ServletExchange.of(exchange));
+        new Download(item, size, store).respond(ServletExchange.of(exchange));
     }
 
     private void matrix(Exchange exchange) throws IOException {

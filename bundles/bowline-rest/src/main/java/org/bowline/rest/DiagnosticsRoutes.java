@@ -87,8 +87,7 @@ public final class DiagnosticsRoutes implements Routes {
     private static Map<HostId, String> roles(GroupView view) {
         Map<HostId, String> roles = new TreeMap<>();
         for (Member member : view.members()) {
-            boolean leads = view.voters().contains(member.id());
-            roles.put(member.id(), leads ? "leader" : "follower");
+            roles.put(member.id(), view.voters().contains(member.id()) ? "leader" : "follower");
         }
         return roles;
     }

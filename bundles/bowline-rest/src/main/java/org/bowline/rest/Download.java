@@ -1,5 +1,6 @@
 package org.bowline.rest;
 
+import org.bowline.api.content.ContentStore;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
 import java.io.InputStream;
@@ -15,14 +16,9 @@ import org.bowline.rest.http.ServletExchange;
  *
  * @param item what is sent
  * @param size its bytes
- * @param source opens them at an offset
+ * @param store holds them
  */
-record Download(CatalogItem item, long size, Source source) {
-    /** Opens the bytes at an offset. */
-    @FunctionalInterface
-    interface Source {
-        InputStream open(long offset) throws IOException;
-    }
+record Download(CatalogItem item, long size, ContentStore store) {
 
     void respond(ServletExchange exchange) throws IOException {
         HttpServletResponse response = exchange.response();
@@ -46,7 +42,7 @@ response.setStatus(range.isPresent() ? HttpServletResponse.SC_PARTIAL_CONTENT : 
         response.setContentType("application/octet-stream");
         response.setHeader("Content-Disposition", "attachment; filename*=UTF-8''" + fileName());
         ByteRange part = range.orElse(new ByteRange(0, size));
-        exchange.respond(source.open(part.first()), part.length());
+        exchange.respond(store.open(item.digest(), part.first()), part.length());
     }
 
     private String fileName() {

@@ -70,17 +70,13 @@ public final class OperationsRoutes implements Routes {
     private void show(Exchange exchange) throws IOException {
         Found found = find(exchange.pathParameter("id"));
         exchange.respond(WaitParameter.until(
-                OperationsRoutes::rests,
+                now -> now.over() || now.status() == Operation.Status.PAUSED,
                 found.provider()::watch,
                 () -> known(found.operation().id()).map(Found::operation),
                 found.operation(),
                 WaitParameter.of(exchange)));
     }
 
-    /** Whether waiting on is of no use: it is over, or somebody has to decide. */
-    private static boolean rests(Operation operation) {
-        return operation.over() || operation.status() == Operation.Status.PAUSED;
-    }
 
     private void cancel(Exchange exchange) throws IOException {
         Found found = find(exchange.pathParameter("id"));

@@ -123,12 +123,9 @@ final class PlainUpload {
             return Optional.of(ContentRoutes.digest(query.get()));
         }
         Optional<String> header = exchange.header("Repr-Digest").or(() -> exchange.header("Digest"));
-        if (header.isEmpty()) {
-            return Optional.empty();
-        }
-        Matcher sha256 = SHA256.matcher(header.get());
+        Matcher sha256 = SHA256.matcher(header.orElse(""));
         if (!sha256.find()) {
-            return Optional.empty(); // of another hash, which proves nothing here
+            return Optional.empty(); // none, or of another hash, which proves nothing here
         }
         byte[] hash = Base64.getDecoder().decode(sha256.group(1));
         return Optional.of(new Digest(Digest.PREFIX + HexFormat.of().formatHex(hash)));

@@ -65,8 +65,7 @@ public final class TransportRoutes implements Routes {
         try {
             transports.prefer(preferred);
         } catch (RefusedException e) {
-            String cause = e.refusal().code();
-            records.record(AuditEvent.refused(exchange.actor(), ACTION, "", cause, e.detail()));
+            records.record(AuditEvent.failed(exchange.actor(), ACTION, "", e));
             throw e;
         }
         if (!preferred.equals(before)) {

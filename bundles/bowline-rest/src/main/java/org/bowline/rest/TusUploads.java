@@ -1,5 +1,6 @@
 package org.bowline.rest;
 
+import java.io.InputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
@@ -51,10 +52,6 @@ final class TusUploads {
         this.records = records;
     }
 
-    /** Whether the request is one of tus. */
-    static boolean spoken(Exchange exchange) {
-        return exchange.header("Tus-Resumable").isPresent();
-    }
 
     void options(Exchange exchange) {
         exchange.setHeader("Tus-Resumable", VERSION);
@@ -108,8 +105,8 @@ final class TusUploads {
             exchange.setHeader("Upload-Offset", Long.toString(offset));
             return;
         }
-        try (UploadPart slice = UploadPart.of(exchange)) {
-            Uploads.Upload upload = uploads.append(id, offset, slice.bytes());
+        try (InputStream part = UploadPart.open(exchange)) {
+            Uploads.Upload upload = uploads.append(id, offset, part);
             finishIfWhole(upload);
             exchange.setHeader("Upload-Offset", Long.toString(upload.offset()));
         } catch (RefusedException e) {

@@ -1,5 +1,7 @@
 package org.bowline.rest;
 
+import java.util.HexFormat;
+import org.bowline.base.hash.Sha256;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.InputStream;
@@ -20,26 +22,27 @@ import org.bowline.spi.rest.Exchange;
 /**
  * The bytes of one part of an upload. With a checksum they wait in a file of their own until it is proven: the upload
  * must not take one byte of a part that is wrong. Without, they stream.
- *
- * @param bytes what is to be appended
  */
-record UploadPart(InputStream bytes) implements Closeable {
+final class UploadPart {
     /** The one algorithm. */
     static final String ALGORITHM = "sha256";
 
     private static final long MAX_CHECKED = 64 << 20;
-    private static final int BUFFER = 64 << 10;
+
+private UploadPart() {}
+
+    
 
     /**
-     * The body of the request.
+     * The body of the request; the caller closes it.
      *
      * @throws RefusedException {@code CHECKSUM_MISMATCH}, {@code REQUEST_INVALID}, {@code REQUEST_TOO_LARGE}
      */
-    static UploadPart of(Exchange exchange) throws IOException {
+    static InputStream open(Exchange exchange) throws IOException {
         Optional<String> checksum = exchange.header("Upload-Checksum");
         return checksum.isPresent()
                 ? checked(exchange.input(), hash(checksum.get()))
-                : new UploadPart(exchange.input());
+                : exchange.input();
     }
 
     private static byte[] hash(String header) throws RefusedException {
@@ -55,20 +58,22 @@ record UploadPart(InputStream bytes) implements Closeable {
         throw Exchange.invalid("Upload-Checksum, expected: sha256 and a hash in base64");
     }
 
-    private static UploadPart checked(InputStream body, byte[] expected) throws IOException {
+    private static InputStream checked(InputStream body, byte[] expected) throws IOException {
         FileChannel file = unnamedFile();
-        boolean good = false;
         try {
-            good = MessageDigest.isEqual(expected, copy(body, file));
-        } finally {
-            if (!good) {
-                file.close();
+            String hash = Sha256.copy(body, MAX_CHECKED + 1, Channels.newOutputStream(file));
+            if (file.position() > MAX_CHECKED) {
+                throw new RefusedException(
+                        Refusal.REQUEST_TOO_LARGE, "A part with a checksum has at most " + MAX_CHECKED + " bytes");
             }
+            if (!hash.equals(HexFormat.of().formatHex(expected))) {
+                throw new RefusedException(Refusal.CHECKSUM_MISMATCH, "This part is not what was sent");
+            }
+            return Channels.newInputStream(file.position(0));
+        } catch (IOException | RuntimeException e) {
+            file.close();
+            throw e;
         }
-        if (!good) {
-            throw new RefusedException(Refusal.CHECKSUM_MISMATCH, "This part is not what was sent");
-        }
-        return new UploadPart(Channels.newInputStream(file.position(0)));
     }
 
     /** A file that has no name any more: whatever happens, nothing of it stays. */
@@ -78,32 +83,6 @@ record UploadPart(InputStream bytes) implements Closeable {
                 path, StandardOpenOption.READ, StandardOpenOption.WRITE, StandardOpenOption.DELETE_ON_CLOSE);
     }
 
-    private static byte[] copy(InputStream body, FileChannel file) throws IOException {
-        MessageDigest hash = sha256();
-        byte[] buffer = new byte[BUFFER];
-        for (int read = body.read(buffer); read >= 0; read = body.read(buffer)) {
-            hash.update(buffer, 0, read);
-            for (ByteBuffer left = ByteBuffer.wrap(buffer, 0, read); left.hasRemaining(); ) {
-                file.write(left);
-            }
-            if (file.position() > MAX_CHECKED) {
-                throw new RefusedException(
-                        Refusal.REQUEST_TOO_LARGE, "A part with a checksum has at most " + MAX_CHECKED + " bytes");
-            }
-        }
-        return hash.digest();
-    }
 
-    private static MessageDigest sha256() {
-        try {
-            return MessageDigest.getInstance("SHA-256");
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every Java platform has SHA-256", e);
-        }
-    }
 
-    @Override
-    public void close() throws IOException {
-        bytes.close();
-    }
 }

@@ -104,7 +104,7 @@ public final class UploadsRoutes implements Routes {
     }
 
     private void create(Exchange exchange) throws IOException {
-        if (TusUploads.spoken(exchange)) {
+        if (exchange.header("Tus-Resumable").isPresent()) {
             tus.create(exchange);
         } else {
             plain.take(exchange);

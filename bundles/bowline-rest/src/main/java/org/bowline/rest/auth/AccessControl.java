@@ -80,11 +80,11 @@ public final class AccessControl {
         this.host = host;
         this.names = new HostNames(host, List.of(config.hostNames()), keys);
         this.cookie = "__Host-bowline-" + identity.id();
-        this.setup = new SetupCode(file(directory, "setup-code"));
+        this.setup = new SetupCode(new StateFile(directory.resolve("setup-code")));
         this.groupUsers = new GroupUsers(directory);
         this.users = new Users(new HostUsers(directory, provisioned(config)), groupUsers, setup, passwords);
         this.tokens = new ApiTokens(
-                file(directory, "tokens.json"),
+                new StateFile(directory.resolve("tokens.json")),
                 clock,
                 Arrays.stream(config.apiTokens())
                         .map(ApiTokens.ApiToken::ofLine)
@@ -103,9 +103,6 @@ public final class AccessControl {
                 .findFirst();
     }
 
-    private static StateFile file(Path directory, String name) {
-        return new StateFile(directory.resolve(name));
-    }
 
     private static Optional<User> provisioned(RestSettings config) {
         return config.adminName().isBlank() || config.adminPasswordHash().isBlank()

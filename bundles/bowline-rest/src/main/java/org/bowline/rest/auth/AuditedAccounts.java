@@ -129,7 +129,7 @@ public final class AuditedAccounts implements Accounts {
                 .findFirst();
         try {
             String text = access.tokens.make(name, role, expiresAt);
-            return new NewToken(access.tokens.check(text).orElseThrow().id(), name, role.word(), expiresAt, text);
+            return new NewToken(access.tokens.check(text).id(), name, role.word(), expiresAt, text);
         } catch (IllegalArgumentException e) {
             throw Exchange.invalid(String.valueOf(e.getMessage()));
         }

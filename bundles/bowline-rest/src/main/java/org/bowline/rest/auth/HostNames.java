@@ -29,7 +29,8 @@ final class HostNames {
     /** @throws RefusedException {@code HOST_NAME_UNKNOWN} */
     void check(HttpServletRequest request) throws RefusedException {
         String name = plain(request.getServerName());
-        if (!own(name) && !name.equals(plain(withoutZone(request.getLocalAddr())))) {
+        String local = request.getLocalAddr().replaceFirst("%[^]]*", ""); // a browser cannot name an IPv6 zone
+if (!own(name) && !name.equals(plain(local))) {
             throw new RefusedException(Refusal.HOST_NAME_UNKNOWN, "The request was for " + printable(name));
         }
     }
@@ -65,10 +66,6 @@ final class HostNames {
         return IpLiteral.parse(bare).map(IpLiteral::of).orElseGet(() -> bare.toLowerCase(Locale.ROOT));
     }
 
-    /** A browser cannot name the interface of a link-local address. */
-    private static String withoutZone(String address) {
-        return address.replaceFirst("%[^]]*", "");
-    }
 
     private static String printable(String name) {
         String clean = name.replaceAll("[^A-Za-z0-9.:-]", "?");

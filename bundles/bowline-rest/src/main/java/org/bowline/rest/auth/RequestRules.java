@@ -18,10 +18,6 @@ final class RequestRules {
 
     private RequestRules() {}
 
-    /** Whether the method changes nothing. */
-    static boolean safe(HttpServletRequest request) {
-        return ApiServlet.SAFE.contains(request.getMethod());
-    }
 
     /**
      * @throws RefusedException {@code REQUEST_INVALID} for a path that could mean two things, or a body that is
@@ -61,7 +57,7 @@ final class RequestRules {
      */
     static void checkCsrf(HttpServletRequest request, String csrf) throws RefusedException {
         String sent = request.getHeader("X-Bowline-Csrf");
-        if (!safe(request) && (sent == null || !RandomSecrets.same(sent, csrf))) {
+        if (!ApiServlet.SAFE.contains(request.getMethod()) && (sent == null || !RandomSecrets.same(sent, csrf))) {
             throw new RefusedException(Refusal.CROSS_SITE, "X-Bowline-Csrf is not that of the session");
         }
     }

@@ -96,11 +96,10 @@ public final class SessionRoutes implements Routes {
 
     private void begin(Exchange exchange) throws IOException {
         SignIn signIn = exchange.body(SignIn.class);
-        String source = exchange.remoteAddress();
         String user = signIn.name().length() > User.MAX_NAME ? "" : signIn.name();
         User found = authenticate(exchange, user, signIn.password());
         Sessions.Session session = open(exchange, found);
-        records.record(AuditEvent.done(new Actor(user, "rest"), "session.open", user, "From " + source));
+        record(exchange, "session.open", user);
         exchange.respond(SessionView.of(session));
     }
 
@@ -118,7 +117,7 @@ public final class SessionRoutes implements Routes {
             records.record(AuditEvent.failed(actor, PASSWORD, user.name(), e));
             throw e;
         }
-        records.record(AuditEvent.done(actor, PASSWORD, user.name(), "From " + exchange.remoteAddress()));
+        record(exchange, PASSWORD, user.name());
         exchange.respond(SessionView.of(open(exchange, user)));
     }
 
@@ -196,17 +195,16 @@ public final class SessionRoutes implements Routes {
     private void end(Exchange exchange) {
         access.cookie(ServletExchange.of(exchange).request())
                 .flatMap(access.sessions::end)
-                .ifPresent(user -> ended(exchange, user));
+                .ifPresent(user -> record(exchange, "session.close", user));
         ServletExchange.of(exchange).response().addCookie(cookie("", 0));
     }
 
-    private void ended(Exchange exchange, String user) {
-        String source = exchange.remoteAddress();
-        Actor actor = new Actor(user, "rest");
-        records.record(AuditEvent.done(actor, "session.close", user, "From " + source));
-    }
 
-    private Cookie cookie(String secret, int maxAge) {
+    private void record(Exchange exchange, String action, String user) {
+records.record(AuditEvent.done(new Actor(user, "rest"), action, user, "From " + exchange.remoteAddress()));
+}
+
+private Cookie cookie(String secret, int maxAge) {
         Cookie cookie = new Cookie(access.cookie, secret);
         cookie.setSecure(true);
         cookie.setHttpOnly(true);

@@ -50,18 +50,15 @@ public final class HttpsListener {
 
     @Activate
     void start(RestSettings config) throws IOException {
-        configuration().updateIfDifferent(settings(config, keys.keyFile()));
+        admin.getConfiguration(PID, "?").updateIfDifferent(settings(config, keys.keyFile()));
         LOG.info("Local UI and REST listen at https://{}:{}", config.bind(), config.port());
     }
 
     @Deactivate
     void stop() throws IOException {
-        configuration().delete();
+        admin.getConfiguration(PID, "?").delete();
     }
 
-    private Configuration configuration() throws IOException {
-        return admin.getConfiguration(PID, "?");
-    }
 
     /** By the names of Felix HTTP's JettyConfig, 1.1.8. */
     static Dictionary<String, Object> settings(RestSettings config, KeyFile keys) {

@@ -1,5 +1,6 @@
 package org.bowline.rest.http;
 
+import java.util.Optional;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
@@ -96,7 +97,7 @@ public final class JettyTuning implements ConnectorFactory {
                     started(secure.getSslContextFactory());
                 }
                 if (factory instanceof HttpConfiguration.ConnectionFactory http) {
-                    tune(http.getHttpConfiguration());
+                    Optional.ofNullable(http.getHttpConfiguration().getCustomizer(SecureRequestCustomizer.class)).ifPresent(check -> check.setSniHostCheck(false));
                     http.getHttpConfiguration().addCustomizer(cap);
                 }
             }
@@ -145,12 +146,6 @@ public final class JettyTuning implements ConnectorFactory {
         }
     }
 
-    private static void tune(HttpConfiguration http) {
-        SecureRequestCustomizer secure = http.getCustomizer(SecureRequestCustomizer.class);
-        if (secure != null) {
-            secure.setSniHostCheck(false);
-        }
-    }
 
     /** Felix asks every connector for its port and takes none but this class; this one has none. */
     private static final class Silent extends ServerConnector {

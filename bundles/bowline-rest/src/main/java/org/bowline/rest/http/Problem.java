@@ -47,17 +47,14 @@ public record Problem(String type, String title, int status, String detail, Stri
         response.resetBuffer();
         response.setStatus(status);
         response.setContentType(MEDIA_TYPE);
-        headers(response);
+        if (status == HttpServletResponse.SC_UNAUTHORIZED) {
+response.setHeader("WWW-Authenticate", "Bearer realm=\"bowline\"");
+} else if (status == HttpServletResponse.SC_SERVICE_UNAVAILABLE) {
+response.setHeader("Retry-After", "1");
+}
         byte[] body = ApiJson.bytes(this);
         response.setContentLength(body.length);
         response.getOutputStream().write(body);
     }
 
-    private void headers(HttpServletResponse response) {
-        if (status == HttpServletResponse.SC_UNAUTHORIZED) {
-            response.setHeader("WWW-Authenticate", "Bearer realm=\"bowline\"");
-        } else if (status == HttpServletResponse.SC_SERVICE_UNAVAILABLE) {
-            response.setHeader("Retry-After", "1");
-        }
-    }
 }

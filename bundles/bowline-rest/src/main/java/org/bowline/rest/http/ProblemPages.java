@@ -17,8 +17,7 @@ import org.eclipse.jetty.util.Callback;
 final class ProblemPages extends ErrorHandler {
     @Override
     public boolean handle(Request request, Response response, Callback callback) {
-        boolean away = response.getStatus() == 404 && isRest(Request.getPathInContext(request));
-        if (away) {
+        if (response.getStatus() == 404 && Request.getPathInContext(request).startsWith(RestContext.PATH + "/")) {
             response.setStatus(503);
             response.getHeaders().put(HttpHeader.RETRY_AFTER, 1);
         }
@@ -37,9 +36,6 @@ final class ProblemPages extends ErrorHandler {
         return true;
     }
 
-    private static boolean isRest(String path) {
-        return path.startsWith(RestContext.PATH + "/");
-    }
 
     private static Problem problem(int status) {
         Refusal refusal = switch (status) {

@@ -1,5 +1,6 @@
 package org.bowline.rest.http;
 
+import org.bowline.base.io.BulkInputStream;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
@@ -15,7 +16,7 @@ import org.slf4j.LoggerFactory;
  * The body of a request, straight from the container. It remembers on the request that it broke off, so that a client
  * who went away is told from a module that failed.
  */
-public final class RequestBody extends InputStream {
+public final class RequestBody extends BulkInputStream {
     private static final Logger LOG = LoggerFactory.getLogger(RequestBody.class);
     private static final String BROKEN = "org.bowline.rest.broken";
 
@@ -126,11 +127,6 @@ public final class RequestBody extends InputStream {
         }
     }
 
-    @Override
-    public int read() throws IOException {
-        byte[] one = new byte[1];
-        return read(one, 0, 1) < 0 ? -1 : one[0] & 0xff;
-    }
 
     @Override
     public int available() throws IOException {
