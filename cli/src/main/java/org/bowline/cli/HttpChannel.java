@@ -39,7 +39,7 @@ final class HttpChannel implements ByteChannel {
     /**
      * Sends the request's head and waits for that of the response. The channel owns the socket.
      *
-     * @throws RemoteException if the agent refuses, with its reason
+     * @throws CliException if the agent refuses, with its reason
      */
     static HttpChannel open(Socket socket, URI url, String token) throws IOException {
         HttpChannel channel = new HttpChannel(socket);
@@ -73,11 +73,11 @@ final class HttpChannel implements ByteChannel {
     }
 
     /** @param problem RFC 9457, if an agent has answered */
-    private static RemoteException refusal(URI url, String status, String problem) {
+    private static CliException refusal(URI url, String status, String problem) {
         String title = field(problem, "title");
         String why = title.isEmpty() ? status : title + ": " + field(problem, "detail") + "\n" + field(problem, "fix");
         boolean denied = status.matches("HTTP/1.1 4(01|03|21).*");
-        return new RemoteException(denied ? ExitCode.NOT_ALLOWED : ExitCode.NO_AGENT, url + " answers: " + why);
+        return new CliException(denied ? ExitCode.NOT_ALLOWED : ExitCode.NO_AGENT, url + " answers: " + why);
     }
 
     private static String field(String json, String name) {

@@ -67,7 +67,7 @@ record KnownHost(Path file, URI url, String pin, String token) {
     }
 
     /** Each way to write one address has the same file, and so the same pin. */
-    private static Path fileOf(String name) throws RemoteException {
+    private static Path fileOf(String name) throws CliException {
         URI url = url(name);
         String plain = url.getHost() + (url.getPort() == USUAL_PORT ? "" : ":" + url.getPort());
         String home = Objects.requireNonNullElse(System.getenv("HOME"), System.getProperty("user.home"));
@@ -76,7 +76,7 @@ record KnownHost(Path file, URI url, String pin, String token) {
                 config.isEmpty() ? home + "/.config" : config, "bowline", "hosts", plain.toLowerCase(Locale.ROOT));
     }
 
-    private static URI url(String address) throws RemoteException {
+    private static URI url(String address) throws CliException {
         try {
             URI url = new URI(address.contains("://") ? address : "https://" + address);
             if ("https".equals(url.getScheme()) && url.getHost() != null && url.getPort() <= 65535) {
@@ -89,8 +89,8 @@ record KnownHost(Path file, URI url, String pin, String token) {
         }
     }
 
-    private static RemoteException notAHost(String address, String why) {
-        return new RemoteException(
+    private static CliException notAHost(String address, String why) {
+        return new CliException(
                 ExitCode.USAGE,
                 address + " is not the name or address of a host" + why
                         + "\nWrite it like edge-3, 192.0.2.13 or https://[2001:db8::13]:5080.");

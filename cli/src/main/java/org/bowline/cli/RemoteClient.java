@@ -36,7 +36,7 @@ final class RemoteClient {
     static int run(String name, List<String> command, OutputStream out) {
         try {
             if (command.isEmpty()) {
-                throw new RemoteException(
+                throw new CliException(
                         ExitCode.USAGE,
                         "--host runs one command, and opens no session\nTry: bowline --host " + name + " help");
             }
@@ -81,9 +81,8 @@ final class RemoteClient {
     }
 
     private static int failed(String name, IOException cause) {
-        if (cause instanceof RemoteException known) {
-            System.err.println("bowline: " + known.getMessage());
-            return known.code;
+        if (cause instanceof CliException known) {
+            return known.report(System.err);
         }
         if (cause instanceof FileSystemException) {
             System.err.println("bowline: the file about " + name + " cannot be read or written: " + cause);
@@ -96,7 +95,7 @@ final class RemoteClient {
 
     private static HttpChannel open(KnownHost host, String token, boolean saveToken) throws IOException {
         if (!token.matches("[!-\\[\\]-~]+")) {
-            throw new RemoteException(
+            throw new CliException(
                     ExitCode.NOT_ALLOWED,
                     "there is no API token for " + host.url().getHost()
                             + "\nOn that host, run: bowline user:token-add NAME --role admin"
@@ -125,7 +124,7 @@ final class RemoteClient {
         try {
             return connect(host.url(), (SSLSocketFactory) SSLSocketFactory.getDefault(), true);
         } catch (SSLException e) {
-            throw new RemoteException(
+            throw new CliException(
                     ExitCode.NOT_ALLOWED,
                     host.url() + " has another certificate than before, so it did not get the token (" + e.getMessage()
                             + ")"

@@ -1,5 +1,6 @@
 package org.bowline.cli.release;
 
+import org.bowline.cli.CliException;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -26,25 +27,25 @@ record BundleJar(Path file, String symbolicName, String version, List<String> ne
         try {
             headers = JarHeaders.read(file);
         } catch (IOException e) {
-            throw OfflineCommandException.unfit(file + " is not a jar that can be read: " + e.getMessage(), FIX);
+            throw CliException.unfit(file + " is not a jar that can be read: " + e.getMessage(), FIX);
         }
         if (headers.isEmpty()) {
-            throw OfflineCommandException.unfit(file + " has no manifest", FIX);
+            throw CliException.unfit(file + " has no manifest", FIX);
         }
         return of(file, headers.get());
     }
 
-    private static BundleJar of(Path file, Attributes headers) throws OfflineCommandException {
+    private static BundleJar of(Path file, Attributes headers) throws CliException {
         String name = value(headers, "Bundle-SymbolicName");
         if (name.isEmpty()) {
-            throw OfflineCommandException.unfit(file + " is not an OSGi bundle: it has no Bundle-SymbolicName", FIX);
+            throw CliException.unfit(file + " is not an OSGi bundle: it has no Bundle-SymbolicName", FIX);
         }
         if (!value(headers, "Bundle-ManifestVersion").equals("2")) {
-            throw OfflineCommandException.unfit(
+            throw CliException.unfit(
                     file + " is not an OSGi bundle: it has no Bundle-ManifestVersion: 2", FIX);
         }
         if (headers.getValue("Fragment-Host") != null) {
-            throw OfflineCommandException.unfit(
+            throw CliException.unfit(
                     file + " is a fragment, which never becomes active, so no host could tell whether it works",
                     "Put what it holds into the bundle that it belongs to");
         }
@@ -57,7 +58,7 @@ record BundleJar(Path file, String symbolicName, String version, List<String> ne
             bundle.path(); // it must have one
             return bundle;
         } catch (IllegalArgumentException e) {
-            throw OfflineCommandException.unfit(file + ": " + e.getMessage(), FIX);
+            throw CliException.unfit(file + ": " + e.getMessage(), FIX);
         }
     }
 

@@ -1,5 +1,6 @@
 package org.bowline.cli.release;
 
+import org.bowline.cli.CliException;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Files;
@@ -111,7 +112,7 @@ final class BundleRelease implements OfflineCommand {
     }
 
     /** Reads one argument, with its value. */
-    void take(String argument, CommandLine line) throws OfflineCommandException {
+    void take(String argument, CommandLine line) throws CliException {
         switch (argument) {
             case "--name" -> name = line.value(argument);
             case "--version" -> version = line.value(argument);
@@ -134,14 +135,14 @@ final class BundleRelease implements OfflineCommand {
         parts.get(parts.size() - 1).jars.add(jar);
     }
 
-    private Part named(CommandLine line) throws OfflineCommandException {
+    private Part named(CommandLine line) throws CliException {
         if (parts.isEmpty() || parts.get(parts.size() - 1).name.isEmpty()) {
             throw line.wrong("--feature-version belongs after --feature");
         }
         return parts.get(parts.size() - 1);
     }
 
-    private static long number(String text, CommandLine line) throws OfflineCommandException {
+    private static long number(String text, CommandLine line) throws CliException {
         if (!text.matches("[1-9][0-9]{0,17}")) {
             throw line.wrong("--sequence " + text + " is not a number from 1 on");
         }

@@ -1,5 +1,6 @@
 package org.bowline.cli.release;
 
+import org.bowline.cli.CliException;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
@@ -19,7 +20,7 @@ final class CommandLine {
     }
 
     /** Whether there is one more. */
-    boolean more() throws OfflineCommandException {
+    boolean more() throws CliException {
         if (value != null) {
             throw wrong("\"" + value + "\" is a value of an option that takes none");
         }
@@ -38,7 +39,7 @@ final class CommandLine {
     }
 
     /** The value of the option that came last. */
-    String value(String option) throws OfflineCommandException {
+    String value(String option) throws CliException {
         String given = value;
         value = null;
         if (given == null && arguments.hasNext()) {
@@ -51,7 +52,7 @@ final class CommandLine {
     }
 
     /** An operand, or the value of an option, as a path. */
-    Path path(String argument) throws OfflineCommandException {
+    Path path(String argument) throws CliException {
         if (argument.startsWith("-")) {
             throw wrong("unknown option " + argument);
         }
@@ -63,19 +64,19 @@ final class CommandLine {
     }
 
     /** The path of a file to read, which must be there. */
-    Path input(String argument) throws OfflineCommandException {
+    Path input(String argument) throws CliException {
         Path file = path(argument);
         if (!Files.isRegularFile(file)) {
-            throw OfflineCommandException.notFound("There is no file " + file, "Name one that is there");
+            throw CliException.notFound("There is no file " + file, "Name one that is there");
         }
         return file;
     }
 
     /** The path of a file to write, whose folder must be there. */
-    Path output(String argument) throws OfflineCommandException {
+    Path output(String argument) throws CliException {
         Path file = path(argument).toAbsolutePath();
         if (Files.isDirectory(file) || !Files.isDirectory(file.resolveSibling(""))) {
-            throw OfflineCommandException.notFound(
+            throw CliException.notFound(
                     Files.isDirectory(file) ? file + " is a folder" : "There is no folder " + file.getParent(),
                     "Name a file in a folder that is there");
         }
@@ -83,14 +84,14 @@ final class CommandLine {
     }
 
     /** Requires an option or operand. */
-    <T> T needed(@Nullable T given, String what) throws OfflineCommandException {
+    <T> T needed(@Nullable T given, String what) throws CliException {
         if (given == null) {
             throw wrong(what + " is missing");
         }
         return given;
     }
 
-    OfflineCommandException wrong(String why) {
-        return OfflineCommandException.usage(why, "Try bin/bowline " + command + " --help");
+    CliException wrong(String why) {
+        return CliException.usage(why, "Try bin/bowline " + command + " --help");
     }
 }

@@ -1,5 +1,6 @@
 package org.bowline.cli.release;
 
+import org.bowline.cli.CliException;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -70,7 +71,7 @@ final class DeployRelease implements OfflineCommand {
         ask(apply, out, name + " " + version + " was added, but is not on all hosts", "Look at update:status");
     }
 
-    private void take(String argument, CommandLine line) throws OfflineCommandException {
+    private void take(String argument, CommandLine line) throws CliException {
         switch (argument) {
             case "--key" -> keyFile = line.input(line.value(argument));
             case "--wait" -> wait = line.value(argument);
@@ -116,10 +117,10 @@ final class DeployRelease implements OfflineCommand {
     }
 
     private void ask(List<String> command, OutputStream out, String otherwise, String fix)
-            throws OfflineCommandException {
+            throws CliException {
         int code = agent.run(command, out);
         if (code != 0) {
-            throw OfflineCommandException.ofAgent(code, otherwise, fix);
+            throw new CliException(code, otherwise, fix);
         }
     }
 }

@@ -1,5 +1,6 @@
 package org.bowline.cli.release;
 
+import org.bowline.cli.CliException;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.FileAlreadyExistsException;
@@ -58,11 +59,11 @@ final class Keygen implements OfflineCommand {
         } catch (FileAlreadyExistsException e) {
             throw there(file);
         } catch (NoSuchFileException e) {
-            throw OfflineCommandException.notFound("There is no folder for " + file, "Name a folder that is there");
+            throw CliException.notFound("There is no folder for " + file, "Name a folder that is there");
         }
     }
 
-    private static OfflineCommandException there(Path file) {
-        return OfflineCommandException.unfit(file + " is there already", "Choose another name, or move it away");
+    private static CliException there(Path file) {
+        return CliException.unfit(file + " is there already", "Choose another name, or move it away");
     }
 }

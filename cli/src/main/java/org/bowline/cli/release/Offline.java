@@ -1,5 +1,6 @@
 package org.bowline.cli.release;
 
+import org.bowline.cli.CliException;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.util.List;
@@ -38,10 +39,8 @@ public final class Offline {
         try {
             command.run(new CommandLine(name, arguments), out);
             return 0;
-        } catch (OfflineCommandException e) {
-            err.println("bowline: " + e.getMessage());
-            err.println(e.fix());
-            return e.code();
+        } catch (CliException e) {
+            return e.report(err);
         } catch (IOException e) {
             err.println("bowline: " + e);
             return ExitCode.INTERNAL;

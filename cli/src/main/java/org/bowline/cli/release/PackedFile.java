@@ -1,5 +1,6 @@
 package org.bowline.cli.release;
 
+import org.bowline.cli.CliException;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -38,7 +39,7 @@ record PackedFile(ReleaseManifest.Entry entry, Source bytes) {
         out.write(TarHeader.of(entry.path(), entry.size()));
         try (InputStream in = bytes.open()) {
             if (!Sha256.copy(in, entry.size(), out).equals(entry.sha256())) {
-                throw OfflineCommandException.unfit(
+                throw CliException.unfit(
                         entry.path() + " changed while it was packed", "Try again when nobody writes it");
             }
         }

@@ -1,5 +1,6 @@
 package org.bowline.cli.release;
 
+import org.bowline.cli.CliException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
@@ -26,23 +27,23 @@ final class ProductHome {
         try {
             return ProductDescriptor.read(home.resolve(ProductDescriptor.FILE)).version();
         } catch (IOException e) {
-            throw OfflineCommandException.unfit(e.getMessage(), FIX);
+            throw CliException.unfit(e.getMessage(), FIX);
         }
     }
 
     /** All its files, sorted by path. */
     static List<PackedFile> members(Path home) throws IOException {
         if (!Files.isDirectory(home)) {
-            throw OfflineCommandException.notFound("There is no folder " + home, FIX);
+            throw CliException.notFound("There is no folder " + home, FIX);
         }
         for (String needed : NEEDED) {
             if (!Files.isRegularFile(home.resolve(needed))) {
-                throw OfflineCommandException.unfit(home + " is not the home of an agent: it has no " + needed, FIX);
+                throw CliException.unfit(home + " is not the home of an agent: it has no " + needed, FIX);
             }
         }
         for (String state : STATE) {
             if (Files.exists(home.resolve(state))) {
-                throw OfflineCommandException.unfit("An agent has run in " + home + ": it has a folder " + state, FIX);
+                throw CliException.unfit("An agent has run in " + home + ": it has a folder " + state, FIX);
             }
         }
         List<Path> files;
@@ -54,12 +55,12 @@ final class ProductHome {
         List<PackedFile> members = new ArrayList<>();
         for (Path file : files) {
             if (!Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS)) {
-                throw OfflineCommandException.unfit(file + " is a link, which no release can hold", FIX);
+                throw CliException.unfit(file + " is a link, which no release can hold", FIX);
             }
             try {
                 members.add(PackedFile.of(ReleaseManifest.HOME + home.relativize(file), file));
             } catch (IllegalArgumentException e) {
-                throw OfflineCommandException.unfit(e.getMessage(), FIX);
+                throw CliException.unfit(e.getMessage(), FIX);
             }
         }
         return members;

@@ -1,5 +1,6 @@
 package org.bowline.cli.release;
 
+import org.bowline.cli.CliException;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Path;
@@ -29,12 +30,12 @@ public final class ReleaseDraft {
      * @param version of this one
      * @param sequence rises within the line
      */
-    public ReleaseDraft(String name, String version, long sequence) throws OfflineCommandException {
+    public ReleaseDraft(String name, String version, long sequence) throws CliException {
         try {
             repository = new FeatureRepository(
                     Names.name("the release", name), Names.version("the release's version", version));
         } catch (IllegalArgumentException e) {
-            throw OfflineCommandException.usage(e.getMessage(), "Choose another one");
+            throw CliException.usage(e.getMessage(), "Choose another one");
         }
         this.sequence = sequence;
     }
@@ -71,12 +72,12 @@ public final class ReleaseDraft {
             bundles.add(bundle);
         }
         if (bundles.isEmpty()) {
-            throw OfflineCommandException.usage("The feature " + name + " has no jar", "Name its jars");
+            throw CliException.usage("The feature " + name + " has no jar", "Name its jars");
         }
         try {
             parts.add(FeatureRepository.Part.of(name, version, replaces, bundles));
         } catch (IllegalArgumentException e) {
-            throw OfflineCommandException.usage(e.getMessage(), "Choose another one");
+            throw CliException.usage(e.getMessage(), "Choose another one");
         }
         return this;
     }
@@ -98,17 +99,17 @@ public final class ReleaseDraft {
         try {
             return PackedFile.of(bundle.path(), bundle.file());
         } catch (IllegalArgumentException e) {
-            throw OfflineCommandException.unfit(
+            throw CliException.unfit(
                     bundle.file() + " fits into no release: " + e.getMessage(),
                     "Shorten its name and version, or take something out of it");
         }
     }
 
     /** A library may belong to two features; then it is the same in both. */
-    private void add(PackedFile member) throws OfflineCommandException {
+    private void add(PackedFile member) throws CliException {
         PackedFile there = members.putIfAbsent(member.entry().path(), member);
         if (there != null && !there.entry().equals(member.entry())) {
-            throw OfflineCommandException.unfit(
+            throw CliException.unfit(
                     "Two different files would be " + member.entry().path(), "Give one of them another version");
         }
     }
@@ -123,9 +124,9 @@ public final class ReleaseDraft {
         write(file, key.sign(new Envelope(manifest().json(), List.of())));
     }
 
-    private ReleaseManifest manifest() throws OfflineCommandException {
+    private ReleaseManifest manifest() throws CliException {
         if (parts.isEmpty() && product.isEmpty()) {
-            throw OfflineCommandException.usage("A release of nothing", "Name jars, or a home");
+            throw CliException.usage("A release of nothing", "Name jars, or a home");
         }
         try {
             if (!parts.isEmpty()) {
@@ -143,7 +144,7 @@ public final class ReleaseDraft {
                     parts.stream().map(FeatureRepository.Part::signed).toList(),
                     sorted().stream().map(PackedFile::entry).toList());
         } catch (IllegalArgumentException e) {
-            throw OfflineCommandException.usage("This makes no release: " + e.getMessage(), "Change it");
+            throw CliException.usage("This makes no release: " + e.getMessage(), "Change it");
         }
     }
 
@@ -167,7 +168,7 @@ public final class ReleaseDraft {
     static void writeEnvelope(Envelope envelope, OutputStream out) throws IOException {
         byte[] json = envelope.json();
         if (json.length > Envelope.LARGEST) {
-            throw OfflineCommandException.unfit(
+            throw CliException.unfit(
                     "The manifest is too large: %d bytes, at most %d".formatted(json.length, Envelope.LARGEST),
                     "Make several releases of it");
         }

@@ -1,5 +1,6 @@
 package org.bowline.cli.release;
 
+import org.bowline.cli.CliException;
 import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -57,7 +58,7 @@ record ReleaseFile(Path path, Envelope envelope, ReleaseManifest manifest) {
         try (InputStream in = new BufferedInputStream(Files.newInputStream(file), 64 << 10)) {
             return reading.from(new ReleaseReader(in), in);
         } catch (ReleaseFormatException e) {
-            throw OfflineCommandException.unfit(
+            throw CliException.unfit(
                     file + " " + e.getMessage(),
                     "Copy it once more, or make it again: bin/bowline bundle, bin/bowline sign");
         }

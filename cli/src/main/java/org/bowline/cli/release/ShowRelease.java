@@ -1,5 +1,6 @@
 package org.bowline.cli.release;
 
+import org.bowline.cli.CliException;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.DirectoryIteratorException;
@@ -51,7 +52,7 @@ final class ShowRelease implements OfflineCommand {
         file.verify();
         out.println("All digests are right.");
         if (!trusted) {
-            throw OfflineCommandException.unfit(
+            throw CliException.unfit(
                     "None of the publishers in " + publishers + " signed it",
                     "Sign it with bin/bowline sign, or name the folder with its publisher's key");
         }
@@ -109,7 +110,7 @@ final class ShowRelease implements OfflineCommand {
     /** What the keys in that folder say of the signatures, by the keys' ids. */
     private static Map<String, String> verdicts(Envelope envelope, Path folder) throws IOException {
         if (!Files.isDirectory(folder)) {
-            throw OfflineCommandException.notFound(
+            throw CliException.notFound(
                     "There is no folder " + folder, "Name one with publishers' public keys");
         }
         Map<String, String> verdicts = new HashMap<>();

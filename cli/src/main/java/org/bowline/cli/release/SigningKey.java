@@ -1,5 +1,6 @@
 package org.bowline.cli.release;
 
+import org.bowline.cli.CliException;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
@@ -38,7 +39,7 @@ public record SigningKey(PrivateKey key, PublisherKey publisher) {
             PrivateKey key = KeyFactory.getInstance("Ed25519").generatePrivate(der);
             return of(new Seed(((EdECPrivateKey) key).getBytes().orElseThrow()));
         } catch (IOException | GeneralSecurityException e) {
-            throw OfflineCommandException.unfit(
+            throw CliException.unfit(
                     file + " is no Ed25519 private key: " + e.getMessage(), "Make one by bin/bowline keygen PUBLISHER");
         }
     }

@@ -1,0 +1,42 @@
+package org.bowline.cli;
+
+import java.io.IOException;
+import java.io.PrintStream;
+
+/** Why the client cannot carry out a command. The message ends with what to do about it. */
+public final class CliException extends IOException {
+    private static final long serialVersionUID = 1L;
+
+    private final int code;
+
+    CliException(int code, String message) {
+        super(message);
+        this.code = code;
+    }
+
+    /** @param code the exit code */
+    public CliException(int code, String message, String fix) {
+        this(code, message + "\n" + fix);
+    }
+
+    /** With {@link ExitCode#USAGE}. */
+    public static CliException usage(String message, String fix) {
+        return new CliException(ExitCode.USAGE, message, fix);
+    }
+
+    /** With {@link ExitCode#NOT_FOUND}. */
+    public static CliException notFound(String message, String fix) {
+        return new CliException(ExitCode.NOT_FOUND, message, fix);
+    }
+
+    /** With {@link ExitCode#PRECONDITION}. */
+    public static CliException unfit(String message, String fix) {
+        return new CliException(ExitCode.PRECONDITION, message, fix);
+    }
+
+    /** Prints the message, and returns the exit code. */
+    public int report(PrintStream err) {
+        err.println("bowline: " + getMessage());
+        return code;
+    }
+}
