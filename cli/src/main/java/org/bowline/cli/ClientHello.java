@@ -21,7 +21,7 @@ final class ClientHello {
         }
         String json = "{\"term\":" + quoted(System.getenv().getOrDefault("TERM", ""))
                 + ",\"columns\":" + columns + ",\"rows\":" + rows
-                + ",\"input\":" + terminal.input() + ",\"output\":" + terminal.output()
+                + ",\"input\":" + terminal.input + ",\"output\":" + terminal.output
                 + ",\"cwd\":" + quoted(System.getProperty("user.dir"))
                 + ",\"env\":{\"NO_COLOR\":" + quoted(System.getenv().getOrDefault("NO_COLOR", "")) + "}"
                 + ",\"files\":" + files + ",\"command\":" + words + "}";

@@ -54,9 +54,6 @@ record KnownHost(Path file, URI url, String pin, String token) {
         return new KnownHost(file, there, pin, token);
     }
 
-    KnownHost with(String otherPin, String otherToken) {
-        return new KnownHost(file, url, otherPin, otherToken);
-    }
 
     void save() throws IOException {
         Path folder = file.getParent();

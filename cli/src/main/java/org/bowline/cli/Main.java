@@ -90,7 +90,7 @@ public final class Main {
     private static int talk(AgentConnection wire, List<String> wanted, OutputStream out) throws IOException {
         Terminal terminal = Terminal.ofProcess();
         List<String> command = wanted;
-        if (command.isEmpty() && !terminal.both()) {
+        if (command.isEmpty() && !(terminal.input && terminal.output)) {
             command = script();
             if (command.isEmpty()) {
                 return 0;
@@ -121,17 +121,13 @@ public final class Main {
     }
 
     private static int missing(Path socket, Exception cause) {
-        if (unreadable(socket)) {
+        if (Files.isDirectory(socket.getParent()) && !Files.isExecutable(socket.getParent())) {
             return refused(socket);
         }
         for (String line : ShellDiagnosis.of(socket, String.valueOf(cause.getMessage()))) {
-            System.err.println(line);
-        }
+System.err.println(line);
+}
         return NO_AGENT;
     }
 
-    private static boolean unreadable(Path socket) {
-        Path directory = socket.getParent();
-        return Files.isDirectory(directory) && !Files.isExecutable(directory);
-    }
 }

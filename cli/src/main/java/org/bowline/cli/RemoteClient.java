@@ -114,7 +114,7 @@ final class RemoteClient {
         HttpChannel channel = HttpChannel.open(socket, host.url(), token);
         socket.setSoTimeout(0); // a command may say nothing for long
         if (saveToken || !host.pin().equals(seen)) {
-            host.with(seen, saveToken ? token : host.token()).save();
+            new KnownHost(host.file(), host.url(), seen, saveToken ? token : host.token()).save();
         }
         return channel;
     }

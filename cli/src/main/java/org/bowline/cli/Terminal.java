@@ -8,8 +8,12 @@ import org.jspecify.annotations.Nullable;
 
 /** The terminal this process was started in, driven through {@code stty}. */
 final class Terminal {
-    private final boolean input;
-    private final boolean output;
+    /** Whether standard input is a terminal. */
+final boolean input;
+
+/** Whether standard output is a terminal. */
+final boolean output;
+
     private @Nullable String saved; // guarded by this
 
     private Terminal(boolean input, boolean output) {
@@ -27,20 +31,8 @@ final class Terminal {
         return new Terminal(tty.indexOf('i') >= 0, tty.indexOf('o') >= 0);
     }
 
-    /** Whether standard input is a terminal. */
-    boolean input() {
-        return input;
-    }
 
-    /** Whether standard output is a terminal. */
-    boolean output() {
-        return output;
-    }
 
-    /** Whether both are. */
-    boolean both() {
-        return input && output;
-    }
 
     /** Passes on every key as it is typed, including Ctrl-C, until {@link #restore} or the end of the process. */
     void raw() throws IOException {

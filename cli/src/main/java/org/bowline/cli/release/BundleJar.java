@@ -1,5 +1,7 @@
 package org.bowline.cli.release;
 
+import java.util.Map;
+import org.bowline.base.release.PackageClause;
 import org.bowline.cli.CliException;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -22,6 +24,12 @@ record BundleJar(Path file, String symbolicName, String version, List<String> ne
 
     private static final String FIX = "Name jars of OSGi bundles, such as bnd or its plugins make";
 
+    /** The product's features, and patterns of the packages that they export. */
+    private static final List<Map.Entry<String, String>> PACKAGES = List.of(
+            Map.entry("bowline-json", "com\\.fasterxml\\.jackson(\\..*)?"),
+            Map.entry("bowline-api", "org\\.bowline\\.api(\\..*)?"),
+            Map.entry("bowline-http", "(jakarta|javax)\\.servlet(\\..*)?"));
+
     static BundleJar read(Path file) throws IOException {
         Optional<Attributes> headers;
         try {
@@ -29,18 +37,15 @@ record BundleJar(Path file, String symbolicName, String version, List<String> ne
         } catch (IOException e) {
             throw CliException.unfit(file + " is not a jar that can be read: " + e.getMessage(), FIX);
         }
-        if (headers.isEmpty()) {
-            throw CliException.unfit(file + " has no manifest", FIX);
-        }
-        return of(file, headers.get());
+        return of(file, headers.orElseThrow(() -> CliException.unfit(file + " has no manifest", FIX)));
     }
 
     private static BundleJar of(Path file, Attributes headers) throws CliException {
-        String name = value(headers, "Bundle-SymbolicName");
+        String name = value(headers, "Bundle-SymbolicName", "");
         if (name.isEmpty()) {
             throw CliException.unfit(file + " is not an OSGi bundle: it has no Bundle-SymbolicName", FIX);
         }
-        if (!value(headers, "Bundle-ManifestVersion").equals("2")) {
+        if (!value(headers, "Bundle-ManifestVersion", "").equals("2")) {
             throw CliException.unfit(
                     file + " is not an OSGi bundle: it has no Bundle-ManifestVersion: 2", FIX);
         }
@@ -54,12 +59,21 @@ record BundleJar(Path file, String symbolicName, String version, List<String> ne
                     file,
                     Names.name("Bundle-SymbolicName", name),
                     Names.version("Bundle-Version", value(headers, "Bundle-Version", "0.0.0")),
-                    Imports.needs(headers.getValue("Import-Package")));
+                    needs(headers.getValue("Import-Package")));
             bundle.path(); // it must have one
             return bundle;
         } catch (IllegalArgumentException e) {
             throw CliException.unfit(file + ": " + e.getMessage(), FIX);
         }
+    }
+
+    /** The features whose packages it imports, the lowest first. Unless named, they could be removed while it runs. */
+    private static List<String> needs(@Nullable String imports) {
+        List<PackageClause> required = PackageClause.parse(imports).stream().filter(clause -> !clause.optional()).toList();
+        return PACKAGES.stream()
+                .filter(feature -> required.stream().anyMatch(clause -> clause.name().matches(feature.getValue())))
+                .map(Map.Entry::getKey)
+                .toList();
     }
 
     /** Where it is in the release's Maven repository. */
@@ -79,9 +93,6 @@ record BundleJar(Path file, String symbolicName, String version, List<String> ne
                 : symbolicName;
     }
 
-    private static String value(Attributes headers, String name) {
-        return value(headers, name, "");
-    }
 
     private static String value(Attributes headers, String name, String otherwise) {
         @Nullable String value = headers.getValue(name);

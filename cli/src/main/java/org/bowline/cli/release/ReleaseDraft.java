@@ -1,5 +1,6 @@
 package org.bowline.cli.release;
 
+import java.util.TreeMap;
 import org.bowline.cli.CliException;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -23,7 +24,7 @@ public final class ReleaseDraft {
     private boolean wayBack = true;
     private String product = "";
     private final List<FeatureRepository.Part> parts = new ArrayList<>();
-    private final Map<String, PackedFile> members = new LinkedHashMap<>();
+    private final Map<String, PackedFile> members = new TreeMap<>(); // by path
 
     /**
      * @param name the line of releases
@@ -142,22 +143,17 @@ public final class ReleaseDraft {
                     product,
                     parts.isEmpty() ? "" : repository.url(),
                     parts.stream().map(FeatureRepository.Part::signed).toList(),
-                    sorted().stream().map(PackedFile::entry).toList());
+                    members.values().stream().map(PackedFile::entry).toList());
         } catch (IllegalArgumentException e) {
             throw CliException.usage("This makes no release: " + e.getMessage(), "Change it");
         }
     }
 
-    private List<PackedFile> sorted() {
-        List<PackedFile> sorted = new ArrayList<>(members.values());
-        sorted.sort((one, other) -> one.entry().path().compareTo(other.entry().path()));
-        return sorted;
-    }
 
     private void write(Path file, Envelope envelope) throws IOException {
         AtomicFiles.replace(file, out -> {
             writeEnvelope(envelope, out);
-            for (PackedFile member : sorted()) {
+            for (PackedFile member : members.values()) {
                 member.write(out);
             }
             out.write(new byte[2 * TarHeader.BLOCK]);
