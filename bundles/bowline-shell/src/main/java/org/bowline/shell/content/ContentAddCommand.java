@@ -79,11 +79,7 @@ public final class ContentAddCommand extends DetailCommand {
         int count = folder.members().size();
         String what = "%d %s, %s".formatted(count, count == 1 ? "file" : "files", CommandOutput.size(folder.size()));
         if (dry) {
-            check(out, called, folder.size());
-            if (isForPeople()) {
-                out.line("%s, would be added below %s/.", what, called);
-            }
-            return OK;
+            return dryRun(out, called, folder.size(), what + ", would be added below " + called + "/.");
         }
         Uploads.Unpacked unpacked;
         try (InputStream bytes = new ProgressInput(folder.open(), called, folder.size(), out)) {
@@ -97,24 +93,34 @@ public final class ContentAddCommand extends DetailCommand {
     }
 
     /** Only an upload tells whether it would be refused. */
-    private void check(CommandOutput out, String called, long size) throws IOException {
+    private int dryRun(CommandOutput out, String called, long size, String plan) throws IOException {
         Uploads uploads = service(Uploads.class);
         uploads.cancel(
                 uploads.create(called, OptionalLong.of(size), out.actor()).id());
         warn(out, size);
+if (isForPeople()) {
+out.line(plan);
+}
+return OK;
     }
 
     private int addFile(CommandOutput out, Path path, long size, Callable<InputStream> open) throws Exception {
         String called = name == null ? path.getFileName().toString() : name;
         Uploads.Announced file = new Uploads.Announced(called, OptionalLong.of(size), expected());
         if (dry) {
-            check(out, called, size);
-            if (isForPeople()) {
-                out.line("%s would be added as %s.", CommandOutput.size(size), called);
-            }
-            return OK;
+            return dryRun(out, called, size, CommandOutput.size(size) + " would be added as " + called + ".");
         }
-        CatalogItem item = upload(out, service(Uploads.class), open, file);
+        Uploads uploads = service(Uploads.class);
+Uploads.Taken taken;
+try (InputStream bytes = new ProgressInput(open.call(), called, size, out)) {
+taken = uploads.take(file, 0, bytes, out.actor());
+}
+CatalogItem item = taken.item();
+if (!item.images().isEmpty() && item.size() != size) {
+out.warn(called + " has images, so it is kept decompressed, with another digest.");
+}
+warnOfNote(out, item);
+warn(out, taken.added());
         print(
                 out,
                 ContentItem.of(item),
@@ -132,20 +138,6 @@ public final class ContentAddCommand extends DetailCommand {
         }
     }
 
-    private CatalogItem upload(CommandOutput out, Uploads uploads, Callable<InputStream> open, Uploads.Announced file)
-            throws Exception {
-        long size = file.length().orElseThrow();
-        Uploads.Taken taken;
-        try (InputStream bytes = new ProgressInput(open.call(), file.name(), size, out)) {
-            taken = uploads.take(file, 0, bytes, out.actor());
-        }
-        if (!taken.item().images().isEmpty() && taken.item().size() != size) {
-            out.warn(file.name() + " has images, so it is kept decompressed, with another digest.");
-        }
-        warnOfNote(out, taken.item());
-        warn(out, taken.added());
-        return taken.item();
-    }
 
     private static void warnOfNote(CommandOutput out, CatalogItem item) {
         if (!item.note().isEmpty()) {

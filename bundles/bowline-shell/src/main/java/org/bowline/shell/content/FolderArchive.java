@@ -1,5 +1,6 @@
 package org.bowline.shell.content;
 
+import org.bowline.base.io.BulkInputStream;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -84,7 +85,7 @@ record FolderArchive(List<Member> members) {
     }
 
     /** Opens its file at the first read, so that only one is open at a time. */
-    private static final class Content extends InputStream {
+    private static final class Content extends BulkInputStream {
         private final Member member;
         private @Nullable InputStream in;
         private long count;
@@ -93,11 +94,6 @@ record FolderArchive(List<Member> members) {
             this.member = member;
         }
 
-        @Override
-        public int read() throws IOException {
-            byte[] one = new byte[1];
-            return read(one, 0, 1) < 0 ? -1 : one[0] & 0xff;
-        }
 
         @Override
         public int read(byte[] into, int offset, int length) throws IOException {

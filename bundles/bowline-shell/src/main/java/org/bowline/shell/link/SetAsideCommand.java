@@ -49,7 +49,7 @@ public final class SetAsideCommand extends ListingCommand {
 
         String value() {
             byte[] value = item.value();
-            return value == null || isSecret(item) ? "" : new String(value, StandardCharsets.UTF_8);
+            return value == null || Slice.isSecret(item.slice()) ? "" : new String(value, StandardCharsets.UTF_8);
         }
     }
 
@@ -120,7 +120,7 @@ public final class SetAsideCommand extends ListingCommand {
             for (int of = 0; of < items.size(); of++) {
                 byte[] value = items.get(of).value();
                 if (value != null && tree.at("/items/" + at + "/items/" + of) instanceof ObjectNode item) {
-                    item.set("value", isSecret(items.get(of)) ? null : json(value));
+                    item.set("value", Slice.isSecret(items.get(of).slice()) ? null : json(value));
                 }
             }
         }
@@ -135,7 +135,4 @@ public final class SetAsideCommand extends ListingCommand {
         }
     }
 
-    private static boolean isSecret(SetAsideChanges.Item item) {
-        return Slice.isSecret(item.slice());
-    }
 }

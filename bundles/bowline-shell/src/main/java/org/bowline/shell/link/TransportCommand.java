@@ -58,7 +58,7 @@ public final class TransportCommand extends ListingCommand {
         try {
             transports.prefer(preferred);
         } catch (RefusedException e) {
-            services().record(AuditEvent.refused(actor, ACTION, "", e.refusal().code(), e.detail()));
+            services().record(AuditEvent.failed(actor, ACTION, "", e));
             throw e;
         }
         if (!preferred.equals(before)) {

@@ -79,7 +79,7 @@ final class InteractiveSession implements ClientSession {
     @Override
     public int run() {
         LOG.info("A shell session begins");
-        client.recordStart();
+        client.record("shell.open", "", "opens a shell session");
         try {
             terminal.writer().println(banner);
             terminal.flush();
@@ -90,7 +90,7 @@ final class InteractiveSession implements ClientSession {
             throw new IllegalStateException("the shell session broke", e);
         } finally {
             hangUp();
-            client.recordEnd();
+            client.record("shell.close", "", "has ended a shell session");
             LOG.info("A shell session ended");
         }
         return 0;

@@ -1,12 +1,13 @@
 package org.bowline.shell.server;
 
+import org.bowline.base.io.BulkInputStream;
 import java.io.InputStream;
 import java.io.InterruptedIOException;
 import org.bowline.base.shell.ShellFrame;
 import org.jspecify.annotations.Nullable;
 
 /** Standard input of a client with one command, fetched when a command reads it. */
-final class RemoteInput extends InputStream {
+final class RemoteInput extends BulkInputStream {
     private static final byte[] END = {};
 
     private final FrameWriter writer;
@@ -34,11 +35,6 @@ final class RemoteInput extends InputStream {
         arrive(END);
     }
 
-    @Override
-    public int read() throws InterruptedIOException {
-        byte[] one = new byte[1];
-        return read(one, 0, 1) < 0 ? -1 : one[0] & 0xff;
-    }
 
     @Override
     public synchronized int read(byte[] into, int offset, int length) throws InterruptedIOException {

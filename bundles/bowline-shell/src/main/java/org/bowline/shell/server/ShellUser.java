@@ -47,18 +47,12 @@ record ShellUser(String name, String description, boolean remote, ServiceLookup 
         }
     }
 
-    void recordStart() {
-        record("shell.open", "", description + " opens a shell session.");
-    }
 
-    void recordEnd() {
-        record("shell.close", "", description + " has ended a shell session.");
-    }
 
     /** Records a line that is run without a session, by the commands that it names. */
     void recordRun(List<String> commands) {
         String names = commands.isEmpty() ? "a line without a command" : String.join(", ", commands);
-        record("shell.run", String.join(" ", commands), description + " runs " + names + ".");
+        record("shell.run", String.join(" ", commands), "runs " + names);
     }
 
     /** Records that a client on another machine wanted more than one of Bowline's commands. */
@@ -71,7 +65,8 @@ record ShellUser(String name, String description, boolean remote, ServiceLookup 
                 description + " may run only Bowline's commands."));
     }
 
-    private void record(String action, String subject, String detail) {
-        services.record(AuditEvent.done(new Actor(name, "shell"), action, subject, detail));
+    /** @param what continues the sentence that {@link #description} begins */
+    void record(String action, String subject, String what) {
+        services.record(AuditEvent.done(new Actor(name, "shell"), action, subject, description + " " + what + "."));
     }
 }

@@ -30,7 +30,8 @@ final class SocketFile {
 
     /** Listens there. A file that a killed agent left behind is replaced. */
     ServerSocketChannel listen() throws IOException {
-        prepareDirectory();
+        Path directory = Files.createDirectories(path.toAbsolutePath().getParent());
+Files.setPosixFilePermissions(directory, PosixFilePermissions.fromString("rwx------"));
         if (Files.exists(path)) {
             if (answers()) {
                 throw new IOException("another agent answers at " + path + "; stop it first");
@@ -53,11 +54,6 @@ final class SocketFile {
         Files.deleteIfExists(path);
     }
 
-    private void prepareDirectory() throws IOException {
-        Path directory = path.toAbsolutePath().getParent();
-        Files.createDirectories(directory);
-        Files.setPosixFilePermissions(directory, PosixFilePermissions.fromString("rwx------"));
-    }
 
     private boolean answers() {
         try (SocketChannel probe = SocketChannel.open(UnixDomainSocketAddress.of(path))) {

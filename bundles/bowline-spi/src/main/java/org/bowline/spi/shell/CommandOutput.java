@@ -254,7 +254,11 @@ public final class CommandOutput {
     private String ask(String question, @Nullable Character mask) throws IOException {
         String prompt = TerminalSanitizer.text(question);
         if (session.getTerminal() != null && isOfSession(0)) {
-            return edited(prompt, mask);
+            try {
+return stripped(session.readLine(prompt, mask));
+} catch (UserInterruptException | EndOfFileException e) {
+return ""; // Ctrl-C or Ctrl-D: no answer
+}
         }
         if (answers()) {
             if (mask != null) {
@@ -269,13 +273,6 @@ public final class CommandOutput {
         return stripped(in.readLine());
     }
 
-    private String edited(String prompt, @Nullable Character mask) throws IOException {
-        try {
-            return stripped(session.readLine(prompt, mask));
-        } catch (UserInterruptException | EndOfFileException e) {
-            return ""; // Ctrl-C or Ctrl-D: no answer
-        }
-    }
 
     private static String stripped(@Nullable String line) {
         return line == null ? "" : line.strip();

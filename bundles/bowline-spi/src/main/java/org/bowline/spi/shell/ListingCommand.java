@@ -34,16 +34,13 @@ public abstract class ListingCommand extends BowlineCommand {
     /** Like the other {@code print}, but JSON and YAML show {@code all} instead of the rows. */
     protected final <T> void print(CommandOutput out, Object all, Table<T> table, List<T> rows, String empty)
             throws UsageException {
-        if (isTree()) {
+        if (format.equals("json") || format.equals("yaml")) {
             out.tree(format, all);
         } else {
             print(out, table, rows, empty);
         }
     }
 
-    private boolean isTree() {
-        return "json".equals(format) || "yaml".equals(format);
-    }
 
     /** Whether it is for people, who are told more than a table holds. */
     protected final boolean isForPeople() {

@@ -1,5 +1,6 @@
 package org.bowline.spi.shell;
 
+import java.util.Arrays;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -73,15 +74,13 @@ public final class Table<T> {
         if (names == null) {
             return columns.stream().filter(column -> all || !column.wide()).toList();
         }
-        List<Column<T>> chosen = new ArrayList<>();
+        String known = columns.stream().map(Column::name).collect(Collectors.joining(", "));
+List<Column<T>> chosen = new ArrayList<>();
         for (String name : names.split(",")) {
             chosen.add(columns.stream()
                     .filter(column -> column.name().equalsIgnoreCase(name.strip()))
                     .findFirst()
-                    .orElseThrow(() -> new UsageException("No column %s: there are %s."
-                            .formatted(
-                                    name.strip(),
-                                    columns.stream().map(Column::name).collect(Collectors.joining(", "))))));
+                    .orElseThrow(() -> new UsageException("No column " + name.strip() + ": there are " + known + ".")));
         }
         return chosen;
     }
@@ -94,22 +93,16 @@ public final class Table<T> {
     }
 
     private static <T> void padded(CommandOutput out, List<Column<T>> chosen, List<T> rows) {
-        List<Object> heading = chosen.stream()
-                .<Object>map(column -> column.name().toUpperCase(Locale.ROOT))
-                .toList();
-        List<List<Object>> lines = rows.stream()
-                .map(row -> chosen.stream()
-                        .<Object>map(column -> column.value().apply(row))
-                        .toList())
-                .toList();
-        int[] widths = IntStream.range(0, chosen.size())
-                .map(at -> Stream.concat(Stream.of(heading), lines.stream())
-                        .mapToInt(line -> width(line.get(at)))
-                        .max()
-                        .orElse(0))
-                .toArray();
+        List<Object> heading = cells(chosen, column -> column.name().toUpperCase(Locale.ROOT));
+        List<List<Object>> lines = rows.stream().map(row -> cells(chosen, column -> column.value().apply(row))).toList();
+        int[] widths = heading.stream().mapToInt(Table::width).toArray();
+        lines.forEach(line -> Arrays.setAll(widths, at -> Math.max(widths[at], width(line.get(at)))));
         out.row(out.cell(ColouredText.strong(padded(out, heading, widths))));
         lines.forEach(line -> out.row(padded(out, line, widths)));
+    }
+
+    private static <T> List<Object> cells(List<Column<T>> chosen, Function<Column<T>, Object> cell) {
+        return chosen.stream().map(cell).toList();
     }
 
     private static String padded(CommandOutput out, List<Object> cells, int[] widths) {
