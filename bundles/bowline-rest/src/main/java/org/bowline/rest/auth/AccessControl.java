@@ -1,5 +1,6 @@
 package org.bowline.rest.auth;
 
+import org.bowline.rest.http.RequestLimit;
 import jakarta.servlet.http.Cookie;
 import jakarta.servlet.http.HttpServletRequest;
 import java.io.IOException;
@@ -41,14 +42,19 @@ public final class AccessControl {
 
     private static final Duration USER_WAIT = Duration.ofSeconds(4);
 
-    final Host host;
+    /** Concurrent requests that check a secret. Addresses from which a user has signed in are exempt from the total. */
+private static final int MAX_SIGN_INS = 12;
+
+private static final int MAX_SIGN_INS_OF_SOURCE = 4;
+
+final Host host;
     final HostNames names;
     final Users users;
     final GroupUsers groupUsers;
     final Sessions sessions;
     final ApiTokens tokens;
     final SetupCode setup;
-    final UnauthenticatedLimit unauthenticated = new UnauthenticatedLimit();
+    final RequestLimit unauthenticated = new RequestLimit(MAX_SIGN_INS, MAX_SIGN_INS_OF_SOURCE);
     final SignInAddresses addresses = new SignInAddresses();
     final SignInThrottle bySource;
     final SignInThrottle byUser;

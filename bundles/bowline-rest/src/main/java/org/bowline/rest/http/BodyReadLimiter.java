@@ -20,38 +20,24 @@ final class BodyReadLimiter {
 
     private final HalfOpenConnections<Client.Connection> anonymous =
             new HalfOpenConnections<>(MOST_ANONYMOUS, address -> false, Client.Connection::close);
-    private final Map<String, Integer> byUser = new HashMap<>(); // guarded by this
-    private int ofUsers; // guarded by this
+    private final RequestLimit users = new RequestLimit(MOST_OF_USERS, MOST_OF_USER);
 
     /** Whether one more thread may wait; if so, {@link #leave} must follow for the same request. */
     boolean enter(HttpServletRequest request) {
         if (request.getAttribute(Client.ATTRIBUTE) instanceof Client client && client.role() != Role.ANYONE) {
-            return enter(client.name());
+            return users.enter(client.name(), false);
         }
         return !(request.getAttribute(Client.CONNECTION) instanceof Client.Connection connection)
                 || anonymous.enter(connection, connection.source());
     }
 
-    private synchronized boolean enter(String user) {
-        int own = byUser.getOrDefault(user, 0);
-        if (own >= MOST_OF_USER || ofUsers >= MOST_OF_USERS) {
-            return false;
-        }
-        byUser.put(user, own + 1);
-        ofUsers++;
-        return true;
-    }
 
     void leave(HttpServletRequest request) {
         if (request.getAttribute(Client.ATTRIBUTE) instanceof Client client && client.role() != Role.ANYONE) {
-            leave(client.name());
+            users.leave(client.name(), false);
         } else if (request.getAttribute(Client.CONNECTION) instanceof Client.Connection connection) {
             anonymous.leave(connection);
         }
     }
 
-    private synchronized void leave(String user) {
-        byUser.computeIfPresent(user, (name, count) -> count == 1 ? null : count - 1);
-        ofUsers--;
-    }
 }
