@@ -54,7 +54,6 @@ record KnownHost(Path file, URI url, String pin, String token) {
         return new KnownHost(file, there, pin, token);
     }
 
-
     void save() throws IOException {
         Path folder = file.getParent();
         Files.createDirectories(folder);

@@ -125,9 +125,8 @@ public final class Main {
             return refused(socket);
         }
         for (String line : ShellDiagnosis.of(socket, String.valueOf(cause.getMessage()))) {
-System.err.println(line);
-}
+            System.err.println(line);
+        }
         return NO_AGENT;
     }
-
 }

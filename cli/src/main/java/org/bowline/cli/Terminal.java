@@ -9,10 +9,10 @@ import org.jspecify.annotations.Nullable;
 /** The terminal this process was started in, driven through {@code stty}. */
 final class Terminal {
     /** Whether standard input is a terminal. */
-final boolean input;
+    final boolean input;
 
-/** Whether standard output is a terminal. */
-final boolean output;
+    /** Whether standard output is a terminal. */
+    final boolean output;
 
     private @Nullable String saved; // guarded by this
 
@@ -30,9 +30,6 @@ final boolean output;
         }
         return new Terminal(tty.indexOf('i') >= 0, tty.indexOf('o') >= 0);
     }
-
-
-
 
     /** Passes on every key as it is typed, including Ctrl-C, until {@link #restore} or the end of the process. */
     void raw() throws IOException {

@@ -1,6 +1,5 @@
 package org.bowline.rest;
 
-import java.util.Objects;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
@@ -9,6 +8,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.bowline.api.Refusal;
 import org.bowline.api.RefusedException;
 import org.bowline.api.Subscription;
@@ -109,20 +109,19 @@ public final class ConfigRoutes implements Routes, EventSource {
         Map<String, List<Setting.OnHost>> standing = new HashMap<>();
         settings.all().forEach(setting -> standing.put(setting.pid(), setting.hosts()));
         List<Line> lines = new ArrayList<>();
-for (SettingChange change : settings.journal()) { // the newest first
-lines.add(new Line(change, Objects.requireNonNullElse(standing.remove(change.pid()), List.of())));
-}
-exchange.respond(new ItemList<>(lines));
+        for (SettingChange change : settings.journal()) { // the newest first
+            lines.add(new Line(change, Objects.requireNonNullElse(standing.remove(change.pid()), List.of())));
+        }
+        exchange.respond(new ItemList<>(lines));
     }
 
     private void show(Exchange exchange) throws IOException {
         String pid = exchange.pathParameter("pid");
         Setting found = settings.all().stream()
-                        .filter(setting -> setting.pid().equals(pid))
-                        .findFirst()
-                        .orElseThrow(
-                                () -> new RefusedException(Refusal.SETTING_UNKNOWN, "No setting is called " + pid));
-answer(exchange, found);
+                .filter(setting -> setting.pid().equals(pid))
+                .findFirst()
+                .orElseThrow(() -> new RefusedException(Refusal.SETTING_UNKNOWN, "No setting is called " + pid));
+        answer(exchange, found);
     }
 
     private static void answer(Exchange exchange, Setting setting) throws IOException {

@@ -1,13 +1,12 @@
 package org.bowline.rest;
 
-import org.bowline.api.content.ContentStore;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
-import java.io.InputStream;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import org.bowline.api.content.CatalogItem;
+import org.bowline.api.content.ContentStore;
 import org.bowline.rest.http.ServletExchange;
 
 /**
@@ -38,7 +37,7 @@ record Download(CatalogItem item, long size, ContentStore store) {
             return;
         }
         range.ifPresent(part -> response.setHeader("Content-Range", part.header(size)));
-response.setStatus(range.isPresent() ? HttpServletResponse.SC_PARTIAL_CONTENT : HttpServletResponse.SC_OK);
+        response.setStatus(range.isPresent() ? HttpServletResponse.SC_PARTIAL_CONTENT : HttpServletResponse.SC_OK);
         response.setContentType("application/octet-stream");
         response.setHeader("Content-Disposition", "attachment; filename*=UTF-8''" + fileName());
         ByteRange part = range.orElse(new ByteRange(0, size));

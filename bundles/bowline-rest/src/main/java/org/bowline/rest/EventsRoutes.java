@@ -44,7 +44,7 @@ public final class EventsRoutes implements Routes {
     private void listen(ServletExchange exchange) throws IOException {
         Audience audience = new Audience(exchange.role(), exchange.reachedAt(), exchange.flag("brief"));
         exchange.setStatus(200);
-exchange.response().setContentType("text/event-stream");
+        exchange.response().setContentType("text/event-stream");
         exchange.response().setCharacterEncoding("UTF-8");
         if (exchange.request().getMethod().equals("HEAD")) {
             return;

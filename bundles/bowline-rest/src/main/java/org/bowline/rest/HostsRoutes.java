@@ -104,7 +104,7 @@ public final class HostsRoutes implements Routes, EventSource {
             ActionPlan.Action action = forget ? ActionPlan.Action.FORGET : ActionPlan.Action.UNLINK;
             boolean itself = row.self() && !forget;
             exchange.respond(pairing.plan(action, itself ? Optional.empty() : Optional.of(row.id())));
-            } else if (forget) {
+        } else if (forget) {
             pairing.forget(row.id(), exchange.actor());
         } else if (row.self()) {
             pairing.unlink(exchange.actor());

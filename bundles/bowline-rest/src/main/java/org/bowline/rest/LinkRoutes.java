@@ -116,17 +116,17 @@ public final class LinkRoutes implements Routes, EventSource {
     private void unlink(Exchange exchange) throws IOException {
         if (exchange.dryRun()) {
             exchange.respond(pairing.plan(ActionPlan.Action.UNLINK, Optional.empty()));
-            } else {
-pairing.unlink(exchange.actor());
-}
+        } else {
+            pairing.unlink(exchange.actor());
+        }
     }
 
     private void newIdentity(Exchange exchange) throws IOException {
         if (exchange.dryRun()) {
             exchange.respond(pairing.plan(ActionPlan.Action.NEW_IDENTITY, Optional.empty()));
-            } else {
-pairing.newIdentity(exchange.actor());
-}
+        } else {
+            pairing.newIdentity(exchange.actor());
+        }
     }
 
     private Optional<LinkView.Operation> known(String id) {

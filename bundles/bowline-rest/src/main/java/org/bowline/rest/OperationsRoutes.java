@@ -77,7 +77,6 @@ public final class OperationsRoutes implements Routes {
                 WaitParameter.of(exchange)));
     }
 
-
     private void cancel(Exchange exchange) throws IOException {
         Found found = find(exchange.pathParameter("id"));
         if (found.provider() instanceof Clusters clusters) { // cancelling the creation deletes the cluster

@@ -1,17 +1,16 @@
 package org.bowline.rest;
 
 import java.util.List;
-import org.bowline.spi.rest.Role;
-import org.bowline.spi.rest.Route;
-import org.bowline.spi.rest.RoutePaths;
-import org.bowline.spi.rest.Routes;
 import java.util.function.Supplier;
 import org.bowline.api.StartupProblem;
 import org.bowline.api.content.Catalog;
 import org.bowline.api.group.Group;
 import org.bowline.api.pairing.Pairing;
+import org.bowline.spi.rest.Role;
+import org.bowline.spi.rest.Route;
+import org.bowline.spi.rest.RoutePaths;
+import org.bowline.spi.rest.Routes;
 import org.jspecify.annotations.Nullable;
-import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
 import org.osgi.service.component.annotations.ReferenceCardinality;
@@ -21,7 +20,7 @@ import org.osgi.service.component.annotations.ReferencePolicy;
 @Component(service = {Readiness.class, Routes.class})
 @RoutePaths("/health")
 public final class Readiness implements Routes {
-private record Health(boolean ready, String reason) {}
+    private record Health(boolean ready, String reason) {}
 
     @Reference(cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC)
     @Nullable
@@ -43,9 +42,15 @@ private record Health(boolean ready, String reason) {}
     volatile Supplier<?> installer;
 
     @Override
-public List<Route> routes() {
-return List.of(Route.of("GET", "/health", Role.ANYONE, "Shows whether the agent is ready.", exchange -> exchange.respond(new Health(ready(), reason()))).returns(Health.class));
-}
+    public List<Route> routes() {
+        return List.of(Route.of(
+                        "GET",
+                        "/health",
+                        Role.ANYONE,
+                        "Shows whether the agent is ready.",
+                        exchange -> exchange.respond(new Health(ready(), reason())))
+                .returns(Health.class));
+    }
 
     /** Whether this host can link and hold content now. */
     boolean ready() {

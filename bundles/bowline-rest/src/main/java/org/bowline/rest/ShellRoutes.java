@@ -43,7 +43,7 @@ public final class ShellRoutes implements Routes {
     private void run(ServletExchange exchange) throws IOException {
         HttpServletResponse response = exchange.response();
         response.setStatus(HttpServletResponse.SC_OK);
-response.setContentType("application/octet-stream");
+        response.setContentType("application/octet-stream");
         response.setHeader("Connection", "close");
         response.flushBuffer();
         shell.serve(

@@ -1,7 +1,7 @@
 package org.bowline.rest;
 
-import java.io.InputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.Collections;
@@ -51,7 +51,6 @@ final class TusUploads {
         this.catalog = catalog;
         this.records = records;
     }
-
 
     void options(Exchange exchange) {
         exchange.setHeader("Tus-Resumable", VERSION);
@@ -129,7 +128,6 @@ final class TusUploads {
         uploads.cancel(upload.id());
         records.record(AuditEvent.done(exchange.actor(), "content.cancel", "", upload.name()));
     }
-
 
     private static void begin(Exchange exchange) throws IOException {
         exchange.setHeader("Tus-Resumable", VERSION);

@@ -1,22 +1,18 @@
 package org.bowline.rest;
 
-import java.util.HexFormat;
-import org.bowline.base.hash.Sha256;
-import java.io.Closeable;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.ByteBuffer;
 import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.Base64;
+import java.util.HexFormat;
 import java.util.Optional;
 import org.bowline.api.Refusal;
 import org.bowline.api.RefusedException;
+import org.bowline.base.hash.Sha256;
 import org.bowline.spi.rest.Exchange;
 
 /**
@@ -29,9 +25,7 @@ final class UploadPart {
 
     private static final long MAX_CHECKED = 64 << 20;
 
-private UploadPart() {}
-
-    
+    private UploadPart() {}
 
     /**
      * The body of the request; the caller closes it.
@@ -40,9 +34,7 @@ private UploadPart() {}
      */
     static InputStream open(Exchange exchange) throws IOException {
         Optional<String> checksum = exchange.header("Upload-Checksum");
-        return checksum.isPresent()
-                ? checked(exchange.input(), hash(checksum.get()))
-                : exchange.input();
+        return checksum.isPresent() ? checked(exchange.input(), hash(checksum.get())) : exchange.input();
     }
 
     private static byte[] hash(String header) throws RefusedException {
@@ -82,7 +74,4 @@ private UploadPart() {}
         return FileChannel.open(
                 path, StandardOpenOption.READ, StandardOpenOption.WRITE, StandardOpenOption.DELETE_ON_CLOSE);
     }
-
-
-
 }

@@ -16,7 +16,6 @@ import org.bowline.api.RefusalType;
 import org.bowline.api.RefusedException;
 import org.bowline.rest.http.OpenApi;
 import org.bowline.spi.rest.ApiJson;
-import org.bowline.spi.rest.Exchange;
 import org.bowline.spi.rest.Role;
 import org.bowline.spi.rest.Route;
 import org.bowline.spi.rest.RoutePaths;

@@ -27,7 +27,6 @@ import org.bowline.rest.auth.SessionRoutes;
 import org.bowline.rest.auth.SetupRoutes;
 import org.bowline.rest.auth.TestAccess;
 import org.bowline.rest.auth.TestRestSettings;
-
 import org.bowline.rest.auth.UsersRoutes;
 import org.bowline.rest.http.ApiServlet;
 import org.bowline.rest.http.HttpsListener;
@@ -177,7 +176,7 @@ public final class TestApi implements AutoCloseable {
         all.add(new UploadsRoutes(content, content, access.records));
         all.add(new SessionRoutes(access.access, access.records));
         all.add(new SetupRoutes(access.access, identity, access.records, access.banner));
-        
+
         all.add(new CertificateRoutes(access.certificate));
         all.add(new UsersRoutes(access.accounts));
         return all;

@@ -1,15 +1,15 @@
 package org.bowline.cli.release;
 
-import java.util.Map;
-import org.bowline.base.release.PackageClause;
-import org.bowline.cli.CliException;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.jar.Attributes;
 import org.bowline.base.release.JarHeaders;
 import org.bowline.base.release.Names;
+import org.bowline.base.release.PackageClause;
+import org.bowline.cli.CliException;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -46,8 +46,7 @@ record BundleJar(Path file, String symbolicName, String version, List<String> ne
             throw CliException.unfit(file + " is not an OSGi bundle: it has no Bundle-SymbolicName", FIX);
         }
         if (!value(headers, "Bundle-ManifestVersion", "").equals("2")) {
-            throw CliException.unfit(
-                    file + " is not an OSGi bundle: it has no Bundle-ManifestVersion: 2", FIX);
+            throw CliException.unfit(file + " is not an OSGi bundle: it has no Bundle-ManifestVersion: 2", FIX);
         }
         if (headers.getValue("Fragment-Host") != null) {
             throw CliException.unfit(
@@ -69,9 +68,12 @@ record BundleJar(Path file, String symbolicName, String version, List<String> ne
 
     /** The features whose packages it imports, the lowest first. Unless named, they could be removed while it runs. */
     private static List<String> needs(@Nullable String imports) {
-        List<PackageClause> required = PackageClause.parse(imports).stream().filter(clause -> !clause.optional()).toList();
+        List<PackageClause> required = PackageClause.parse(imports).stream()
+                .filter(clause -> !clause.optional())
+                .toList();
         return PACKAGES.stream()
-                .filter(feature -> required.stream().anyMatch(clause -> clause.name().matches(feature.getValue())))
+                .filter(feature ->
+                        required.stream().anyMatch(clause -> clause.name().matches(feature.getValue())))
                 .map(Map.Entry::getKey)
                 .toList();
     }
@@ -92,7 +94,6 @@ record BundleJar(Path file, String symbolicName, String version, List<String> ne
                 ? symbolicName.substring("org.".length()).replace('.', '-')
                 : symbolicName;
     }
-
 
     private static String value(Attributes headers, String name, String otherwise) {
         @Nullable String value = headers.getValue(name);

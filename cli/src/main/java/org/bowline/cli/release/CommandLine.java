@@ -1,11 +1,11 @@
 package org.bowline.cli.release;
 
-import org.bowline.cli.CliException;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.Iterator;
 import java.util.List;
+import org.bowline.cli.CliException;
 import org.jspecify.annotations.Nullable;
 
 /** The arguments of a command, one after the other; {@code --option=value} is two of them. */

@@ -1,6 +1,5 @@
 package org.bowline.cli.release;
 
-import org.bowline.cli.CliException;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -12,6 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.bowline.base.hash.Sha256;
+import org.bowline.cli.CliException;
 import org.jspecify.annotations.Nullable;
 
 /** {@code bowline deploy}: bundles and signs here, then runs {@code content:add} and {@code update:apply}. */
@@ -116,8 +116,7 @@ final class DeployRelease implements OfflineCommand {
         }
     }
 
-    private void ask(List<String> command, OutputStream out, String otherwise, String fix)
-            throws CliException {
+    private void ask(List<String> command, OutputStream out, String otherwise, String fix) throws CliException {
         int code = agent.run(command, out);
         if (code != 0) {
             throw new CliException(code, otherwise, fix);

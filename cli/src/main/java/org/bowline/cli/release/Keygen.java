@@ -1,6 +1,5 @@
 package org.bowline.cli.release;
 
-import org.bowline.cli.CliException;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.FileAlreadyExistsException;
@@ -9,6 +8,7 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import org.bowline.base.release.Names;
+import org.bowline.cli.CliException;
 
 /** {@code bowline keygen}. */
 final class Keygen implements OfflineCommand {

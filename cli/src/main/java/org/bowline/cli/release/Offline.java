@@ -1,9 +1,9 @@
 package org.bowline.cli.release;
 
-import org.bowline.cli.CliException;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.util.List;
+import org.bowline.cli.CliException;
 import org.bowline.cli.ExitCode;
 
 /** The commands that make releases. They run in the client, and only {@code deploy} needs an agent. */

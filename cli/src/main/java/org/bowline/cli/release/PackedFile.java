@@ -1,6 +1,5 @@
 package org.bowline.cli.release;
 
-import org.bowline.cli.CliException;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -10,6 +9,7 @@ import java.nio.file.Path;
 import org.bowline.base.archive.TarHeader;
 import org.bowline.base.hash.Sha256;
 import org.bowline.base.release.ReleaseManifest;
+import org.bowline.cli.CliException;
 
 /**
  * A file that is packed into a release.

@@ -1,6 +1,5 @@
 package org.bowline.cli.release;
 
-import org.bowline.cli.CliException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
@@ -10,6 +9,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.bowline.base.release.ProductDescriptor;
 import org.bowline.base.release.ReleaseManifest;
+import org.bowline.cli.CliException;
 
 /** A whole agent, as its archive unpacks. */
 final class ProductHome {

@@ -1,20 +1,19 @@
 package org.bowline.cli.release;
 
-import java.util.TreeMap;
-import org.bowline.cli.CliException;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import org.bowline.base.archive.TarHeader;
 import org.bowline.base.file.AtomicFiles;
 import org.bowline.base.release.Envelope;
 import org.bowline.base.release.Names;
 import org.bowline.base.release.ReleaseManifest;
 import org.bowline.base.release.ReleaseReader;
+import org.bowline.cli.CliException;
 
 /** A release that is being put together. The same parts make the same bytes. */
 public final class ReleaseDraft {
@@ -148,7 +147,6 @@ public final class ReleaseDraft {
             throw CliException.usage("This makes no release: " + e.getMessage(), "Change it");
         }
     }
-
 
     private void write(Path file, Envelope envelope) throws IOException {
         AtomicFiles.replace(file, out -> {

@@ -1,6 +1,5 @@
 package org.bowline.cli.release;
 
-import org.bowline.cli.CliException;
 import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -12,6 +11,7 @@ import org.bowline.base.release.Envelope;
 import org.bowline.base.release.ReleaseFormatException;
 import org.bowline.base.release.ReleaseManifest;
 import org.bowline.base.release.ReleaseReader;
+import org.bowline.cli.CliException;
 
 /**
  * A release on this disk.

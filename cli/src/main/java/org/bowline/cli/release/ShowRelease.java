@@ -1,6 +1,5 @@
 package org.bowline.cli.release;
 
-import org.bowline.cli.CliException;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.DirectoryIteratorException;
@@ -12,6 +11,7 @@ import java.util.Map;
 import org.bowline.base.release.Envelope;
 import org.bowline.base.release.PublisherKey;
 import org.bowline.base.release.ReleaseManifest;
+import org.bowline.cli.CliException;
 import org.jspecify.annotations.Nullable;
 
 /** {@code bowline show}. */
@@ -110,8 +110,7 @@ final class ShowRelease implements OfflineCommand {
     /** What the keys in that folder say of the signatures, by the keys' ids. */
     private static Map<String, String> verdicts(Envelope envelope, Path folder) throws IOException {
         if (!Files.isDirectory(folder)) {
-            throw CliException.notFound(
-                    "There is no folder " + folder, "Name one with publishers' public keys");
+            throw CliException.notFound("There is no folder " + folder, "Name one with publishers' public keys");
         }
         Map<String, String> verdicts = new HashMap<>();
         try (DirectoryStream<Path> files = Files.newDirectoryStream(folder, "*" + PEM)) {

@@ -1,9 +1,9 @@
 package org.bowline.cli.release;
 
-import org.bowline.cli.CliException;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Path;
+import org.bowline.cli.CliException;
 import org.jspecify.annotations.Nullable;
 
 /** {@code bowline sign}. */
@@ -44,8 +44,7 @@ final class SignRelease implements OfflineCommand {
         try {
             ReleaseFile.open(release).sign(key, written);
         } catch (IllegalArgumentException e) {
-            throw CliException.unfit(
-                    release + " would have " + e.getMessage(), "Make it again, and sign it once");
+            throw CliException.unfit(release + " would have " + e.getMessage(), "Make it again, and sign it once");
         }
         out.println(written + " is signed by " + key.publisher().id());
     }

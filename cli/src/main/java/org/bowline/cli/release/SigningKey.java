@@ -1,6 +1,5 @@
 package org.bowline.cli.release;
 
-import org.bowline.cli.CliException;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
@@ -18,6 +17,7 @@ import java.util.List;
 import org.bowline.base.release.Envelope;
 import org.bowline.base.release.Pem;
 import org.bowline.base.release.PublisherKey;
+import org.bowline.cli.CliException;
 
 /**
  * A publisher's key, which stays offline.

@@ -1,6 +1,5 @@
 package org.bowline.rest.auth;
 
-import org.bowline.rest.http.RequestLimit;
 import jakarta.servlet.http.Cookie;
 import jakarta.servlet.http.HttpServletRequest;
 import java.io.IOException;
@@ -16,6 +15,7 @@ import org.bowline.api.identity.Host;
 import org.bowline.api.identity.Identity;
 import org.bowline.api.identity.Passwords;
 import org.bowline.base.file.StateFile;
+import org.bowline.rest.http.RequestLimit;
 import org.bowline.rest.http.RestSettings;
 import org.bowline.rest.http.ServerKeys;
 import org.bowline.spi.rest.Role;
@@ -43,11 +43,11 @@ public final class AccessControl {
     private static final Duration USER_WAIT = Duration.ofSeconds(4);
 
     /** Concurrent requests that check a secret. Addresses from which a user has signed in are exempt from the total. */
-private static final int MAX_SIGN_INS = 12;
+    private static final int MAX_SIGN_INS = 12;
 
-private static final int MAX_SIGN_INS_OF_SOURCE = 4;
+    private static final int MAX_SIGN_INS_OF_SOURCE = 4;
 
-final Host host;
+    final Host host;
     final HostNames names;
     final Users users;
     final GroupUsers groupUsers;
@@ -108,7 +108,6 @@ final Host host;
                 .map(Cookie::getValue)
                 .findFirst();
     }
-
 
     private static Optional<User> provisioned(RestSettings config) {
         return config.adminName().isBlank() || config.adminPasswordHash().isBlank()

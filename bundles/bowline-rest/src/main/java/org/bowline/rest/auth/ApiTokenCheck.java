@@ -24,9 +24,7 @@ public final class ApiTokenCheck implements TokenCheck {
     @Override
     public boolean isValid(String token, String source) {
         try {
-            ApiTokens.ApiToken found = access.tokens
-                    .check(token)
-                    ;
+            ApiTokens.ApiToken found = access.tokens.check(token);
             if (!found.role().covers(Role.PULL)) {
                 String detail = "The API token %s has the role %s, which cannot pull images";
                 throw new RefusedException(

@@ -74,10 +74,13 @@ final class ApiTokens {
     }
 
     /** The token of that text; refused with {@code SIGN_IN_REQUIRED} unless it is valid now. */
-ApiToken check(String text) throws RefusedException {
+    ApiToken check(String text) throws RefusedException {
         String hash = RandomSecrets.sha256(text);
         return all().stream()
-                .filter(token -> RandomSecrets.same(token.sha256(), hash)).findFirst().orElseThrow(() -> new RefusedException(Refusal.SIGN_IN_REQUIRED, "The API token is unknown or has expired"));
+                .filter(token -> RandomSecrets.same(token.sha256(), hash))
+                .findFirst()
+                .orElseThrow(() ->
+                        new RefusedException(Refusal.SIGN_IN_REQUIRED, "The API token is unknown or has expired"));
     }
 
     /** The moment that lies so far ahead, by this host's clock. */

@@ -164,9 +164,8 @@ public final class AuthenticationFilter implements Filter {
         if (!sent.regionMatches(true, 0, BEARER, 0, BEARER.length())) {
             throw new RefusedException(Refusal.SIGN_IN_REQUIRED, "Authorization has another scheme than Bearer");
         }
-        ApiTokens.ApiToken token = access.tokens
-                .check(sent.substring(BEARER.length()).strip())
-                ;
+        ApiTokens.ApiToken token =
+                access.tokens.check(sent.substring(BEARER.length()).strip());
         return client(request, token.name(), token.role(), () -> access.tokens.alive(token));
     }
 }

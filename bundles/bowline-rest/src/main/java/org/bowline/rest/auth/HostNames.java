@@ -30,7 +30,7 @@ final class HostNames {
     void check(HttpServletRequest request) throws RefusedException {
         String name = plain(request.getServerName());
         String local = request.getLocalAddr().replaceFirst("%[^]]*", ""); // a browser cannot name an IPv6 zone
-if (!own(name) && !name.equals(plain(local))) {
+        if (!own(name) && !name.equals(plain(local))) {
             throw new RefusedException(Refusal.HOST_NAME_UNKNOWN, "The request was for " + printable(name));
         }
     }
@@ -65,7 +65,6 @@ if (!own(name) && !name.equals(plain(local))) {
         String bare = brackets ? name.substring(1, name.length() - 1) : name;
         return IpLiteral.parse(bare).map(IpLiteral::of).orElseGet(() -> bare.toLowerCase(Locale.ROOT));
     }
-
 
     private static String printable(String name) {
         String clean = name.replaceAll("[^A-Za-z0-9.:-]", "?");

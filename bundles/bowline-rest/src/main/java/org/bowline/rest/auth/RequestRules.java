@@ -18,7 +18,6 @@ final class RequestRules {
 
     private RequestRules() {}
 
-
     /**
      * @throws RefusedException {@code REQUEST_INVALID} for a path that could mean two things, or a body that is
      *     compressed

@@ -199,12 +199,11 @@ public final class SessionRoutes implements Routes {
         ServletExchange.of(exchange).response().addCookie(cookie("", 0));
     }
 
-
     private void record(Exchange exchange, String action, String user) {
-records.record(AuditEvent.done(new Actor(user, "rest"), action, user, "From " + exchange.remoteAddress()));
-}
+        records.record(AuditEvent.done(new Actor(user, "rest"), action, user, "From " + exchange.remoteAddress()));
+    }
 
-private Cookie cookie(String secret, int maxAge) {
+    private Cookie cookie(String secret, int maxAge) {
         Cookie cookie = new Cookie(access.cookie, secret);
         cookie.setSecure(true);
         cookie.setHttpOnly(true);

@@ -1,9 +1,9 @@
 package org.bowline.rest.auth;
 
-import java.util.OptionalInt;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import org.bowline.api.rest.Accounts;
 import org.bowline.spi.rest.Exchange;
 import org.bowline.spi.rest.ItemList;
@@ -28,7 +28,7 @@ public final class UsersRoutes implements Routes {
 
     private record NewRole(String role) {}
 
-private record WantedToken(String name, String role, OptionalInt days) {}
+    private record WantedToken(String name, String role, OptionalInt days) {}
 
     private record NewPassword(String password) {
         @Override
@@ -74,12 +74,17 @@ private record WantedToken(String name, String role, OptionalInt days) {}
                 Route.of("GET", "/sessions", Role.ADMIN, "Lists the sessions on this host.", this::listSessions)
                         .returnsList(Accounts.SessionRow.class),
                 Route.of("DELETE", "/sessions/{id}", Role.ADMIN, "Ends a session.", this::endSession),
-Route.of("GET", "/tokens", Role.ADMIN, "Lists the API tokens, without their secrets.", this::listTokens)
-.returnsList(Accounts.TokenRow.class),
-Route.of("POST", "/tokens", Role.ADMIN, "Creates an API token, which is shown only once.", this::addToken)
-.withBody(WantedToken.class)
-.returns(201, Accounts.NewToken.class),
-Route.of("DELETE", "/tokens/{id}", Role.ADMIN, "Revokes an API token.", this::revokeToken));
+                Route.of("GET", "/tokens", Role.ADMIN, "Lists the API tokens, without their secrets.", this::listTokens)
+                        .returnsList(Accounts.TokenRow.class),
+                Route.of(
+                                "POST",
+                                "/tokens",
+                                Role.ADMIN,
+                                "Creates an API token, which is shown only once.",
+                                this::addToken)
+                        .withBody(WantedToken.class)
+                        .returns(201, Accounts.NewToken.class),
+                Route.of("DELETE", "/tokens/{id}", Role.ADMIN, "Revokes an API token.", this::revokeToken));
     }
 
     private void list(Exchange exchange) throws IOException {

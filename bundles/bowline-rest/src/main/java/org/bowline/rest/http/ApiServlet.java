@@ -174,7 +174,7 @@ public final class ApiServlet extends HttpServlet {
             }
         }
         exchange.setStatus(HttpServletResponse.SC_NO_CONTENT); // unless the handler responds
-route.handler().handle(exchange);
+        route.handler().handle(exchange);
     }
 
     private static String path(HttpServletRequest request) {

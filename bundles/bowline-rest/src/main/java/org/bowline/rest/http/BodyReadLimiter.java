@@ -1,8 +1,6 @@
 package org.bowline.rest.http;
 
 import jakarta.servlet.http.HttpServletRequest;
-import java.util.HashMap;
-import java.util.Map;
 import org.bowline.base.connection.HalfOpenConnections;
 import org.bowline.spi.rest.Role;
 
@@ -31,7 +29,6 @@ final class BodyReadLimiter {
                 || anonymous.enter(connection, connection.source());
     }
 
-
     void leave(HttpServletRequest request) {
         if (request.getAttribute(Client.ATTRIBUTE) instanceof Client client && client.role() != Role.ANYONE) {
             users.leave(client.name(), false);
@@ -39,5 +36,4 @@ final class BodyReadLimiter {
             anonymous.leave(connection);
         }
     }
-
 }

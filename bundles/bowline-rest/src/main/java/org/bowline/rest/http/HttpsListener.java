@@ -3,7 +3,6 @@ package org.bowline.rest.http;
 import java.io.IOException;
 import java.util.Dictionary;
 import java.util.Hashtable;
-import org.osgi.service.cm.Configuration;
 import org.osgi.service.cm.ConfigurationAdmin;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
@@ -58,7 +57,6 @@ public final class HttpsListener {
     void stop() throws IOException {
         admin.getConfiguration(PID, "?").delete();
     }
-
 
     /** By the names of Felix HTTP's JettyConfig, 1.1.8. */
     static Dictionary<String, Object> settings(RestSettings config, KeyFile keys) {

@@ -1,9 +1,9 @@
 package org.bowline.rest.http;
 
-import java.util.Optional;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Predicate;
 import org.apache.felix.http.jetty.ConnectorFactory;
@@ -97,7 +97,8 @@ public final class JettyTuning implements ConnectorFactory {
                     started(secure.getSslContextFactory());
                 }
                 if (factory instanceof HttpConfiguration.ConnectionFactory http) {
-                    Optional.ofNullable(http.getHttpConfiguration().getCustomizer(SecureRequestCustomizer.class)).ifPresent(check -> check.setSniHostCheck(false));
+                    Optional.ofNullable(http.getHttpConfiguration().getCustomizer(SecureRequestCustomizer.class))
+                            .ifPresent(check -> check.setSniHostCheck(false));
                     http.getHttpConfiguration().addCustomizer(cap);
                 }
             }
@@ -145,7 +146,6 @@ public final class JettyTuning implements ConnectorFactory {
             }
         }
     }
-
 
     /** Felix asks every connector for its port and takes none but this class; this one has none. */
     private static final class Silent extends ServerConnector {

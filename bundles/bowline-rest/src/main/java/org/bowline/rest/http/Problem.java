@@ -48,13 +48,12 @@ public record Problem(String type, String title, int status, String detail, Stri
         response.setStatus(status);
         response.setContentType(MEDIA_TYPE);
         if (status == HttpServletResponse.SC_UNAUTHORIZED) {
-response.setHeader("WWW-Authenticate", "Bearer realm=\"bowline\"");
-} else if (status == HttpServletResponse.SC_SERVICE_UNAVAILABLE) {
-response.setHeader("Retry-After", "1");
-}
+            response.setHeader("WWW-Authenticate", "Bearer realm=\"bowline\"");
+        } else if (status == HttpServletResponse.SC_SERVICE_UNAVAILABLE) {
+            response.setHeader("Retry-After", "1");
+        }
         byte[] body = ApiJson.bytes(this);
         response.setContentLength(body.length);
         response.getOutputStream().write(body);
     }
-
 }

@@ -36,7 +36,6 @@ final class ProblemPages extends ErrorHandler {
         return true;
     }
 
-
     private static Problem problem(int status) {
         Refusal refusal = switch (status) {
             case 404 -> Refusal.NOT_FOUND;

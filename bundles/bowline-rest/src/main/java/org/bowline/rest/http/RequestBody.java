@@ -1,6 +1,5 @@
 package org.bowline.rest.http;
 
-import org.bowline.base.io.BulkInputStream;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
@@ -9,6 +8,7 @@ import java.time.Duration;
 import java.util.Arrays;
 import org.bowline.api.Refusal;
 import org.bowline.api.RefusedException;
+import org.bowline.base.io.BulkInputStream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -126,7 +126,6 @@ public final class RequestBody extends BulkInputStream {
             throw e;
         }
     }
-
 
     @Override
     public int available() throws IOException {

@@ -193,7 +193,7 @@ public record ServletExchange(
 
     @Override
     public void stream(String mediaType, BodyWriter body) throws IOException {
-response.setStatus(HttpServletResponse.SC_OK);
+        response.setStatus(HttpServletResponse.SC_OK);
         response.setContentType(mediaType);
         if (!request.getMethod().equals("HEAD")) {
             body.writeTo(response.getOutputStream());

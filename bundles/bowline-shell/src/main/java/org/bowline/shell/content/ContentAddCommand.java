@@ -98,10 +98,10 @@ public final class ContentAddCommand extends DetailCommand {
         uploads.cancel(
                 uploads.create(called, OptionalLong.of(size), out.actor()).id());
         warn(out, size);
-if (isForPeople()) {
-out.line(plan);
-}
-return OK;
+        if (isForPeople()) {
+            out.line(plan);
+        }
+        return OK;
     }
 
     private int addFile(CommandOutput out, Path path, long size, Callable<InputStream> open) throws Exception {
@@ -111,16 +111,16 @@ return OK;
             return dryRun(out, called, size, CommandOutput.size(size) + " would be added as " + called + ".");
         }
         Uploads uploads = service(Uploads.class);
-Uploads.Taken taken;
-try (InputStream bytes = new ProgressInput(open.call(), called, size, out)) {
-taken = uploads.take(file, 0, bytes, out.actor());
-}
-CatalogItem item = taken.item();
-if (!item.images().isEmpty() && item.size() != size) {
-out.warn(called + " has images, so it is kept decompressed, with another digest.");
-}
-warnOfNote(out, item);
-warn(out, taken.added());
+        Uploads.Taken taken;
+        try (InputStream bytes = new ProgressInput(open.call(), called, size, out)) {
+            taken = uploads.take(file, 0, bytes, out.actor());
+        }
+        CatalogItem item = taken.item();
+        if (!item.images().isEmpty() && item.size() != size) {
+            out.warn(called + " has images, so it is kept decompressed, with another digest.");
+        }
+        warnOfNote(out, item);
+        warn(out, taken.added());
         print(
                 out,
                 ContentItem.of(item),
@@ -137,7 +137,6 @@ warn(out, taken.added());
             throw new UsageException(e.getMessage() + ": use sha256: and 64 hex digits.");
         }
     }
-
 
     private static void warnOfNote(CommandOutput out, CatalogItem item) {
         if (!item.note().isEmpty()) {

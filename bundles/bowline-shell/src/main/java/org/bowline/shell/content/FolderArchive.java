@@ -1,6 +1,5 @@
 package org.bowline.shell.content;
 
-import org.bowline.base.io.BulkInputStream;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -17,6 +16,7 @@ import org.bowline.api.Refusal;
 import org.bowline.api.RefusedException;
 import org.bowline.api.content.Uploads;
 import org.bowline.base.archive.TarHeader;
+import org.bowline.base.io.BulkInputStream;
 import org.bowline.spi.shell.UsageException;
 import org.jspecify.annotations.Nullable;
 
@@ -93,7 +93,6 @@ record FolderArchive(List<Member> members) {
         Content(Member member) {
             this.member = member;
         }
-
 
         @Override
         public int read(byte[] into, int offset, int length) throws IOException {

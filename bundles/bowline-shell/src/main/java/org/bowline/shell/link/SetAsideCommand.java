@@ -134,5 +134,4 @@ public final class SetAsideCommand extends ListingCommand {
             return TextNode.valueOf(new String(value, StandardCharsets.UTF_8));
         }
     }
-
 }

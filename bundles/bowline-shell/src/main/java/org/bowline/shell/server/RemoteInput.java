@@ -1,8 +1,7 @@
 package org.bowline.shell.server;
 
-import org.bowline.base.io.BulkInputStream;
-import java.io.InputStream;
 import java.io.InterruptedIOException;
+import org.bowline.base.io.BulkInputStream;
 import org.bowline.base.shell.ShellFrame;
 import org.jspecify.annotations.Nullable;
 
@@ -34,7 +33,6 @@ final class RemoteInput extends BulkInputStream {
     void end() {
         arrive(END);
     }
-
 
     @Override
     public synchronized int read(byte[] into, int offset, int length) throws InterruptedIOException {

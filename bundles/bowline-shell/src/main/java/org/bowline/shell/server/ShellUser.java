@@ -47,8 +47,6 @@ record ShellUser(String name, String description, boolean remote, ServiceLookup 
         }
     }
 
-
-
     /** Records a line that is run without a session, by the commands that it names. */
     void recordRun(List<String> commands) {
         String names = commands.isEmpty() ? "a line without a command" : String.join(", ", commands);

@@ -31,7 +31,7 @@ final class SocketFile {
     /** Listens there. A file that a killed agent left behind is replaced. */
     ServerSocketChannel listen() throws IOException {
         Path directory = Files.createDirectories(path.toAbsolutePath().getParent());
-Files.setPosixFilePermissions(directory, PosixFilePermissions.fromString("rwx------"));
+        Files.setPosixFilePermissions(directory, PosixFilePermissions.fromString("rwx------"));
         if (Files.exists(path)) {
             if (answers()) {
                 throw new IOException("another agent answers at " + path + "; stop it first");
@@ -53,7 +53,6 @@ Files.setPosixFilePermissions(directory, PosixFilePermissions.fromString("rwx---
     void remove() throws IOException {
         Files.deleteIfExists(path);
     }
-
 
     private boolean answers() {
         try (SocketChannel probe = SocketChannel.open(UnixDomainSocketAddress.of(path))) {

@@ -12,8 +12,7 @@ import org.osgi.annotation.versioning.ProviderType;
 
 /**
  * One request and its response. Use it only on the handler's thread, and respond at most once; if the handler does not
- * respond, the status is 204. Methods that read the request
- * refuse invalid input with {@link Refusal#REQUEST_INVALID}.
+ * respond, the status is 204. Methods that read the request refuse invalid input with {@link Refusal#REQUEST_INVALID}.
  */
 @ProviderType
 public interface Exchange {
@@ -72,7 +71,6 @@ public interface Exchange {
     default void respond(Object value) throws IOException {
         respond(200, value);
     }
-
 
     /** Refuses a client whose role does not cover {@code needed}, for requests that need more than their route. */
     default void require(Role needed) throws RefusedException {

@@ -255,10 +255,10 @@ public final class CommandOutput {
         String prompt = TerminalSanitizer.text(question);
         if (session.getTerminal() != null && isOfSession(0)) {
             try {
-return stripped(session.readLine(prompt, mask));
-} catch (UserInterruptException | EndOfFileException e) {
-return ""; // Ctrl-C or Ctrl-D: no answer
-}
+                return stripped(session.readLine(prompt, mask));
+            } catch (UserInterruptException | EndOfFileException e) {
+                return ""; // Ctrl-C or Ctrl-D: no answer
+            }
         }
         if (answers()) {
             if (mask != null) {
@@ -272,7 +272,6 @@ return ""; // Ctrl-C or Ctrl-D: no answer
         }
         return stripped(in.readLine());
     }
-
 
     private static String stripped(@Nullable String line) {
         return line == null ? "" : line.strip();

@@ -41,7 +41,6 @@ public abstract class ListingCommand extends BowlineCommand {
         }
     }
 
-
     /** Whether it is for people, who are told more than a table holds. */
     protected final boolean isForPeople() {
         return !bare && ("table".equals(format) || "wide".equals(format));

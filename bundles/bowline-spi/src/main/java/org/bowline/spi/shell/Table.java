@@ -1,15 +1,13 @@
 package org.bowline.spi.shell;
 
-import java.util.Arrays;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The columns in which records are listed. One description serves tables, CSV and cells for scripts. */
@@ -75,7 +73,7 @@ public final class Table<T> {
             return columns.stream().filter(column -> all || !column.wide()).toList();
         }
         String known = columns.stream().map(Column::name).collect(Collectors.joining(", "));
-List<Column<T>> chosen = new ArrayList<>();
+        List<Column<T>> chosen = new ArrayList<>();
         for (String name : names.split(",")) {
             chosen.add(columns.stream()
                     .filter(column -> column.name().equalsIgnoreCase(name.strip()))
@@ -94,7 +92,9 @@ List<Column<T>> chosen = new ArrayList<>();
 
     private static <T> void padded(CommandOutput out, List<Column<T>> chosen, List<T> rows) {
         List<Object> heading = cells(chosen, column -> column.name().toUpperCase(Locale.ROOT));
-        List<List<Object>> lines = rows.stream().map(row -> cells(chosen, column -> column.value().apply(row))).toList();
+        List<List<Object>> lines = rows.stream()
+                .map(row -> cells(chosen, column -> column.value().apply(row)))
+                .toList();
         int[] widths = heading.stream().mapToInt(Table::width).toArray();
         lines.forEach(line -> Arrays.setAll(widths, at -> Math.max(widths[at], width(line.get(at)))));
         out.row(out.cell(ColouredText.strong(padded(out, heading, widths))));
