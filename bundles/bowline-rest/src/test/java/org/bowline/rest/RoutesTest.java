@@ -1,6 +1,7 @@
 package org.bowline.rest;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.contentOf;
 
 import java.net.http.HttpRequest.BodyPublishers;
 import java.nio.file.Files;
@@ -94,10 +95,10 @@ class RoutesTest {
                 Stream<Path> sources = Files.walk(Path.of("src/main/java"))) {
             assertThat(api.services)
                     .extracting(service -> service.getClass().getSimpleName() + ".java")
-                    .containsExactlyInAnyOrderElementsOf(
-                            sources.map(path -> path.getFileName().toString())
-                                    .filter(name -> name.endsWith("Routes.java"))
-                                    .toList());
+                    .containsExactlyInAnyOrderElementsOf(sources.filter(path -> Files.isRegularFile(path)
+                                    && contentOf(path.toFile()).contains("@RoutePaths("))
+                            .map(path -> path.getFileName().toString())
+                            .toList());
             assertThat(api.table.routes())
                     .as("no route was ignored; the table adds /openapi.json")
                     .hasSize(1
