@@ -61,6 +61,7 @@ class ArchitectureTest {
     /** Packages of the same or a higher layer that a module may still use, each with the reason. */
     private static final Map<String, String> ALLOWED = Map.of(
             "content -> pairing", "LinkParticipant: pairing asks the modules what a host brings",
+            "content -> settings", "SettingsForm: the transfer limit is a setting",
             "pairing -> cluster", "Cluster: the table of hosts shows who is in use, and by what role",
             "pairing -> content", "ContentReport: the table of hosts reads what each host says",
             "rest -> shell", "RemoteShell: REST signs in who runs a command from another machine",

@@ -37,7 +37,7 @@ public record InstallOrders(
      * Records the attempt, and writes the order.
      *
      * @param home from which the agent has to start for it; empty if it stays where it is
-     * @param title of that home; empty likewise
+     * @param title the title of that home; empty if the agent stays where it is
      */
     void order(Round round, ReleasePreparation.Prepared prepared, String home, String title) throws IOException {
         HostTarget target = round.target();
