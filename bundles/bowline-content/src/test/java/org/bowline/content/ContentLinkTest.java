@@ -66,7 +66,10 @@ class ContentLinkTest {
                     Site.ADMIN,
                     self.id(),
                     Instant.EPOCH.plusNanos(i * 7_919L),
-                    List.of());
+                    List.of(),
+                    List.of(),
+                    0,
+                    "");
             Files.write(
                     references.resolve(digest.hex()), Json.MAPPER.writeValueAsBytes(ContentReference.unlisted(item)));
         }

@@ -103,7 +103,10 @@ final class Site implements AutoCloseable {
                 item.addedBy(),
                 item.addedOn(),
                 item.addedAt(),
-                item.otherNames());
+                item.otherNames(),
+                List.of(),
+                0,
+                "");
     }
 
     @Override

@@ -61,7 +61,10 @@ public final class FakeContent implements Catalog, ContentStore, Uploads {
                 new Actor("ann", "rest"),
                 FakePairing.SELF,
                 Instant.EPOCH,
-                List.of());
+                List.of(),
+                List.of(),
+                0,
+                "");
         stored.put(digest, bytes);
         listed.put(digest, item);
         watchers.forEach(Runnable::run);

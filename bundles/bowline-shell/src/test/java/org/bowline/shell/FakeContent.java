@@ -54,7 +54,10 @@ public final class FakeContent implements Catalog, Uploads {
                 new Actor("ada", "rest"),
                 FakePairing.SELF,
                 Instant.parse("2026-11-24T10:00:00Z"),
-                List.of());
+                List.of(),
+                List.of(),
+                0,
+                "");
     }
 
     @Override

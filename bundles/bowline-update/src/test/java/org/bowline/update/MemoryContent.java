@@ -56,7 +56,10 @@ final class MemoryContent implements ContentStore, Catalog {
                         Actor.SYSTEM,
                         self,
                         Instant.EPOCH,
-                        List.of()));
+                        List.of(),
+                        List.of(),
+                        0,
+                        ""));
         watchers.forEach(Runnable::run);
     }
 

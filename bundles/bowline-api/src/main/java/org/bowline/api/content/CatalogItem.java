@@ -48,21 +48,6 @@ public record CatalogItem(
         images = List.copyOf(Objects.requireNonNullElse(images, List.of()));
     }
 
-    /** An item without images. */
-    public CatalogItem(
-            Digest digest,
-            String name,
-            int revision,
-            long size,
-            Kind kind,
-            Digest manifest,
-            Actor addedBy,
-            HostId addedOn,
-            Instant addedAt,
-            List<OtherName> otherNames) {
-        this(digest, name, revision, size, kind, manifest, addedBy, addedOn, addedAt, otherNames, List.of(), 0, "");
-    }
-
     /**
      * Another name of the same bytes.
      *

@@ -104,7 +104,10 @@ class DiskContentStoreTest {
                     new Actor("admin", "rest"),
                     new TestIdentity().id(),
                     Instant.EPOCH,
-                    List.of());
+                    List.of(),
+                    List.of(),
+                    0,
+                    "");
             draft.keep(manifest, () -> store.refs().put(content, ContentReference.unlisted(item)));
             return item;
         }

@@ -36,7 +36,19 @@ final class Listed {
 
     static Entry<CatalogItem> entry(int number, long size, Digest manifest, Kind kind) {
         CatalogItem item = new CatalogItem(
-                digest(number), "bundle " + number, 1, size, kind, manifest, ADMIN, LEADER, Instant.EPOCH, List.of());
+                digest(number),
+                "bundle " + number,
+                1,
+                size,
+                kind,
+                manifest,
+                ADMIN,
+                LEADER,
+                Instant.EPOCH,
+                List.of(),
+                List.of(),
+                0,
+                "");
         return new Entry<>(item, number * 10L, ADMIN, LEADER, Instant.EPOCH);
     }
 }

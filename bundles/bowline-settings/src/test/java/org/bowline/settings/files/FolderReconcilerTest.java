@@ -41,7 +41,19 @@ class FolderReconcilerTest {
 
     private CatalogItem list(String name, Digest digest, long size) {
         CatalogItem item = new CatalogItem(
-                digest, name, items.size() + 1, size, Kind.FILE, digest, Actor.SYSTEM, HOST, Instant.EPOCH, List.of());
+                digest,
+                name,
+                items.size() + 1,
+                size,
+                Kind.FILE,
+                digest,
+                Actor.SYSTEM,
+                HOST,
+                Instant.EPOCH,
+                List.of(),
+                List.of(),
+                0,
+                "");
         items.add(item);
         return item;
     }

@@ -231,7 +231,10 @@ class ContentCommandsTest {
                 one.addedBy(),
                 one.addedOn(),
                 one.addedAt(),
-                List.of(two)));
+                List.of(two),
+                List.of(),
+                0,
+                ""));
 
         assertThat(shell.run("", "content:list", "-c", "name", "--no-format").out())
                 .isEqualTo("one.tar\ntwo.tar\n");
