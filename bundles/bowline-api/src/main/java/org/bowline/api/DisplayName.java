@@ -39,12 +39,7 @@ public final class DisplayName {
 
     /** Whether {@link #require} takes it. */
     public static boolean isValid(String name, int most) {
-        try {
-            require(name, most);
-            return true;
-        } catch (IllegalArgumentException e) {
-            return false;
-        }
+        return !isBlank(name) && name.length() <= most && unseen(name).isEmpty();
     }
 
     /**

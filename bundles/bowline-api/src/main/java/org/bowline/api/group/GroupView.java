@@ -9,7 +9,6 @@ import java.util.Optional;
 import java.util.Set;
 import org.bowline.api.Reason;
 import org.bowline.api.Refusal;
-import org.bowline.api.identity.Endpoint;
 import org.bowline.api.identity.HostId;
 
 /**
@@ -169,15 +168,11 @@ public record GroupView(
     }
 
     private static String address(Member leader) {
-        return leader.facts().endpoints().stream()
+        return leader.facts().addresses().stream()
                 .findFirst()
-                .map(endpoint ->
-                        "https://" + literal(endpoint) + ":" + leader.facts().uiPort())
-                .orElseGet(() -> leader.facts().name());
-    }
-
-    private static String literal(Endpoint endpoint) {
-        return endpoint.ip().indexOf(':') >= 0 ? "[" + endpoint.ip() + "]" : endpoint.ip();
+                .map(ip -> "https://" + (ip.contains(":") ? "[" + ip + "]" : ip) + ":"
+                        + leader.facts().uiPort())
+                .orElse(leader.facts().name());
     }
 
     /** Whether the group is this host alone. */

@@ -80,4 +80,13 @@ public record HostFacts(
     public boolean airgap() {
         return AIRGAP.equals(installationMode);
     }
+
+    /**
+     * The IP addresses of the {@link #endpoints}, in their order and without duplicates.
+     *
+     * @since 1.6
+     */
+    public List<String> addresses() {
+        return endpoints.stream().map(Endpoint::ip).distinct().toList();
+    }
 }
