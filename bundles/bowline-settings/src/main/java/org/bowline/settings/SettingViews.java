@@ -11,7 +11,6 @@ import org.bowline.api.Reason;
 import org.bowline.api.Refusal;
 import org.bowline.api.group.Group;
 import org.bowline.api.group.GroupView;
-import org.bowline.api.identity.Endpoint;
 import org.bowline.api.identity.Host;
 import org.bowline.api.identity.HostFacts;
 import org.bowline.api.peers.Presence;
@@ -32,20 +31,7 @@ import org.bowline.settings.state.SettingStore.Stored;
 import org.bowline.settings.state.StoredFieldChange;
 
 /** Settings and their journal as people see them. Safe for use by any thread; no call waits. */
-final class SettingViews {
-    private final Group group;
-    private final Presence presence;
-    private final Host host;
-    private final Forms forms;
-    private final Map<Scope, SettingStore> stores;
-
-    SettingViews(Group group, Presence presence, Host host, Forms forms, Map<Scope, SettingStore> stores) {
-        this.group = group;
-        this.presence = presence;
-        this.host = host;
-        this.forms = forms;
-        this.stores = Map.copyOf(stores);
-    }
+record SettingViews(Group group, Presence presence, Host host, Forms forms, Map<Scope, SettingStore> stores) {
 
     SettingStore store(Scope scope) {
         return Objects.requireNonNull(stores.get(scope));
@@ -95,8 +81,7 @@ final class SettingViews {
                 .distinct();
         return Map.of(
                 "name", List.of(facts.name()),
-                "addresses",
-                        facts.endpoints().stream().map(Endpoint::ip).distinct().toList(),
+                "addresses", facts.addresses(),
                 "ports",
                         Stream.concat(Stream.of("ui " + facts.uiPort()), transports)
                                 .toList(),

@@ -3,7 +3,8 @@ package org.bowline.settings.files;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InterruptedIOException;
-import java.nio.ByteBuffer;
+import java.io.OutputStream;
+import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.FileStore;
@@ -72,7 +73,7 @@ final class ContentFileWriter {
             try (channel) {
                 PosixFileAttributeView attributes = folder.attributes(temporary);
                 setOwner(attributes, file.owner()); // first, so that a wrong one costs no copy
-                copy(file, channel);
+                copy(file, Channels.newOutputStream(channel));
                 attributes.setTimes(file.time(), null, null);
                 attributes.setPermissions(permissions(file.mode()));
                 channel.force(true);
@@ -111,15 +112,13 @@ final class ContentFileWriter {
         }
     }
 
-    private void copy(WrittenFile file, FileChannel to) throws IOException {
+    private void copy(WrittenFile file, OutputStream to) throws IOException {
         MessageDigest hash = Sha256.digest();
         byte[] buffer = new byte[BUFFER];
         try (InputStream in = store.open(file.digest(), 0)) {
             for (int count = in.read(buffer); count >= 0 && !stopped; count = in.read(buffer)) {
                 hash.update(buffer, 0, count);
-                for (ByteBuffer left = ByteBuffer.wrap(buffer, 0, count); left.hasRemaining(); ) {
-                    to.write(left);
-                }
+                to.write(buffer, 0, count);
             }
         }
         if (stopped) {

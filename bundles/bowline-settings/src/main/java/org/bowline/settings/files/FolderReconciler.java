@@ -22,7 +22,8 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.bowline.api.content.CatalogItem;
-import org.bowline.settings.state.JsonFile;
+import org.bowline.base.file.StateFile;
+import org.bowline.base.json.Json;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -50,7 +51,7 @@ final class FolderReconciler {
 
     private final Path root;
     private final ContentFileWriter writer;
-    private final JsonFile<Inventory> file;
+    private final StateFile file;
     private Inventory saved;
 
     /**
@@ -60,8 +61,9 @@ final class FolderReconciler {
     FolderReconciler(Path root, ContentFileWriter writer, Path inventory) throws IOException {
         this.root = root;
         this.writer = writer;
-        file = new JsonFile<>(inventory, Inventory.class);
-        saved = file.read().orElse(new Inventory(List.of(), Set.of(), List.of()));
+        file = new StateFile(inventory);
+        saved = file.readOrSetAside(bytes -> Json.read(bytes, Inventory.class))
+                .orElse(new Inventory(List.of(), Set.of(), List.of()));
     }
 
     /** Whether nothing is left that it has written. */
@@ -209,7 +211,7 @@ final class FolderReconciler {
                     Set.copyOf(folders),
                     missing.values().stream().flatMap(List::stream).toList());
             if (!next.equals(saved)) {
-                file.write(next);
+                file.write(Json.bytes(next));
                 saved = next;
             }
         }

@@ -19,6 +19,8 @@ import org.bowline.api.identity.Host;
 import org.bowline.api.peers.Presence;
 import org.bowline.api.settings.Setting.Field;
 import org.bowline.api.settings.Setting.Scope;
+import org.bowline.base.file.StateFile;
+import org.bowline.base.json.Json;
 import org.bowline.settings.form.BuiltInForms.Log;
 import org.bowline.settings.form.BuiltInForms.ThisHost;
 import org.bowline.settings.form.Form;
@@ -26,7 +28,6 @@ import org.bowline.settings.form.FormValues;
 import org.bowline.settings.form.Forms;
 import org.bowline.settings.state.GroupSettingStore;
 import org.bowline.settings.state.HostSettingStore;
-import org.bowline.settings.state.JsonFile;
 import org.bowline.settings.state.SettingStore.Stored;
 import org.bowline.settings.system.PendingException;
 import org.bowline.settings.system.SystemDriver;
@@ -55,7 +56,7 @@ public final class SettingsReconciler {
     private final Configurations configurations;
     private final Map<String, SystemDriver> agent;
     private final SystemDrivers system;
-    private final JsonFile<AppliedSettings> file;
+    private final StateFile file;
     private AppliedSettings memory;
     private boolean failing; // so that the log says it only once
 
@@ -93,8 +94,9 @@ public final class SettingsReconciler {
                 Log.PID, (values, again) -> setLogLevel(values.one("level")),
                 ThisHost.PID, (values, again) -> host.rename(values.one("name")));
         this.system = system;
-        this.file = new JsonFile<>(folder.resolve("group.json"), AppliedSettings.class);
-        this.memory = file.readOrDrop().orElse(AppliedSettings.NOTHING);
+        this.file = new StateFile(folder.resolve("group.json"));
+        this.memory = file.readOrDrop(bytes -> Json.read(bytes, AppliedSettings.class))
+                .orElse(AppliedSettings.NOTHING);
     }
 
     /** The configuration of the log is a file of the product, read at every start, so the level is set again. */
@@ -178,7 +180,7 @@ public final class SettingsReconciler {
         AppliedSettings next =
                 new AppliedSettings(view.id(), outcome.values, outcome.failed.keySet(), Set.of(), outcome.written);
         if (!next.equals(memory)) {
-            file.write(next);
+            file.write(Json.bytes(next));
             memory = next;
         }
         configurations.deleteIf(forms::isGone);
@@ -192,7 +194,7 @@ public final class SettingsReconciler {
                 values.getOrDefault(pid, FormValues.NONE).equals(memory.values().getOrDefault(pid, FormValues.NONE)));
         if (!changed.isEmpty() && system.reach() == Reach.OPEN) {
             memory = memory.beginning(changed);
-            file.write(memory);
+            file.write(Json.bytes(memory));
         }
     }
 

@@ -91,13 +91,9 @@ public final class GroupSettingStore implements SettingStore {
     }
 
     private static JournalEntry line(long number, Entry<Written> entry) {
+        Written line = entry.value();
         return new JournalEntry(
-                String.valueOf(number),
-                entry.value().pid(),
-                entry.value().differences(),
-                entry.actor(),
-                entry.host(),
-                entry.time());
+                String.valueOf(number), line.pid(), line.differences(), entry.actor(), entry.host(), entry.time());
     }
 
     /** The same values without the ids of secrets. Needs no form, since this host may not have it. */

@@ -13,6 +13,8 @@ import org.bowline.api.Reason;
 import org.bowline.api.Refusal;
 import org.bowline.api.RefusedException;
 import org.bowline.api.identity.HostId;
+import org.bowline.base.file.StateFile;
+import org.bowline.base.json.Json;
 import org.bowline.settings.form.Form;
 
 /** This host's own settings, in {@code data/settings/host.json}. They hold no secrets. */
@@ -34,7 +36,7 @@ public final class HostSettingStore implements SettingStore {
 
     record Noted(long number, String pid, List<StoredFieldChange> differences, Actor actor, Instant time) {}
 
-    private final JsonFile<Content> file;
+    private final StateFile file;
     private final HostId self;
     private volatile Content content;
 
@@ -43,9 +45,10 @@ public final class HostSettingStore implements SettingStore {
      * @throws IOException if what is there cannot be read
      */
     public HostSettingStore(Path folder, HostId self) throws IOException {
-        this.file = new JsonFile<>(folder.resolve("host.json"), Content.class);
+        this.file = new StateFile(folder.resolve("host.json"));
         this.self = self;
-        this.content = file.read().orElseGet(() -> new Content(0, Map.of(), List.of()));
+        this.content = file.readOrSetAside(bytes -> Json.read(bytes, Content.class))
+                .orElseGet(() -> new Content(0, Map.of(), List.of()));
     }
 
     @Override
@@ -82,7 +85,7 @@ public final class HostSettingStore implements SettingStore {
                 new Noted(number, pid, StoredFieldChange.between(read.values(), next.values()), actor, Instant.now()));
         now.journal().stream().limit(MOST_LINES - 1).forEach(journal::add);
         Content changed = new Content(number, values, journal);
-        file.write(changed);
+        file.write(Json.bytes(changed));
         content = changed;
     }
 }

@@ -8,15 +8,9 @@ import java.util.stream.Collectors;
 import org.bowline.settings.form.FormValues;
 
 /** SSH keys, as a block of their own in the {@code authorized_keys} of one user. All other lines stay as they are. */
-final class AuthorizedKeys implements SystemDriver {
+record AuthorizedKeys(SystemRoot root) implements SystemDriver {
     private static final String BEGIN = "# BEGIN Bowline: the group's keys; changes here are lost";
     private static final String END = "# END Bowline";
-
-    private final SystemRoot root;
-
-    AuthorizedKeys(SystemRoot root) {
-        this.root = root;
-    }
 
     /**
      * Who gets the keys comes first: nobody else's files may keep an old key in force there. Nor do those of one user
@@ -52,14 +46,6 @@ final class AuthorizedKeys implements SystemDriver {
     }
 
     private void replace(Account account, String block, List<IOException> failed) {
-        try {
-            replace(account, block);
-        } catch (IOException e) {
-            failed.add(e);
-        }
-    }
-
-    private void replace(Account account, String block) throws IOException {
         try (SshFolder folder = SshFolder.open(root.of(account.home()), account)) {
             String before = folder.read();
             String rest = withoutBlocks(before);
@@ -73,6 +59,8 @@ final class AuthorizedKeys implements SystemDriver {
             if (!after.equals(before)) {
                 folder.write(after);
             }
+        } catch (IOException e) {
+            failed.add(e);
         }
     }
 

@@ -17,7 +17,7 @@ import org.bowline.settings.form.FieldValidators;
 import org.bowline.settings.form.FormValues;
 
 /** CA certificates, each in a file of its own named by its SHA-256. */
-final class CaCertificates implements SystemDriver {
+record CaCertificates(SystemRoot root) implements SystemDriver {
     static final String FOLDER = "/usr/local/share/ca-certificates/";
     static final String LINKS = "/etc/ssl/certs/";
 
@@ -26,12 +26,6 @@ final class CaCertificates implements SystemDriver {
 
     /** The same, and there what is taken away. */
     static final String LIST_NOW = "/run/bowline-ca-certificates.conf";
-
-    private final SystemRoot root;
-
-    CaCertificates(SystemRoot root) {
-        this.root = root;
-    }
 
     @Override
     public void apply(FormValues values, boolean again) throws IOException {

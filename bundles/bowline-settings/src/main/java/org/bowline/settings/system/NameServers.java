@@ -14,18 +14,12 @@ import org.bowline.settings.form.FormValues;
  * {@code resolv.conf} itself. Programs use only the first servers of that file, so it is replaced as a whole; the file
  * before it is kept beside it, and comes back.
  */
-final class NameServers implements SystemDriver {
+record NameServers(SystemRoot root) implements SystemDriver {
     static final String RESOLVED = "/etc/systemd/resolved.conf.d/bowline.conf";
     static final String FILE = "/etc/resolv.conf";
     static final String BEFORE = "/etc/resolv.conf.before-bowline";
 
     private static final String OURS = "# Written by Bowline; the file before it is resolv.conf.before-bowline.\n";
-
-    private final SystemRoot root;
-
-    NameServers(SystemRoot root) {
-        this.root = root;
-    }
 
     @Override
     public void apply(FormValues values, boolean again) throws IOException {

@@ -19,7 +19,7 @@ import org.bowline.base.process.SystemProgram;
  * The files of an operating system: the one that runs, or one that lies in another folder. The agent makes its own
  * files for itself alone, so everything here is given its mode.
  */
-final class SystemRoot {
+record SystemRoot(Path root) {
     private static final String DIRECTORY = "rwxr-xr-x";
     private static final String FILE = "rw-r--r--";
     private static final int NO_PROGRAM = 127; // as a shell says it
@@ -27,12 +27,6 @@ final class SystemRoot {
 
     /** Old files may be written in anything; what stays of them stays byte for byte. */
     private static final Charset BYTES = StandardCharsets.ISO_8859_1;
-
-    private final Path root;
-
-    SystemRoot(Path root) {
-        this.root = root;
-    }
 
     /** Where a path such as {@code /etc/passwd} lies. */
     Path of(String path) {

@@ -6,19 +6,13 @@ import java.util.stream.Collectors;
 import org.bowline.settings.form.FormValues;
 
 /** NTP servers, for chrony where it is installed, else for systemd-timesyncd. */
-final class TimeServers implements SystemDriver {
+record TimeServers(SystemRoot root) implements SystemDriver {
     static final String CHRONY = "/etc/chrony/sources.d/bowline.sources";
     static final String CHRONYD = "/usr/sbin/chronyd";
     static final String TIMESYNCD = "/etc/systemd/timesyncd.conf.d/bowline.conf";
 
     /** The line of chrony's configuration, as it prints that with all included files. */
     private static final String READ = "^sourcedir (.* )?/etc/chrony/sources[.]d/?( |$)";
-
-    private final SystemRoot root;
-
-    TimeServers(SystemRoot root) {
-        this.root = root;
-    }
 
     @Override
     public void apply(FormValues values, boolean again) throws IOException {

@@ -8,17 +8,11 @@ import java.util.Locale;
 import org.bowline.settings.form.FormValues;
 
 /** The proxy, for whoever signs in to the host and for apt. */
-final class WebProxy implements SystemDriver {
+record WebProxy(SystemRoot root) implements SystemDriver {
     static final String PROFILE = "/etc/profile.d/bowline-proxy.sh";
     static final String APT = "/etc/apt/apt.conf.d/90bowline-proxy";
 
     private static final String SELF = "localhost,127.0.0.1,::1";
-
-    private final SystemRoot root;
-
-    WebProxy(SystemRoot root) {
-        this.root = root;
-    }
 
     @Override
     public void apply(FormValues values, boolean again) throws IOException {
