@@ -21,7 +21,6 @@ import org.bowline.api.group.GroupView;
 import org.bowline.api.group.Member;
 import org.bowline.api.group.Precondition;
 import org.bowline.api.group.Slice;
-import org.bowline.api.identity.Endpoint;
 import org.bowline.api.identity.HostFacts;
 import org.bowline.api.identity.HostId;
 import org.bowline.api.identity.IpLiteral;
@@ -172,8 +171,8 @@ public final class HostFactsUpdater {
      * address is no move.
      */
     private Optional<MovedHost> move(Member member, HostFacts facts) {
-        List<String> from = addresses(member.facts());
-        List<String> to = addresses(facts);
+        List<String> from = member.facts().addresses();
+        List<String> to = facts.addresses();
         Optional<MovedHost> shown = moves.get(MovedHost.moved(member.id())).map(entry -> entry.value());
         if (shown.filter(move -> to.contains(move.from().get(0))).isPresent()) {
             return Optional.of(new MovedHost(member.id(), List.of(), to, 0));
@@ -209,13 +208,9 @@ public final class HostFactsUpdater {
 
     /** A host whose cable is out knows loopback alone; that is no address to be found at. */
     private static boolean isOnLoopback(HostFacts facts) {
-        return addresses(facts).stream()
+        return facts.addresses().stream()
                 .allMatch(ip -> IpLiteral.parse(ip)
                         .filter(InetAddress::isLoopbackAddress)
                         .isPresent());
-    }
-
-    private static List<String> addresses(HostFacts facts) {
-        return facts.endpoints().stream().map(Endpoint::ip).distinct().toList();
     }
 }

@@ -1,6 +1,5 @@
 package org.bowline.pairing.hosts;
 
-import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Comparator;
@@ -16,7 +15,6 @@ import org.bowline.api.group.GroupReport;
 import org.bowline.api.group.GroupView;
 import org.bowline.api.group.Member;
 import org.bowline.api.group.Slice;
-import org.bowline.api.identity.Endpoint;
 import org.bowline.api.identity.HostId;
 import org.bowline.api.pairing.HostRow;
 import org.bowline.api.pairing.HostRow.Cell;
@@ -79,7 +77,7 @@ public final class HostTable {
         return new HostRow(
                 member.id(),
                 member.facts().name(),
-                member.facts().endpoints().stream().map(Endpoint::ip).distinct().toList(),
+                member.facts().addresses(),
                 member.facts().uiPort(),
                 leader,
                 eligibility.usage().role(member.id()).map(NodeRole::word),
@@ -116,7 +114,7 @@ public final class HostTable {
     private Cell health(GroupView view, Optional<PresenceReport> said, boolean self, Instant now) {
         if (!self && said.filter(PresenceReport::reachable).isEmpty()) {
             String since = said.map(PresenceReport::age)
-                    .map(age -> "since " + before(now, age))
+                    .map(age -> "since " + now.minus(age).truncatedTo(ChronoUnit.SECONDS))
                     .orElse("not heard of since this agent started");
             return new Cell("unreachable", 0, since, "Check that the host runs, and the network in between.");
         }
@@ -138,10 +136,6 @@ public final class HostTable {
             return new Cell("unhealthy", 100, "The host has not opened the state of its group yet", WAIT);
         }
         return new Cell("healthy", 100, "", "");
-    }
-
-    private static Instant before(Instant now, Duration age) {
-        return now.minus(age).truncatedTo(ChronoUnit.SECONDS);
     }
 
     private Optional<Moved> moved(Member member) {

@@ -36,7 +36,8 @@ public record ReachabilityChecker(PairingServices services) {
                 break;
             }
             long begun = System.nanoTime();
-            try (Channel channel = open(endpoint, host, left)) {
+            Duration limit = left.compareTo(EACH) < 0 ? left : EACH;
+            try (Channel channel = services.peers().open(endpoint, host, PairingChannel.PROTOCOL, limit)) {
                 tries.add(new Try(endpoint.toString(), since(begun), Optional.empty()));
                 if (membership.isEmpty()) {
                     membership = membership(channel, view);
@@ -47,11 +48,6 @@ public record ReachabilityChecker(PairingServices services) {
             }
         }
         return new ReachabilityCheck(host, tries, membership);
-    }
-
-    private Channel open(Endpoint endpoint, HostId host, Duration left) throws IOException {
-        Duration limit = left.compareTo(EACH) < 0 ? left : EACH;
-        return services.peers().open(endpoint, host, PairingChannel.PROTOCOL, limit);
     }
 
     private static String membership(Channel channel, GroupView view) {

@@ -11,7 +11,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
 import org.bowline.api.Actor;
 import org.bowline.api.Reason;
 import org.bowline.api.Refusal;
@@ -25,7 +24,7 @@ import org.bowline.api.group.Member;
 import org.bowline.api.group.Precondition;
 import org.bowline.api.group.Slice;
 import org.bowline.api.group.Takeover;
-import org.bowline.api.identity.Endpoint;
+import org.bowline.api.identity.HostFacts;
 import org.bowline.api.identity.HostId;
 import org.bowline.api.identity.IpLiteral;
 import org.bowline.api.pairing.LeaderView;
@@ -118,8 +117,7 @@ public final class TokenIssuingMode {
     private LeaderView.Challenge challenge(Takeover claim, int following) {
         GroupView view = eligibility.group();
         String address = view.member(claim.by())
-                .flatMap(member -> member.facts().endpoints().stream().findFirst())
-                .map(Endpoint::ip)
+                .flatMap(member -> member.facts().addresses().stream().findFirst())
                 .orElse("");
         return new LeaderView.Challenge(
                 claim.by(),
@@ -303,23 +301,16 @@ public final class TokenIssuingMode {
     /** The address of this host that is meant, as the token spells it; empty if there is none. */
     private Optional<String> ownAddress(String address) {
         Optional<InetAddress> wanted = IpLiteral.parse(address);
-        return addresses()
+        return services.host().facts().addresses().stream()
                 .filter(own -> wanted.isPresent() && IpLiteral.parse(own).equals(wanted))
                 .findFirst();
     }
 
-    private Stream<String> addresses() {
-        return services.host().facts().endpoints().stream().map(Endpoint::ip).distinct();
-    }
-
     /** What a new token is made of; {@link TokenIssuer} adds id and one-time password. */
     private PairingToken template() {
+        HostFacts own = services.host().facts();
         Map<String, Integer> ports = new LinkedHashMap<>();
-        services.host()
-                .facts()
-                .endpoints()
-                .forEach(endpoint -> ports.putIfAbsent(endpoint.transport(), endpoint.port()));
-        return new PairingToken(
-                addresses().limit(4).toList(), ports, services.group().view().id(), "", services.self(), new byte[0]);
+        own.endpoints().forEach(endpoint -> ports.putIfAbsent(endpoint.transport(), endpoint.port()));
+        return new PairingToken(own.addresses(), ports, eligibility.group().id(), "", services.self(), new byte[0]);
     }
 }

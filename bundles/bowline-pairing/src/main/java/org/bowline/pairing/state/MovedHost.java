@@ -10,9 +10,8 @@ import org.bowline.api.identity.HostId;
  * @param at milliseconds since 1970, by the clock of the leader that wrote it
  */
 public record MovedHost(HostId host, List<String> from, List<String> to, long at) {
-    static final String MOVED = "moved/";
 
     public static String moved(HostId host) {
-        return MOVED + host;
+        return "moved/" + host;
     }
 }

@@ -61,7 +61,7 @@ public record PairingToken(
      * @param known whether this host remembers that it made it: its address may have changed since
      */
     public String whoMade(HostFacts self, boolean known) {
-        boolean here = known || self.endpoints().stream().map(Endpoint::ip).anyMatch(addresses::contains);
+        boolean here = known || self.addresses().stream().anyMatch(addresses::contains);
         return here
                 ? self.name() + " made this token itself"
                 : "It was made at "

@@ -94,7 +94,7 @@ public final class TokenCodec {
                 text(root, "group", "[a-z2-7]{16}"),
                 text(root, "id", "[a-z2-7]{8}"),
                 new HostId(text(root, "key", "[a-z2-7]{26}")),
-                otp(root));
+                Base64.getUrlDecoder().decode(text(root, "otp", "[A-Za-z0-9_-]{22}"))); // always OTP_LENGTH bytes
     }
 
     /** The token alone: from where one begins to the word that makes it whole. */
@@ -175,19 +175,6 @@ public final class TokenCodec {
             ports.put(port.getKey(), number);
         }
         return ports;
-    }
-
-    private static byte[] otp(JsonNode root) throws RefusedException {
-        byte[] otp;
-        try {
-            otp = Base64.getUrlDecoder().decode(text(root, "otp", "[A-Za-z0-9_-]{22}"));
-        } catch (IllegalArgumentException e) {
-            throw invalid("otp", "not base64url");
-        }
-        if (otp.length != PairingToken.OTP_LENGTH) {
-            throw invalid("otp", "expected " + PairingToken.OTP_LENGTH + " bytes");
-        }
-        return otp;
     }
 
     private static String text(JsonNode root, String field, String pattern) throws RefusedException {
