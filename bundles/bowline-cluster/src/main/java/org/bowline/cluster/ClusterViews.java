@@ -29,7 +29,7 @@ record ClusterViews(Snapshot snapshot, ClusterChangeChecks checks, ClusterHosts 
         return new ClusterView(
                 snapshot.cluster().map(this::running),
                 snapshot.view().members().stream()
-                        .filter(member -> !isNode(member))
+                        .filter(member -> snapshot.node(member.id()).isEmpty())
                         .map(this::candidate)
                         .sorted(Comparator.comparing(Candidate::name))
                         .toList(),
@@ -37,10 +37,6 @@ record ClusterViews(Snapshot snapshot, ClusterChangeChecks checks, ClusterHosts 
                 checks.toCreate(),
                 checks.toChange(),
                 checks.toDelete());
-    }
-
-    private boolean isNode(Member member) {
-        return snapshot.cluster().flatMap(cluster -> cluster.node(member.id())).isPresent();
     }
 
     private Candidate candidate(Member member) {

@@ -24,8 +24,10 @@ import org.bowline.cluster.state.ClusterSlices;
  * The secret of a cluster: made where it is created, handed by its nodes to its nodes alone, over {@code cluster/1}.
  * The log knows its hash only. The asker sends the cluster's id, the answer is the secret or nothing, both as
  * {@link Frames}. Who is no node is not listened to.
+ *
+ * @param folder of this module, which is there
  */
-public final class ClusterSecrets {
+public record ClusterSecrets(Path folder, ClusterSlices slices, Peers peers) {
     /** The protocol's name. */
     public static final String PROTOCOL = "cluster/1";
 
@@ -33,17 +35,6 @@ public final class ClusterSecrets {
     private static final int BYTES = 32;
     private static final int LONGEST = 2 * BYTES; // letters of a secret; an id has fewer
     private static final Duration PATIENCE = Duration.ofSeconds(5);
-
-    private final Path folder;
-    private final ClusterSlices slices;
-    private final Peers peers;
-
-    /** @param folder of this module, which is there */
-    public ClusterSecrets(Path folder, ClusterSlices slices, Peers peers) {
-        this.folder = folder;
-        this.slices = slices;
-        this.peers = peers;
-    }
 
     /** Makes the secret of a new cluster, which is on the disk then; answers its hash. */
     public String create(String cluster) throws IOException {

@@ -33,17 +33,8 @@ public record RoleReport(
         return new RoleReport("", left, null, 0, 0);
     }
 
-    /** Whether the role of that cluster runs here. */
-    public boolean runs(String id) {
-        return is(id, RoleState.State.RUNNING);
-    }
-
-    /** Whether the role of that cluster is on its way here. */
-    public boolean starts(String id) {
-        return is(id, RoleState.State.STARTING);
-    }
-
-    private boolean is(String id, RoleState.State state) {
+    /** Whether the role in the cluster with that id is in that state. */
+    public boolean is(String id, RoleState.State state) {
         return cluster.equals(id) && role != null && role.state() == state;
     }
 

@@ -22,7 +22,9 @@ public record ClusterHosts(HostId self, Map<HostId, PresenceReport> heard) {
     /** Whether that host can be reached, and says that its role in that cluster still starts. */
     public boolean starts(HostId host, String cluster) {
         return reachable(host)
-                && report(host).filter(report -> report.starts(cluster)).isPresent();
+                && report(host)
+                        .filter(report -> report.is(cluster, RoleState.State.STARTING))
+                        .isPresent();
     }
 
     /** How that node is with what it is to run now; empty if it has not said so yet. */
@@ -41,6 +43,8 @@ public record ClusterHosts(HostId self, Map<HostId, PresenceReport> heard) {
 
     /** Whether that host says that its role in that cluster runs. */
     public boolean runs(HostId host, String cluster) {
-        return report(host).filter(report -> report.runs(cluster)).isPresent();
+        return report(host)
+                .filter(report -> report.is(cluster, RoleState.State.RUNNING))
+                .isPresent();
     }
 }

@@ -134,7 +134,7 @@ public final class ClusterReconciler {
             since.clear();
             return failover.waits() ? SOON : AGAIN;
         }
-        Set<HostId> before = slices.wantedVoters();
+        Set<HostId> before = group.wantedVoters();
         Set<HostId> voters = transitions.voters(before);
         if (!voters.isEmpty() && !before.equals(voters)) {
             group.wantVoters(voters);

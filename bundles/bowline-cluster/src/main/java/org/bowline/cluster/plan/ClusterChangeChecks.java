@@ -105,7 +105,7 @@ public final class ClusterChangeChecks {
         if (row == null) {
             return reason(Refusal.HOST_UNKNOWN, host + " is not linked");
         }
-        if (snapshot.cluster().flatMap(cluster -> cluster.node(host)).isPresent()) {
+        if (snapshot.node(host).isPresent()) {
             return reason(Refusal.IN_USE, row.name() + " is in the cluster already");
         }
         if (!reachable(host)) {
@@ -134,7 +134,7 @@ public final class ClusterChangeChecks {
 
     /** Why that node cannot be scaled down now. */
     public Optional<Reason> toRelease(HostId host) {
-        Optional<Node> there = snapshot.cluster().flatMap(cluster -> cluster.node(host));
+        Optional<Node> there = snapshot.node(host);
         if (there.isEmpty()) {
             return reason(Refusal.HOST_UNKNOWN, view.name(host) + " is not in the cluster");
         }

@@ -352,7 +352,7 @@ public final class ClusterChangePlanner {
         warnings.addAll(told.warnings());
         preconditions.add(snapshot.unchanged());
         for (Node node : next.nodes()) {
-            if (snapshot.cluster().flatMap(now -> now.node(node.host())).isEmpty()) {
+            if (snapshot.node(node.host()).isEmpty()) {
                 String host = node.host().value();
                 preconditions.add(new Precondition(Precondition.MEMBERS, host, node.link()));
                 preconditions.add(new Precondition(PendingRoleRemoval.SLICE, host, Precondition.ABSENT));

@@ -2,7 +2,6 @@ package org.bowline.cluster.state;
 
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
 import org.bowline.api.cluster.Assignment;
 import org.bowline.api.cluster.Cluster;
@@ -15,7 +14,6 @@ import org.bowline.api.group.Group;
 import org.bowline.api.group.GroupView;
 import org.bowline.api.group.Precondition;
 import org.bowline.api.group.Slice;
-import org.bowline.api.identity.Endpoint;
 import org.bowline.api.identity.HostId;
 import org.bowline.base.json.IgnoredJson;
 
@@ -54,6 +52,11 @@ public final class ClusterSlices {
             return entry.map(Entry::value);
         }
 
+        /** Empty if there is no cluster, or that host is not in it. */
+        public Optional<Cluster.Node> node(HostId host) {
+            return cluster().flatMap(cluster -> cluster.node(host));
+        }
+
         /** Holds as long as nobody has changed the cluster since. */
         public Precondition unchanged() {
             return new Precondition(
@@ -63,8 +66,7 @@ public final class ClusterSlices {
         /** The first address of that host, at which other nodes reach it; empty if it is no member. */
         public String address(HostId host) {
             return view.member(host)
-                    .flatMap(member -> member.facts().endpoints().stream().findFirst())
-                    .map(Endpoint::ip)
+                    .flatMap(member -> member.facts().addresses().stream().findFirst())
                     .orElse("");
         }
 
@@ -100,11 +102,6 @@ public final class ClusterSlices {
     /** Holds as long as the group lists that content as it does now; empty if it does not. */
     public Optional<Precondition> listed(Digest content) {
         return contents.get(content.value()).map(entry -> contents.unchanged(content.value(), entry));
-    }
-
-    /** As {@link Group#wantedVoters}. */
-    public Set<HostId> wantedVoters() {
-        return group.wantedVoters();
     }
 
     public Change put(Cluster cluster) {
