@@ -128,7 +128,7 @@ public final class KnownAddresses {
      * nothing.
      */
     List<Endpoint> of(TrustedHost host) {
-        List<Endpoint> inOrder = listed(host);
+        List<Endpoint> inOrder = preferredFirst(host.endpoints());
         String ip = seenAt.get(host.id());
         if (ip != null) {
             Set<Endpoint> known = new LinkedHashSet<>(inOrder);
@@ -140,10 +140,6 @@ public final class KnownAddresses {
             inOrder.add(0, worked);
         }
         return inOrder;
-    }
-
-    private List<Endpoint> listed(TrustedHost host) {
-        return preferredFirst(host.endpoints());
     }
 
     private List<Endpoint> preferredFirst(Collection<Endpoint> endpoints) {
@@ -159,7 +155,9 @@ public final class KnownAddresses {
      */
     DialRoute route(TrustedHost host) {
         List<Endpoint> inOrder = of(host);
-        int best = host.endpoints().isEmpty() ? 0 : inOrder.indexOf(listed(host).get(0)) + 1;
+        int best = host.endpoints().isEmpty()
+                ? 0
+                : inOrder.indexOf(preferredFirst(host.endpoints()).get(0)) + 1;
         List<Endpoint> others = inOrder.subList(best, inOrder.size());
         if (others.size() > 1) {
             Collections.rotate(others, 1 - turns.merge(host.id(), 1, Integer::sum));

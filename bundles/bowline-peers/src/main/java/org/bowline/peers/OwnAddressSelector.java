@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
-import org.bowline.api.identity.Endpoint;
 import org.bowline.api.identity.Host;
 import org.bowline.base.thread.IdleDetector;
 import org.osgi.service.component.annotations.Activate;
@@ -67,7 +66,7 @@ public final class OwnAddressSelector {
     }
 
     private void closeIfMoved() {
-        List<String> now = self.facts().endpoints().stream().map(Endpoint::ip).toList();
+        List<String> now = self.facts().addresses();
         if (!first.isEmpty() && !now.contains(first)) {
             LOG.info("This host is no longer at {}; its connections are made anew", first);
             registry.closeAll(channel -> true);

@@ -37,7 +37,7 @@ final class TransportListener implements Closeable {
         try {
             listener = transport.listen(acceptor);
             lastFailure = "";
-            LOG.info("Other hosts reach this one over {}, port {}", name(), transport.port());
+            LOG.info("Other hosts reach this one over {}, port {}", transport.name(), transport.port());
         } catch (IOException e) {
             logFailure(String.valueOf(e.getMessage()));
             registry.later(this::begin, backoff.failed());
@@ -53,7 +53,7 @@ final class TransportListener implements Closeable {
         lastFailure = cause;
         LOG.warn(
                 "Nobody reaches this host over {}: port {} cannot be had ({}); tried again until" + " it can",
-                name(),
+                transport.name(),
                 transport.port(),
                 cause);
     }
@@ -67,11 +67,7 @@ final class TransportListener implements Closeable {
         try {
             listener.close();
         } catch (IOException e) {
-            LOG.debug("Closing the port of {}", name(), e);
+            LOG.debug("Closing the port of {}", transport.name(), e);
         }
-    }
-
-    private String name() {
-        return transport.name();
     }
 }

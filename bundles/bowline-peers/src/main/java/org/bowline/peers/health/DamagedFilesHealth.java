@@ -40,12 +40,11 @@ public final class DamagedFilesHealth implements HealthCheck {
 
     @Override
     public Optional<Complaint> complaint() {
-        List<String> found = new ArrayList<>();
-        for (String folder : FOLDERS) {
-            if (Files.isDirectory(data.resolve(folder))) {
-                found.addAll(damaged(data.resolve(folder)));
-            }
-        }
+        List<String> found = FOLDERS.stream()
+                .map(data::resolve)
+                .filter(Files::isDirectory)
+                .flatMap(folder -> damaged(folder).stream())
+                .toList();
         return found.isEmpty()
                 ? Optional.empty()
                 : Optional.of(new Complaint(

@@ -30,13 +30,9 @@ public final class CopyHealth implements HealthCheck {
     }
 
     private static Complaint complaint(String at) {
-        return at.isEmpty()
-                ? new Complaint(
-                        "Another machine with the same key has this host's place in the group: the"
-                                + " disk of one was copied to the other",
-                        "On the copy run bin/bowline link:new-identity")
-                : new Complaint(
-                        "A copy of this host, with the same key, runs at " + at,
-                        "On the copy run bin/bowline link:new-identity");
+        String reason = at.isEmpty()
+                ? "Another machine with the same key has this host's place in the group: the disk of one was copied to the other"
+                : "A copy of this host, with the same key, runs at " + at;
+        return new Complaint(reason, "On the copy run bin/bowline link:new-identity");
     }
 }
