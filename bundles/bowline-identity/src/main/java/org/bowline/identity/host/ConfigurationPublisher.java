@@ -12,7 +12,9 @@ import org.osgi.service.cm.ConfigurationAdmin;
 final class ConfigurationPublisher {
     private static final String TRANSPORT = "bowline.transport.";
 
-    private final Map<String, Map<String, Object>> byPid = new HashMap<>();
+    /** The configuration by PID. */
+    final Map<String, Map<String, Object>> byPid = new HashMap<>();
+
     private final boolean withoutSsh;
 
     ConfigurationPublisher(HostConfig wanted, String shellSocket) {
@@ -55,11 +57,6 @@ final class ConfigurationPublisher {
                         .map(token -> token.name() + " " + token.role() + " " + token.sha256())
                         .toArray(String[]::new));
         return rest;
-    }
-
-    /** The configuration by PID. */
-    Map<String, Map<String, Object>> byPid() {
-        return byPid;
     }
 
     /** Updates what differs, so that a warm start bounces no component. */

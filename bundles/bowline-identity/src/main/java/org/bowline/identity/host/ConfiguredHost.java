@@ -60,7 +60,7 @@ public final class ConfiguredHost implements Host {
 
     /**
      * @param version the agent's
-     * @throws HostConfigException if the operator's file has a wrong value
+     * @throws IllegalArgumentException if the operator's file has a wrong value
      */
     ConfiguredHost(AgentFolders folders, String version) throws IOException {
         this.version = version;
@@ -184,12 +184,9 @@ public final class ConfiguredHost implements Host {
     private List<Endpoint> endpoints() {
         List<String> transports = transports();
         return addresses().stream()
-                .flatMap(ip -> transports.stream().map(name -> endpoint(name, ip)))
+                .flatMap(ip -> transports.stream()
+                        .map(name -> new Endpoint(name, ip, description.ports().of(name))))
                 .toList();
-    }
-
-    private Endpoint endpoint(String name, String ip) {
-        return new Endpoint(name, ip, description.ports().of(name));
     }
 
     private static HostConfig read(Path file) throws IOException {
@@ -199,7 +196,7 @@ public final class ConfiguredHost implements Host {
             yaml.warnings().forEach(warning -> LOG.warn("{} {}; it is ignored", SHOWN, warning));
             return description;
         } catch (YamlException e) {
-            throw new HostConfigException(SHOWN + " " + e.getMessage());
+            throw new IllegalArgumentException(SHOWN + " " + e.getMessage());
         }
     }
 

@@ -2,10 +2,10 @@ package org.bowline.identity.host;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The cluster workload on this host, known by a file that only a node of a cluster has: the kubelet's access to its
@@ -23,14 +23,16 @@ final class WorkloadDetector {
             "/var/snap/microk8s", "MicroK8s");
 
     /** Where to look if the operator does not say: a server's file first, then an agent's. */
-    static final List<Path> USUAL_MARKERS = paths(
-            "/etc/kubernetes/kubelet.conf",
-            "/etc/rancher/k3s/k3s.yaml",
-            "/var/lib/rancher/k3s/agent/kubelet.kubeconfig",
-            "/etc/rancher/rke2/rke2.yaml",
-            "/var/lib/rancher/rke2/agent/kubelet.kubeconfig",
-            "/var/lib/k0s/kubelet.conf",
-            "/var/snap/microk8s/current/credentials/kubelet.config");
+    static final List<Path> USUAL_MARKERS = Stream.of(
+                    "/etc/kubernetes/kubelet.conf",
+                    "/etc/rancher/k3s/k3s.yaml",
+                    "/var/lib/rancher/k3s/agent/kubelet.kubeconfig",
+                    "/etc/rancher/rke2/rke2.yaml",
+                    "/var/lib/rancher/rke2/agent/kubelet.kubeconfig",
+                    "/var/lib/k0s/kubelet.conf",
+                    "/var/snap/microk8s/current/credentials/kubelet.config")
+            .map(Path::of)
+            .toList();
 
     private WorkloadDetector() {}
 
@@ -57,13 +59,5 @@ final class WorkloadDetector {
                 .filter(entry -> marker.startsWith(entry.getKey()))
                 .map(Map.Entry::getValue)
                 .findAny();
-    }
-
-    private static List<Path> paths(String... paths) {
-        List<Path> all = new ArrayList<>();
-        for (String path : paths) {
-            all.add(Path.of(path));
-        }
-        return List.copyOf(all);
     }
 }

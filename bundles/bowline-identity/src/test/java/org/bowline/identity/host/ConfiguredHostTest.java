@@ -39,7 +39,7 @@ class ConfiguredHostTest {
         Files.writeString(base.resolve("bowline.yaml"), "# edge\nname: Büro\n", StandardCharsets.ISO_8859_1);
 
         assertThatThrownBy(() -> new ConfiguredHost(new AgentFolders(base, base, base.resolve("data")), "0.1.0"))
-                .isInstanceOf(HostConfigException.class)
+                .isInstanceOf(IllegalArgumentException.class)
                 .hasMessage("etc/bowline.yaml line 2: not UTF-8");
     }
 
@@ -164,7 +164,7 @@ class ConfiguredHostTest {
                                 apiTokens: [{name: demo, role: viewer, sha256: "%s"}]
                                 """.formatted("0".repeat(64)).getBytes(StandardCharsets.UTF_8)).read();
 
-        var pids = new ConfigurationPublisher(description, "/run/shell.sock").byPid();
+        var pids = new ConfigurationPublisher(description, "/run/shell.sock").byPid;
 
         assertThat(pids.get("bowline.transport.tls"))
                 .containsEntry("port", 8002)

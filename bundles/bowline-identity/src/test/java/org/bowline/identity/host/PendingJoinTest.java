@@ -69,7 +69,7 @@ class PendingJoinTest {
     })
     void aMistakeIsNamedWithoutTheSecret(String right, String wrong, String message) {
         assertThatThrownBy(() -> start(JOIN.yaml().replace(right, wrong)))
-                .isInstanceOf(HostConfigException.class)
+                .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining(message)
                 .hasMessageNotContaining("5ecret");
     }
