@@ -54,7 +54,7 @@ final class DialledStream extends AbstractClientChannel {
 
     @Override
     protected void doWriteData(byte[] data, int offset, long length) throws IOException {
-        channel().receive(data, offset, (int) length);
+        channel().input().receive(data, offset, (int) length);
     }
 
     @Override
@@ -65,7 +65,7 @@ final class DialledStream extends AbstractClientChannel {
     @Override
     public void handleEof() throws IOException {
         super.handleEof();
-        channel().receiveEnd();
+        channel().input().end();
     }
 
     @Override

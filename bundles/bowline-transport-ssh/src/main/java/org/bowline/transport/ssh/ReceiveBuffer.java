@@ -4,8 +4,6 @@ import java.io.IOException;
 import java.net.SocketTimeoutException;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.Condition;
-import java.util.concurrent.locks.ReentrantLock;
 import org.apache.sshd.common.channel.LocalWindow;
 import org.bowline.base.io.BulkInputStream;
 import org.slf4j.Logger;
@@ -21,10 +19,8 @@ final class ReceiveBuffer extends BulkInputStream {
 
     private final LocalWindow window;
     private final Runnable closer;
-    private final ReentrantLock lock = new ReentrantLock();
-    private final Condition changed = lock.newCondition();
 
-    // Guarded by the lock.
+    // Guarded by this.
     private byte[] ring = new byte[FIRST_SIZE];
     private int begin;
     private int count;
@@ -44,22 +40,17 @@ final class ReceiveBuffer extends BulkInputStream {
     }
 
     /** More has come. Never waits; the window bounds what can come. */
-    void receive(byte[] from, int offset, int length) {
-        lock.lock();
-        try {
-            if (closed) {
-                return;
-            }
-            growBy(length);
-            int end = (begin + count) % ring.length;
-            int first = Math.min(length, ring.length - end);
-            System.arraycopy(from, offset, ring, end, first);
-            System.arraycopy(from, offset + first, ring, 0, length - first);
-            count += length;
-            changed.signalAll();
-        } finally {
-            lock.unlock();
+    synchronized void receive(byte[] from, int offset, int length) {
+        if (closed) {
+            return;
         }
+        growBy(length);
+        int end = (begin + count) % ring.length;
+        int first = Math.min(length, ring.length - end);
+        System.arraycopy(from, offset, ring, end, first);
+        System.arraycopy(from, offset + first, ring, 0, length - first);
+        count += length;
+        notifyAll();
     }
 
     private void growBy(int length) {
@@ -82,14 +73,9 @@ final class ReceiveBuffer extends BulkInputStream {
     }
 
     /** Nothing more comes. */
-    void end() {
-        lock.lock();
-        try {
-            ended = true;
-            changed.signalAll();
-        } finally {
-            lock.unlock();
-        }
+    synchronized void end() {
+        ended = true;
+        notifyAll();
     }
 
     @Override
@@ -98,15 +84,12 @@ final class ReceiveBuffer extends BulkInputStream {
             return 0;
         }
         int taken;
-        lock.lock();
-        try {
+        synchronized (this) {
             await();
             taken = Math.min(length, count);
             take(into, offset, taken, begin);
             begin = (begin + taken) % ring.length;
             count -= taken;
-        } finally {
-            lock.unlock();
         }
         if (taken == 0) {
             return -1;
@@ -117,16 +100,17 @@ final class ReceiveBuffer extends BulkInputStream {
 
     private void await() throws IOException {
         long timeout = timeoutNanos;
-        long left = timeout;
+        long deadline = System.nanoTime() + timeout;
         try {
             while (count == 0 && !ended && !closed) {
+                long left = deadline - System.nanoTime();
                 if (timeout == 0) {
-                    changed.await();
+                    wait();
                 } else if (left <= 0) {
                     throw new SocketTimeoutException(
                             "nothing to read for " + TimeUnit.NANOSECONDS.toMillis(timeout) + " ms");
                 } else {
-                    left = changed.awaitNanos(left);
+                    TimeUnit.NANOSECONDS.timedWait(this, left);
                 }
             }
         } catch (InterruptedException e) {
@@ -154,14 +138,9 @@ final class ReceiveBuffer extends BulkInputStream {
     }
 
     @Override
-    public int available() throws IOException {
-        lock.lock();
-        try {
-            requireOpen();
-            return count;
-        } finally {
-            lock.unlock();
-        }
+    public synchronized int available() throws IOException {
+        requireOpen();
+        return count;
     }
 
     @Override
@@ -170,15 +149,10 @@ final class ReceiveBuffer extends BulkInputStream {
     }
 
     /** Ends every read, now and later. */
-    void stop() {
-        lock.lock();
-        try {
-            closed = true;
-            ring = new byte[0];
-            count = 0;
-            changed.signalAll();
-        } finally {
-            lock.unlock();
-        }
+    synchronized void stop() {
+        closed = true;
+        ring = new byte[0];
+        count = 0;
+        notifyAll();
     }
 }

@@ -85,7 +85,7 @@ final class ServedStream extends AbstractServerChannel {
     protected void doWriteData(byte[] data, int offset, long length) throws IOException {
         SshChannel open = channel;
         if (open != null) {
-            open.receive(data, offset, (int) length);
+            open.input().receive(data, offset, (int) length);
         }
     }
 
@@ -99,7 +99,7 @@ final class ServedStream extends AbstractServerChannel {
         super.handleEof();
         SshChannel open = channel;
         if (open != null) {
-            open.receiveEnd();
+            open.input().end();
         }
     }
 

@@ -1,7 +1,6 @@
 package org.bowline.transport.ssh;
 
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.OutputStream;
 import java.net.InetSocketAddress;
 import java.security.PublicKey;
@@ -84,18 +83,8 @@ final class SshChannel implements Channel {
         return session instanceof DialledSession dialled ? dialled.connectTime() : Duration.ZERO;
     }
 
-    /** More has come. */
-    void receive(byte[] from, int offset, int length) {
-        input.receive(from, offset, length);
-    }
-
-    /** Nothing more comes. */
-    void receiveEnd() {
-        input.end();
-    }
-
     @Override
-    public InputStream input() {
+    public ReceiveBuffer input() {
         return input;
     }
 

@@ -34,8 +34,10 @@ final class TlsChannel implements Channel {
     private final String protocol;
     private final Endpoint remote;
     private final Duration connectTime;
-    private final Input input;
-    private final Output output;
+    private final InputStream tlsIn;
+    private final OutputStream tlsOut;
+    private final Input input = new Input();
+    private final Output output = new Output();
     private final Consumer<TlsChannel> whenClosed;
     private final AtomicBoolean closed = new AtomicBoolean();
 
@@ -56,8 +58,8 @@ final class TlsChannel implements Channel {
         peerKey = key.getEncoded();
         protocol = tls.getApplicationProtocol();
         remote = new Endpoint(TlsTransport.NAME, IpLiteral.of(raw.getInetAddress()), raw.getPort());
-        input = new Input(tls.getInputStream());
-        output = new Output(tls.getOutputStream());
+        tlsIn = tls.getInputStream();
+        tlsOut = tls.getOutputStream();
     }
 
     @Override
@@ -121,17 +123,11 @@ final class TlsChannel implements Channel {
     }
 
     private final class Input extends BulkInputStream {
-        private final InputStream tls;
-
-        Input(InputStream tls) {
-            this.tls = tls;
-        }
-
         @Override
         public int read(byte[] into, int offset, int length) throws IOException {
             requireOpen();
             try {
-                int count = tls.read(into, offset, Math.min(length, LARGEST_CALL));
+                int count = tlsIn.read(into, offset, Math.min(length, LARGEST_CALL));
                 if (count < 0) {
                     requireOpen();
                 }
@@ -144,7 +140,7 @@ final class TlsChannel implements Channel {
         @Override
         public int available() throws IOException {
             requireOpen();
-            return tls.available();
+            return tlsIn.available();
         }
 
         @Override
@@ -154,24 +150,18 @@ final class TlsChannel implements Channel {
     }
 
     private final class Output extends BulkOutputStream {
-        private final OutputStream tls;
-
-        Output(OutputStream tls) {
-            this.tls = tls;
-        }
-
         @Override
         public void write(byte[] from, int offset, int length) throws IOException {
             for (int done = 0; done < length; done += LARGEST_CALL) {
                 requireOpen();
-                raw.writeThrough(tls, from, offset + done, Math.min(LARGEST_CALL, length - done));
+                raw.writeThrough(tlsOut, from, offset + done, Math.min(LARGEST_CALL, length - done));
             }
         }
 
         @Override
         public void flush() throws IOException {
             requireOpen();
-            tls.flush();
+            tlsOut.flush();
         }
 
         @Override

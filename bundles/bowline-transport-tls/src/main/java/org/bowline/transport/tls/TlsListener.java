@@ -34,7 +34,7 @@ final class TlsListener implements Closeable {
     private static final Logger LOG = LoggerFactory.getLogger(TlsListener.class);
     private static final int BACKLOG = 128;
     private static final long PAUSE_MS = 200; // after accept failed, as when no file descriptor is free
-    private static final long CLOSE_TIMEOUT_MS = 1000;
+    private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(1);
 
     private final BufferedSocket.Port port;
     private final SSLContext context;
@@ -108,11 +108,7 @@ final class TlsListener implements Closeable {
         TlsTransport.close(port);
         open.forEach(TlsTransport::close);
         handshakes.shutdown();
-        try {
-            accepting.join(CLOSE_TIMEOUT_MS);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
+        NamedThreads.join(accepting, CLOSE_TIMEOUT);
     }
 
     private void accept() {
