@@ -15,15 +15,9 @@ import org.bowline.base.file.StateFile;
 import org.bowline.group.raft.RaftStorageCheck;
 
 /** The health check {@code group-state}: fails while this host cannot open its group's state, or is recovering it. */
-final class GroupHealth implements HealthCheck {
+record GroupHealth(Supplier<Optional<Complaint>> check) implements HealthCheck {
     /** A host that was just linked gets the state well within this time. */
     private static final Duration FIRST_FEED = Duration.ofSeconds(5);
-
-    private final Supplier<Optional<Complaint>> complaint;
-
-    GroupHealth(Supplier<Optional<Complaint>> complaint) {
-        this.complaint = complaint;
-    }
 
     @Override
     public String name() {
@@ -37,7 +31,7 @@ final class GroupHealth implements HealthCheck {
 
     @Override
     public Optional<Complaint> complaint() {
-        return complaint.get();
+        return check.get();
     }
 
     /** Returns what is wrong with the state of a group that is open. */

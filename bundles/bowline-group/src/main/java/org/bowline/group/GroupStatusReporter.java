@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 import org.bowline.api.group.GroupReport;
 import org.bowline.api.identity.HostId;
@@ -20,13 +19,12 @@ final class GroupStatusReporter {
     private static final long PAUSE = Duration.ofSeconds(1).toNanos();
 
     private final Presence presence;
-    private final LongSupplier nanos;
+
     private @Nullable GroupReport said;
     private long saidAt;
 
-    GroupStatusReporter(Presence presence, LongSupplier nanos) {
+    GroupStatusReporter(Presence presence) {
         this.presence = presence;
-        this.nanos = nanos;
     }
 
     /** Says it if it is news; a revision alone at most once a second. */
@@ -38,7 +36,7 @@ final class GroupStatusReporter {
         if (where.equals(before)) {
             return;
         }
-        long time = nanos.getAsLong();
+        long time = System.nanoTime();
         if (before == null || !before.id().equals(where.id()) || time - saidAt > PAUSE) {
             presence.say(GroupReport.KEY, Json.MAPPER.writeValueAsBytes(where));
             said = where;

@@ -92,7 +92,7 @@ public final class ReplicatedGroup implements Group, Closeable {
         this.storage = new GroupStorage(host.data().resolve("group"));
         this.connections =
                 new MemberConnections(self, trust, presence, feedServer, timeouts.farewell(), System::nanoTime);
-        this.statusReporter = new GroupStatusReporter(presence, System::nanoTime);
+        this.statusReporter = new GroupStatusReporter(presence);
         this.claims = new TakeoverClaims(feedServer::hasLed, statusReporter::membersOf, timeouts.lost());
         this.outages = new OutageTracker(self.id(), storage.directory(), InstantSource.system(), System::nanoTime);
         this.committer = new EntryCommitter(self.id(), changes);

@@ -18,20 +18,8 @@ import org.slf4j.LoggerFactory;
  * How this host takes its group over, or goes with who did; what it alone held is set aside. May it do so,
  * {@link TakeoverRules} says.
  */
-final class Takeovers {
+record Takeovers(HostId self, SetAsideStorage storage, TakeoverRules rules, MembershipHolder memberships) {
     private static final Logger LOG = LoggerFactory.getLogger(Takeovers.class);
-
-    private final HostId self;
-    private final SetAsideStorage aside;
-    private final TakeoverRules rules;
-    private final MembershipHolder memberships;
-
-    Takeovers(HostId self, SetAsideStorage aside, TakeoverRules rules, MembershipHolder memberships) {
-        this.self = self;
-        this.aside = aside;
-        this.rules = rules;
-        this.memberships = memberships;
-    }
 
     /** As {@link org.bowline.api.group.Group#takeOver}. */
     Takeover takeOver(Actor actor) throws IOException {
@@ -39,7 +27,7 @@ final class Takeovers {
         memberships.move(now -> {
             GroupState state = now.state();
             Takeover takeover = rules.takeOver(now, state);
-            aside.drop(now.current().group()); // nothing of it is lost
+            storage.drop(now.current().group()); // nothing of it is lost
             made[0] = takeover;
             return Optional.of(new Move(next(now, state, takeover), state, actor));
         });
@@ -92,7 +80,7 @@ final class Takeovers {
     private Optional<Move> behind(Membership now, Takeover takeover) throws IOException {
         GroupState state = now.state();
         long kept = TakeoverRules.fork(now.current(), takeover).orElse(0);
-        aside.keep(now.current(), state, kept, takeover);
+        storage.keep(now.current(), state, kept, takeover);
         return Optional.of(new Move(next(now, state, takeover), shown(state, kept), Actor.SYSTEM));
     }
 
@@ -127,12 +115,12 @@ final class Takeovers {
     /** What was set aside; not what is still in force, as when a move was broken off. */
     List<SetAsideChanges> aside() {
         String present = memberships.current().current().group();
-        return aside.all().stream()
+        return storage.all().stream()
                 .filter(changes -> !changes.group().equals(present))
                 .toList();
     }
 
     void dropAside(String id) throws IOException {
-        aside.drop(id);
+        storage.drop(id);
     }
 }

@@ -164,9 +164,7 @@ public final class FeedFollower implements Closeable {
                 target.link(),
                 replicated.state().revision(),
                 replicated.state().logHash());
-        ByteArrayOutputStream frame = new ByteArrayOutputStream();
-        new FeedFrame(FeedFrame.HELLO, Json.MAPPER.writeValueAsBytes(hello)).write(frame);
-        open.output().write(frame.toByteArray());
+        new FeedFrame(FeedFrame.HELLO, Json.bytes(hello)).write(open.output());
         open.output().flush();
     }
 

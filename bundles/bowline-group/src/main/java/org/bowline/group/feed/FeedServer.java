@@ -19,6 +19,7 @@ import org.bowline.api.group.Member;
 import org.bowline.api.identity.HostId;
 import org.bowline.api.peers.ProtocolHandler;
 import org.bowline.api.transport.Channel;
+import org.bowline.base.io.BulkOutputStream;
 import org.bowline.base.json.Json;
 import org.bowline.group.feed.FeedFrame.Hello;
 import org.bowline.group.feed.FeedFrame.Refused;
@@ -286,16 +287,11 @@ public final class FeedServer implements ProtocolHandler {
     }
 
     /** Sends what is written as snapshot frames, none of them longer than {@link FeedFrame#CHUNK}. */
-    private static final class SnapshotFrames extends OutputStream {
+    private static final class SnapshotFrames extends BulkOutputStream {
         private final OutputStream out;
 
         SnapshotFrames(OutputStream out) {
             this.out = out;
-        }
-
-        @Override
-        public void write(int b) throws IOException {
-            write(new byte[] {(byte) b});
         }
 
         @Override

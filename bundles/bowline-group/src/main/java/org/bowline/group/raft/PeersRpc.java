@@ -26,21 +26,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Ratis's requests to other voters, over Peers. What comes in goes to {@link RaftVoter}. */
-final class PeersRpc implements RaftServerRpc {
+record PeersRpc(RpcType type, RaftChannelPool channels) implements RaftServerRpc {
     private static final Logger LOG = LoggerFactory.getLogger(PeersRpc.class);
     private static final Duration LIMIT = Duration.ofSeconds(3);
     private static final Duration SNAPSHOT_LIMIT = Duration.ofSeconds(20);
 
     /** Ratis 3.3 sends a snapshot that failed again at once, for as long as the voter is away. */
     static final Duration SNAPSHOT_PAUSE = Duration.ofMillis(250);
-
-    private final RpcType type;
-    private final RaftChannelPool channels;
-
-    PeersRpc(RpcType type, RaftChannelPool channels) {
-        this.type = type;
-        this.channels = channels;
-    }
 
     @Override
     public AppendEntriesReplyProto appendEntries(AppendEntriesRequestProto request) throws IOException {

@@ -18,24 +18,18 @@ public final class PeersRpcType implements RpcType {
 
     @Override
     public RpcFactory newFactory(Parameters parameters) {
-        return new Factory(parameters.getNonNull(CHANNELS, RaftChannelPool.class));
+        return new Factory(this, parameters.getNonNull(CHANNELS, RaftChannelPool.class));
     }
 
-    private final class Factory implements ServerFactory {
-        private final RaftChannelPool channels;
-
-        Factory(RaftChannelPool channels) {
-            this.channels = channels;
-        }
-
+    private record Factory(RpcType type, RaftChannelPool channels) implements ServerFactory {
         @Override
         public RpcType getRpcType() {
-            return PeersRpcType.this;
+            return type;
         }
 
         @Override
         public RaftServerRpc newRaftServerRpc(RaftServer server) {
-            return new PeersRpc(PeersRpcType.this, channels);
+            return new PeersRpc(type, channels);
         }
     }
 }

@@ -12,8 +12,14 @@ import org.bowline.api.peers.ProtocolHandler;
 import org.bowline.api.transport.Channel;
 import org.jspecify.annotations.Nullable;
 
-/** Answers one channel of {@code raft/1} to its end. */
-public final class RaftChannelHandler implements ProtocolHandler {
+/**
+ * Answers one channel of {@code raft/1} to its end.
+ *
+ * @param voter this host's part in decisions now; null if it has none
+ * @param known what this host knows now
+ */
+public record RaftChannelHandler(Supplier<@Nullable RaftVoter> voter, Supplier<Known> known)
+        implements ProtocolHandler {
     private static final Duration LAST_READ = Duration.ofSeconds(3);
 
     /**
@@ -24,18 +30,6 @@ public final class RaftChannelHandler implements ProtocolHandler {
      * @param heard what it heard of each host
      */
     public record Known(String group, long revision, Predicate<HostId> mayVote, Map<HostId, PresenceReport> heard) {}
-
-    private final Supplier<@Nullable RaftVoter> voter;
-    private final Supplier<Known> known;
-
-    /**
-     * @param voter this host's part in decisions now; null if it has none
-     * @param known what this host knows now
-     */
-    public RaftChannelHandler(Supplier<@Nullable RaftVoter> voter, Supplier<Known> known) {
-        this.voter = voter;
-        this.known = known;
-    }
 
     @Override
     public String protocol() {

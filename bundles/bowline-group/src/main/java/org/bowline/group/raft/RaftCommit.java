@@ -10,7 +10,6 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.apache.ratis.protocol.ClientId;
-import org.apache.ratis.protocol.RaftClientReply;
 import org.bowline.api.identity.HostId;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -53,19 +52,13 @@ public final class RaftCommit {
         }
         Duration wait = limit.compareTo(TRY) < 0 ? limit : TRY;
         try {
-            return leader.get().equals(voter.self()) ? here(wait) : there(leader.get(), wait);
+            return leader.get().equals(voter.self())
+                    ? revision(voter.submit(client, call, entry, wait))
+                    : there(leader.get(), wait);
         } catch (IOException e) {
             LOG.debug("A commit was not settled by {}", leader.get(), e);
             return OptionalLong.empty();
         }
-    }
-
-    private OptionalLong here(Duration limit) throws IOException {
-        RaftClientReply reply = await(voter.submit(client, call, entry), limit);
-        if (!reply.isSuccess()) {
-            throw new IOException(String.valueOf(reply.getException()));
-        }
-        return revision(reply.getMessage().getContent().toByteArray());
     }
 
     /** Waits for an outcome; whatever goes wrong is an {@code IOException}. */

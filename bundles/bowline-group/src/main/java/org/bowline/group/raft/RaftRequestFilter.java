@@ -15,7 +15,6 @@ import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
 import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
 import org.apache.ratis.proto.RaftProtos.StartLeaderElectionRequestProto;
 import org.apache.ratis.protocol.ClientId;
-import org.apache.ratis.protocol.RaftClientReply;
 import org.bowline.api.identity.HostId;
 import org.bowline.group.state.LogEntry;
 
@@ -164,10 +163,6 @@ final class RaftRequestFilter {
         if (!LogEntry.of(entry).host().equals(peer)) {
             throw new IOException("the entry names another host than the one on this channel");
         }
-        RaftClientReply reply = RaftCommit.await(voter.submit(client, call, entry), RaftCommit.TRY);
-        if (!reply.isSuccess()) {
-            throw new IOException(String.valueOf(reply.getException()));
-        }
-        return reply.getMessage().getContent().toByteArray();
+        return voter.submit(client, call, entry, RaftCommit.TRY);
     }
 }

@@ -13,9 +13,9 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.UUID;
 import java.util.concurrent.Callable;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongConsumer;
@@ -60,7 +60,7 @@ public final class RaftVoter implements Closeable {
     public record Options(
             Path directory, String group, HostId self, ReplicatedState replicated, Peers peers, Duration election) {}
 
-    private static final Duration CONFIGURING = Duration.ofSeconds(10);
+    private static final Duration CONFIGURING = Duration.ofSeconds(12);
     private static final Duration TRANSFER = Duration.ofSeconds(3);
 
     private final Options options;
@@ -223,8 +223,8 @@ public final class RaftVoter implements Closeable {
         return new RaftCommit(this, channels, client, calls.incrementAndGet(), entry);
     }
 
-    /** Submits to this host, which must lead; the reply holds the revision. */
-    CompletableFuture<RaftClientReply> submit(ClientId from, long call, byte[] entry) throws IOException {
+    /** Submits to this host, which must lead; waits for the reply, which holds the revision. */
+    byte[] submit(ClientId from, long call, byte[] entry, Duration limit) throws IOException {
         RaftClientRequest request = RaftClientRequest.newBuilder()
                 .setClientId(from)
                 .setServerId(selfId)
@@ -233,7 +233,8 @@ public final class RaftVoter implements Closeable {
                 .setMessage(Message.valueOf(ByteString.copyFrom(entry)))
                 .setType(RaftClientRequest.writeRequestType())
                 .build();
-        return onThread(() -> running().submitClientRequestAsync(request));
+        RaftClientReply reply = settle(onThread(() -> running().submitClientRequestAsync(request)), limit);
+        return reply.getMessage().getContent().toByteArray();
     }
 
     /** Adds a voter, on the leader; fails after some seconds if that is away. */
@@ -271,7 +272,7 @@ public final class RaftVoter implements Closeable {
                         .setServersInNewConf(List.copyOf(peers(voters)))
                         .build());
         try {
-            settle(onThread(() -> running().setConfigurationAsync(request)));
+            settle(onThread(() -> running().setConfigurationAsync(request)), CONFIGURING);
         } catch (IOException e) {
             // after some changes of voters that died, Ratis finds "duplicated" ones until it starts again
             refusesChanges = e.getCause() instanceof IllegalStateException;
@@ -298,7 +299,7 @@ public final class RaftVoter implements Closeable {
                 calls.incrementAndGet(),
                 RaftPeerId.valueOf(next.value()),
                 TRANSFER.toMillis());
-        settle(onThread(() -> running().transferLeadershipAsync(request)));
+        settle(onThread(() -> running().transferLeadershipAsync(request)), CONFIGURING);
         return next;
     }
 
@@ -316,11 +317,12 @@ public final class RaftVoter implements Closeable {
                 .toList();
     }
 
-    private static void settle(CompletableFuture<RaftClientReply> future) throws IOException {
-        RaftClientReply reply = RaftCommit.await(future, CONFIGURING.plusSeconds(2));
+    private static RaftClientReply settle(Future<RaftClientReply> future, Duration limit) throws IOException {
+        RaftClientReply reply = RaftCommit.await(future, limit);
         if (!reply.isSuccess()) {
             throw new IOException(String.valueOf(reply.getException()), reply.getException());
         }
+        return reply;
     }
 
     RaftServer running() throws IOException {

@@ -164,11 +164,7 @@ public record GroupState(
     /** The names of the slices that have values. */
     public Set<String> sliceNames() {
         Set<String> names = new TreeSet<>();
-        slices.forEach((name, values) -> {
-            if (values.size() > 0) {
-                names.add(name);
-            }
-        });
+        slices.forEach((name, values) -> names.add(name)); // a slice is removed with its last value
         return names;
     }
 }

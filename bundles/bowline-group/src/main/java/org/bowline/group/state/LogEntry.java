@@ -3,7 +3,6 @@ package org.bowline.group.state;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.ObjectReader;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
@@ -70,12 +69,7 @@ public record LogEntry(
      * @throws IllegalArgumentException if it is longer than {@link #MAX_LENGTH}
      */
     public byte[] toBytes() {
-        byte[] bytes;
-        try {
-            bytes = Json.MAPPER.writeValueAsBytes(this);
-        } catch (IOException e) {
-            throw new UncheckedIOException("no JSON for an entry of " + actor, e);
-        }
+        byte[] bytes = Json.bytes(this);
         if (bytes.length > MAX_LENGTH) {
             throw new IllegalArgumentException("entry of " + bytes.length + " bytes, expected at most " + MAX_LENGTH);
         }
