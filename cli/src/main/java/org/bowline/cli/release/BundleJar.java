@@ -28,6 +28,7 @@ record BundleJar(Path file, String symbolicName, String version, List<String> ne
     private static final List<Map.Entry<String, String>> PACKAGES = List.of(
             Map.entry("bowline-json", "com\\.fasterxml\\.jackson(\\..*)?"),
             Map.entry("bowline-api", "org\\.bowline\\.api(\\..*)?"),
+            Map.entry("bowline-spi", "org\\.bowline\\.spi\\..*"),
             Map.entry("bowline-http", "(jakarta|javax)\\.servlet(\\..*)?"));
 
     static BundleJar read(Path file) throws IOException {
