@@ -6,7 +6,6 @@ import static org.awaitility.Awaitility.await;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -28,34 +27,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class EventsTest {
-    /** A page that listens. */
-    private final class Page extends ReceivedEvents {
-        final AtomicBoolean ended = new AtomicBoolean();
-
-        Page(String role) throws Exception {
-            this(api.as(role, "/events"));
-        }
-
-        Page(HttpRequest.Builder request) throws Exception {
-            listen(request.build());
-            await().until(() -> events("snapshot") == 1);
-        }
-
-        /** One that comes back, having seen the event of that id. */
-        Page(String role, String seen) throws Exception {
-            listen(api.as(role, "/events").header("Last-Event-ID", seen).build());
-            await().until(() -> events("snapshot") == 1 || events("ping") == 1);
-        }
-
-        private void listen(HttpRequest request) {
-            client.sendAsync(request, HttpResponse.BodyHandlers.ofLines())
-                    .thenAccept(answer -> answer.body().forEach(lines::add))
-                    .whenComplete((done, failed) -> ended.set(true));
-        }
-    }
-
-    private final HttpClient client = HttpClient.newHttpClient();
-
     @TempDir
     Path data;
 
@@ -75,7 +46,7 @@ class EventsTest {
     void beginsWithAllThatThereIs() throws Exception {
         api.content.list("bundle", new byte[3]);
 
-        Page page = new Page("operator");
+        ReceivedEvents page = new ReceivedEvents(api, "operator");
 
         JsonNode snapshot = page.newest("snapshot");
         assertThat(snapshot.fieldNames())
@@ -90,7 +61,7 @@ class EventsTest {
 
     @Test
     void tellsWhatChangedAndNothingElse() throws Exception {
-        Page page = new Page("operator");
+        ReceivedEvents page = new ReceivedEvents(api, "operator");
 
         api.pairing.leading = true;
         await().until(() -> !api.pairing.watchers.isEmpty());
@@ -104,7 +75,7 @@ class EventsTest {
 
     @Test
     void aHostThatWasHeardOfAgainIsToldWithOtherNewsOrAfterAWhile() throws Exception {
-        Page page = new Page("operator");
+        ReceivedEvents page = new ReceivedEvents(api, "operator");
         await().until(() -> !api.pairing.watchers.isEmpty());
 
         api.pairing.heard(Instant.EPOCH.plusSeconds(1));
@@ -128,7 +99,7 @@ class EventsTest {
     void fourChangesAreToldAtOnceAndTheNextOfTheirSubjectWaits() throws Exception {
         api.close();
         api = new TestApi(data, TestRestSettings.provisioned(TestApi.ROLES), Duration.ofHours(1));
-        Page page = new Page("operator");
+        ReceivedEvents page = new ReceivedEvents(api, "operator");
         await().until(() -> !api.pairing.watchers.isEmpty());
 
         for (int told = 1; told <= 4; told++) {
@@ -148,7 +119,7 @@ class EventsTest {
     void aTopicThatChangesAllTheTimeIsToldTwiceASecond() throws Exception {
         api.close();
         api = new TestApi(data, TestRestSettings.provisioned(TestApi.ROLES), EventHub.PACE);
-        Page page = new Page("operator");
+        ReceivedEvents page = new ReceivedEvents(api, "operator");
         await().until(() -> !api.pairing.watchers.isEmpty());
         long began = System.nanoTime();
 
@@ -167,7 +138,7 @@ class EventsTest {
 
     @Test
     void whatHadToWaitIsToldWithoutAnotherChange() throws Exception {
-        Page page = new Page("operator");
+        ReceivedEvents page = new ReceivedEvents(api, "operator");
         await().until(() -> !api.pairing.watchers.isEmpty());
         for (int told = 1; told <= 4; told++) {
             lead(told % 2 == 1);
@@ -183,7 +154,7 @@ class EventsTest {
 
     @Test
     void oneRoundThatFailsIsNotTheLast() throws Exception {
-        Page page = new Page("viewer");
+        ReceivedEvents page = new ReceivedEvents(api, "viewer");
         await().until(() -> !api.pairing.watchers.isEmpty());
         FakeContent next = new FakeContent();
         next.breaks = 2;
@@ -209,14 +180,15 @@ class EventsTest {
                 return () -> {};
             }
         }
-        Page viewer = new Page("viewer");
-        Page admin = new Page("admin");
+        ReceivedEvents viewer = new ReceivedEvents(api, "viewer");
+        ReceivedEvents admin = new ReceivedEvents(api, "admin");
 
         api.add(new Source(() -> Optional.empty().orElseThrow()));
         api.add(new Source(() -> "s3cret"));
 
         assertThat(admin.newest("secret").asText()).isEqualTo("s3cret");
-        assertThat(new Page("viewer").newest("snapshot").has("secret")).isFalse();
+        assertThat(new ReceivedEvents(api, "viewer").newest("snapshot").has("secret"))
+                .isFalse();
         api.content.list("later", new byte[3]);
         viewer.newest("content");
         assertThat(viewer.events("secret")).isZero();
@@ -224,7 +196,7 @@ class EventsTest {
 
     @Test
     void tellsNewContent() throws Exception {
-        Page page = new Page("viewer");
+        ReceivedEvents page = new ReceivedEvents(api, "viewer");
         await().until(() -> !api.content.watchers.isEmpty());
 
         api.content.list("bundle", new byte[3]);
@@ -236,8 +208,8 @@ class EventsTest {
 
     @Test
     void tellsOfTheMatrixAsMuchAsAPageWants() throws Exception {
-        Page whole = new Page("viewer");
-        Page brief = new Page(api.as("viewer", "/events?brief=true"));
+        ReceivedEvents whole = new ReceivedEvents(api, "viewer");
+        ReceivedEvents brief = new ReceivedEvents(api.as("viewer", "/events?brief=true"));
         await().until(() -> !api.content.watchers.isEmpty());
 
         api.content.list("bundle", new byte[3]);
@@ -249,7 +221,7 @@ class EventsTest {
 
     @Test
     void tellsHowARolloutGoesOn() throws Exception {
-        Page page = new Page("viewer");
+        ReceivedEvents page = new ReceivedEvents(api, "viewer");
         await().until(() -> !api.updates.watchers.isEmpty());
 
         api.updates.start(FakeUpdates.RELEASE, 0, new Actor("ann", "rest"));
@@ -260,7 +232,7 @@ class EventsTest {
 
     @Test
     void hidesTheTokenFromAViewer() throws Exception {
-        Page page = new Page("viewer");
+        ReceivedEvents page = new ReceivedEvents(api, "viewer");
         await().until(() -> !api.pairing.watchers.isEmpty());
 
         api.pairing.leading = true;
@@ -273,7 +245,7 @@ class EventsTest {
 
     @Test
     void outlivesAModuleThatIsUpdated() throws Exception {
-        Page page = new Page("viewer");
+        ReceivedEvents page = new ReceivedEvents(api, "viewer");
         await().until(() -> !api.content.watchers.isEmpty());
         FakeContent next = new FakeContent();
         next.list("newer", new byte[5]);
@@ -290,12 +262,12 @@ class EventsTest {
 
     @Test
     void whoComesWhileAModuleIsUpdatedIsToldOfItWhenItIsBack() throws Exception {
-        Page early = new Page("viewer");
+        ReceivedEvents early = new ReceivedEvents(api, "viewer");
         await().until(() -> !api.content.watchers.isEmpty());
         api.remove(api.service(ContentRoutes.class));
         await().until(() -> api.content.watchers.isEmpty());
 
-        Page late = new Page("viewer");
+        ReceivedEvents late = new ReceivedEvents(api, "viewer");
         assertThat(late.newest("snapshot").has("content")).isFalse();
         api.add(api.service(ContentRoutes.class));
 
@@ -305,7 +277,7 @@ class EventsTest {
 
     @Test
     void whoComesBackIsToldWhatChangedSinceAndNothingElse() throws Exception {
-        Page page = new Page("operator");
+        ReceivedEvents page = new ReceivedEvents(api, "operator");
         await().until(() -> !api.pairing.watchers.isEmpty());
         String seen = page.seen();
         api.pairing.leading = true;
@@ -314,43 +286,43 @@ class EventsTest {
         api.content.list("bundle", new byte[3]);
         await().until(() -> page.events("sync") == 1 && page.events("content") == 1);
 
-        Page back = new Page("operator", seen);
+        ReceivedEvents back = new ReceivedEvents(api, "operator", seen);
 
         assertThat(back.subjects()).startsWith("leader").endsWith("ping");
         assertThat(back.subjects()).containsExactlyInAnyOrder("leader", "content", "sync", "ping");
         assertThat(back.newest("leader").path("leading").asBoolean()).isTrue();
-        assertThat(new Page("operator", back.seen()).subjects()).containsExactly("ping");
+        assertThat(new ReceivedEvents(api, "operator", back.seen()).subjects()).containsExactly("ping");
     }
 
     @Test
     void whoComesBackAfterNobodyListenedIsToldWhatChangedMeanwhile() throws Exception {
         var made = api.send("admin", "POST", "/tokens", "{\"name\":\"x\",\"role\":\"viewer\"}");
         String text = TestApi.json(made).path("token").asText();
-        Page page = new Page(api.to("/events").header("Authorization", "Bearer " + text));
+        ReceivedEvents page = new ReceivedEvents(api.to("/events").header("Authorization", "Bearer " + text));
         await().until(() -> !api.pairing.watchers.isEmpty());
         String seen = page.seen();
         api.send("admin", "DELETE", "/tokens/" + TestApi.json(made).path("id").asText(), "");
         await().until(() -> api.pairing.watchers.isEmpty());
         api.pairing.leading = true;
 
-        Page back = new Page("viewer", seen);
+        ReceivedEvents back = new ReceivedEvents(api, "viewer", seen);
 
         assertThat(back.subjects()).containsExactly("leader", "ping");
     }
 
     @Test
     void anIdOfAnotherStartOrOfAnotherRoleIsAnsweredByASnapshot() throws Exception {
-        String seen = new Page("viewer").seen();
+        String seen = new ReceivedEvents(api, "viewer").seen();
 
-        assertThat(new Page("operator", seen).subjects()).containsExactly("snapshot");
-        assertThat(new Page("viewer", "0" + seen).subjects()).containsExactly("snapshot");
-        assertThat(new Page("viewer", "7").subjects()).containsExactly("snapshot");
-        assertThat(new Page("viewer", seen).subjects()).containsExactly("ping");
+        assertThat(new ReceivedEvents(api, "operator", seen).subjects()).containsExactly("snapshot");
+        assertThat(new ReceivedEvents(api, "viewer", "0" + seen).subjects()).containsExactly("snapshot");
+        assertThat(new ReceivedEvents(api, "viewer", "7").subjects()).containsExactly("snapshot");
+        assertThat(new ReceivedEvents(api, "viewer", seen).subjects()).containsExactly("ping");
     }
 
     @Test
     void tellsThatAnotherHostChallengesThisLeader() throws Exception {
-        Page page = new Page("viewer");
+        ReceivedEvents page = new ReceivedEvents(api, "viewer");
         await().until(() -> !api.pairing.watchers.isEmpty());
 
         api.pairing.challenge = Optional.of(new LeaderView.Challenge(FakePairing.OTHER, "other", "192.0.2.8", 2, 1, 3));
@@ -363,7 +335,7 @@ class EventsTest {
 
     @Test
     void aLeaderThatIsLostForAnotherSecondIsNoNewsByItself() throws Exception {
-        Page page = new Page("viewer");
+        ReceivedEvents page = new ReceivedEvents(api, "viewer");
         await().until(() -> !api.pairing.watchers.isEmpty());
         api.pairing.leaderLost = Optional.of(30L);
         api.pairing.changed();
@@ -380,7 +352,7 @@ class EventsTest {
 
     @Test
     void tellsThatSomethingWasSetAsideButNotWhatItSays() throws Exception {
-        Page page = new Page("viewer");
+        ReceivedEvents page = new ReceivedEvents(api, "viewer");
         await().until(() -> !api.group.watchers.isEmpty());
 
         api.group.set(SetAsideTest.aside("first"));
@@ -411,7 +383,7 @@ class EventsTest {
     @Test
     void watchesNothingWhileNobodyListens() throws Exception {
         assertThat(api.pairing.watchers).isEmpty();
-        Page page = new Page("viewer");
+        ReceivedEvents page = new ReceivedEvents(api, "viewer");
         await().until(() -> !api.pairing.watchers.isEmpty());
 
         api.hub.stop();
