@@ -26,20 +26,13 @@ public final class BackupRoutes implements Routes {
     @Override
     public List<Route> routes() {
         return List.of(
-                Route.of(
-                                "GET",
-                                "/host/backup",
-                                Role.ADMIN,
-                                "Downloads an unencrypted backup, with this host's key and the group's secrets.",
-                                this::backup)
+                Route.of("GET", "/host/backup", Role.ADMIN, this::backup)
+                        .describedAs("Downloads an unencrypted backup, with this host's key and the group's secrets.")
                         .withQuery("noContent", "With true, omits the content.")
                         .returns(200, "application/gzip"),
-                Route.of(
-                                "PUT",
-                                "/host/restore",
-                                Role.ADMIN,
-                                "Restores a backup on this unlinked host and restarts the agent. A dry run needs only the first MiB.",
-                                this::restore)
+                Route.of("PUT", "/host/restore", Role.ADMIN, this::restore)
+                        .describedAs(
+                                "Restores a backup on this unlinked host and restarts the agent. A dry run needs only the first MiB.")
                         .withBody("application/octet-stream")
                         .withDryRun(RestorePlan.class)
                         .returns(202, RestorePlan.class));

@@ -28,22 +28,16 @@ public final class JoinTokensRoutes implements Routes {
     @Override
     public List<Route> routes() {
         return List.of(
-                Route.of("GET", "/join-tokens", Role.ADMIN, "Lists the join tokens, without their secrets.", this::list)
+                Route.of("GET", "/join-tokens", Role.ADMIN, this::list)
+                        .describedAs("Lists the join tokens, without their secrets.")
                         .returnsList(JoinTokens.Row.class),
-                Route.of(
-                                "POST",
-                                "/join-tokens",
-                                Role.ADMIN,
-                                "Creates a join token, whose secret is shown only once. An unlinked host becomes a leader.",
-                                this::create)
+                Route.of("POST", "/join-tokens", Role.ADMIN, this::create)
+                        .describedAs(
+                                "Creates a join token, whose secret is shown only once. An unlinked host becomes a leader.")
                         .withBody(WantedJoinToken.class)
                         .returns(201, JoinTokens.Created.class),
-                Route.of(
-                        "DELETE",
-                        "/join-tokens/{name}",
-                        Role.ADMIN,
-                        "Revokes a join token. Hosts that used it stay linked.",
-                        this::revoke));
+                Route.of("DELETE", "/join-tokens/{name}", Role.ADMIN, this::revoke)
+                        .describedAs("Revokes a join token. Hosts that used it stay linked."));
     }
 
     private void list(Exchange exchange) throws IOException {

@@ -170,7 +170,8 @@ public final class Power implements Routes {
 
     private Route route(String path, Action action, String verb) {
         String summary = verb + " this machine after a few seconds. Requires system.apply, root, and the host's name.";
-        return Route.of("POST", path, Role.ADMIN, summary, exchange -> schedule(exchange, action))
+        return Route.of("POST", path, Role.ADMIN, exchange -> schedule(exchange, action))
+                .describedAs(summary)
                 .withBody(Confirmation.class)
                 .withDryRun(Plan.class)
                 .returns(202, Plan.class);

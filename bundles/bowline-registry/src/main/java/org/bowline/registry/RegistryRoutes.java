@@ -27,19 +27,12 @@ public final class RegistryRoutes implements Routes {
     @Override
     public List<Route> routes() {
         return List.of(
-                Route.of(
-                                "GET",
-                                "/registry",
-                                Role.VIEWER,
-                                "Shows this host's registry and the mirror files for container engines.",
-                                exchange -> exchange.respond(registry.view()))
+                Route.of("GET", "/registry", Role.VIEWER, exchange -> exchange.respond(registry.view()))
+                        .describedAs("Shows this host's registry and the mirror files for container engines.")
                         .returns(ImageRegistry.View.class),
-                Route.of(
-                                "POST",
-                                "/registry/mirrors/{engine}",
-                                Role.ADMIN,
-                                "Writes the mirror file of podman, containerd, k3s, rke2 or docker. Requires system.apply.",
-                                this::write)
+                Route.of("POST", "/registry/mirrors/{engine}", Role.ADMIN, this::write)
+                        .describedAs(
+                                "Writes the mirror file of podman, containerd, k3s, rke2 or docker. Requires system.apply.")
                         .returns(ImageRegistry.Mirror.class));
     }
 

@@ -38,12 +38,8 @@ public final class AuditRoutes implements Routes {
     @Override
     public List<Route> routes() {
         return List.of(
-                Route.of(
-                                "GET",
-                                "/audit",
-                                Role.OPERATOR,
-                                "Lists audit records, newest first. A page may be empty and still have a next.",
-                                this::show)
+                Route.of("GET", "/audit", Role.OPERATOR, this::show)
+                        .describedAs("Lists audit records, newest first. A page may be empty and still have a next.")
                         .withQuery("host", "self (the default), all, or the id of a host.")
                         .withQuery("most", "How many records, at most 1000; by default 50, or all with jsonl.")
                         .withQuery("before", "Only older records: the next of the previous page.")
@@ -53,7 +49,8 @@ public final class AuditRoutes implements Routes {
                         .withQuery("format", "json, or jsonl for a file whose last line has missing and next.")
                         .returns(AuditSearch.Result.class)
                         .returns(200, "application/jsonl"),
-                Route.of("GET", "/audit/verify", Role.OPERATOR, "Verifies a host's audit log.", this::verify)
+                Route.of("GET", "/audit/verify", Role.OPERATOR, this::verify)
+                        .describedAs("Verifies a host's audit log.")
                         .withQuery("host", "The id of a host; this host by default.")
                         .returns(AuditVerdict.class));
     }

@@ -93,12 +93,8 @@ public final class ClusterRoutes implements Routes, EventSource {
     @Override
     public List<Route> routes() {
         return List.of(
-                Route.of(
-                                "GET",
-                                "/cluster",
-                                Role.VIEWER,
-                                "Shows the cluster, the hosts that can join it, and the providers.",
-                                this::show)
+                Route.of("GET", "/cluster", Role.VIEWER, this::show)
+                        .describedAs("Shows the cluster, the hosts that can join it, and the providers.")
                         .withQuery("wait", WaitParameter.DESCRIPTION)
                         .returns(ClusterView.class),
                 change(
@@ -128,21 +124,13 @@ public final class ClusterRoutes implements Routes, EventSource {
                                 this::replace)
                         .withBody(Successor.class),
                 change("POST", "/cluster/nodes/{id}/restart", Role.OPERATOR, "Restarts a node.", this::restart),
-                Route.of(
-                                "GET",
-                                "/cluster/nodes/{id}/logs",
-                                Role.OPERATOR,
-                                "Shows the output of a node's programs.",
-                                this::logs)
+                Route.of("GET", "/cluster/nodes/{id}/logs", Role.OPERATOR, this::logs)
+                        .describedAs("Shows the output of a node's programs.")
                         .withQuery("lines", "How many lines, at most 1000; 100 by default.")
                         .withQuery("after", "The cursor of an earlier response, to follow the log.")
                         .returns(LogPage.class),
-                Route.of(
-                                "GET",
-                                "/cluster/nodes/{id}/credentials",
-                                Role.DEPLOYER,
-                                "Shows the credentials for what a node runs, such as a kubeconfig.",
-                                this::credentials)
+                Route.of("GET", "/cluster/nodes/{id}/credentials", Role.DEPLOYER, this::credentials)
+                        .describedAs("Shows the credentials for what a node runs, such as a kubeconfig.")
                         .returns(Credentials.class));
     }
 
@@ -157,7 +145,8 @@ public final class ClusterRoutes implements Routes, EventSource {
     }
 
     private static Route change(String method, String path, Role role, String summary, Route.Handler handler) {
-        return Route.of(method, path, role, summary, handler)
+        return Route.of(method, path, role, handler)
+                .describedAs(summary)
                 .withDryRun(ClusterPlan.class)
                 .returns(202, ClusterView.class);
     }

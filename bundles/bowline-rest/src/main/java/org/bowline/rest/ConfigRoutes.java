@@ -64,26 +64,22 @@ public final class ConfigRoutes implements Routes, EventSource {
     @Override
     public List<Route> routes() {
         return List.of(
-                Route.of("GET", "/config", Role.VIEWER, "Lists the settings of the group and of this host.", this::list)
+                Route.of("GET", "/config", Role.VIEWER, this::list)
+                        .describedAs("Lists the settings of the group and of this host.")
                         .returnsList(Setting.class),
-                Route.of("GET", "/config/journal", Role.VIEWER, "Lists recent changes, newest first.", this::journal)
+                Route.of("GET", "/config/journal", Role.VIEWER, this::journal)
+                        .describedAs("Lists recent changes, newest first.")
                         .returnsList(Line.class),
-                Route.of(
-                                "POST",
-                                "/config/journal/{id}/revert",
-                                Role.ADMIN,
-                                "Reverts a change, unless it was changed again.",
-                                this::revert)
+                Route.of("POST", "/config/journal/{id}/revert", Role.ADMIN, this::revert)
+                        .describedAs("Reverts a change, unless it was changed again.")
                         .returns(Setting.class)
                         .withDryRun(SettingPlan.class),
-                Route.of("GET", "/config/{pid}", Role.VIEWER, "Shows a setting; the ETag is its revision.", this::show)
+                Route.of("GET", "/config/{pid}", Role.VIEWER, this::show)
+                        .describedAs("Shows a setting; the ETag is its revision.")
                         .returns(Setting.class),
-                Route.of(
-                                "PUT",
-                                "/config/{pid}",
-                                Role.ADMIN,
-                                "Changes the given fields. An empty list or null resets a field, and a masked secret is kept.",
-                                this::change)
+                Route.of("PUT", "/config/{pid}", Role.ADMIN, this::change)
+                        .describedAs(
+                                "Changes the given fields. An empty list or null resets a field, and a masked secret is kept.")
                         .withHeader("If-Match", "The ETag that you read, or * to overwrite. Not needed for a dry run.")
                         .withBody(Wanted.class)
                         .returns(Setting.class)

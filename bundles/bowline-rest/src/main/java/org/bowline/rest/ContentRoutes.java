@@ -42,50 +42,37 @@ public final class ContentRoutes implements Routes, EventSource {
     @Override
     public List<Route> routes() {
         return List.of(
-                Route.of("GET", "/content", Role.VIEWER, "Lists the group's content.", this::list)
+                Route.of("GET", "/content", Role.VIEWER, this::list)
+                        .describedAs("Lists the group's content.")
                         .returnsList(ContentItem.class),
-                Route.of(
-                                "DELETE",
-                                "/content",
-                                Role.OPERATOR,
-                                "Removes a whole folder, unless a part of it is in use.",
-                                this::retireFolder)
+                Route.of("DELETE", "/content", Role.OPERATOR, this::retireFolder)
+                        .describedAs("Removes a whole folder, unless a part of it is in use.")
                         .withQuery("folder", "The folder; required."),
                 Route.of(
                                 "GET",
                                 "/content/{digest}",
                                 Role.VIEWER,
-                                "Shows an item; one that was set aside requires admin.",
                                 exchange -> exchange.respond(ContentItem.of(item(exchange))))
+                        .describedAs("Shows an item; one that was set aside requires admin.")
                         .returns(ContentItem.class),
-                Route.of(
-                                "DELETE",
-                                "/content/{digest}",
-                                Role.OPERATOR,
-                                "Removes a name of an item, and with the last name its data.",
-                                this::retire)
+                Route.of("DELETE", "/content/{digest}", Role.OPERATOR, this::retire)
+                        .describedAs("Removes a name of an item, and with the last name its data.")
                         .withQuery("name", "Required if the item has several names."),
-                Route.of(
-                                "GET",
-                                "/content/{digest}/data",
-                                Role.OPERATOR,
-                                "Downloads an item; one that was set aside requires admin.",
-                                this::download)
+                Route.of("GET", "/content/{digest}/data", Role.OPERATOR, this::download)
+                        .describedAs("Downloads an item; one that was set aside requires admin.")
                         .withHeader("Range", "One range of bytes.")
                         .returns(200, "application/octet-stream")
                         .returns(206, "application/octet-stream")
                         .returns(304)
                         .returns(416),
-                Route.of("GET", "/sync", Role.VIEWER, "Shows the status of each item on each host.", this::matrix)
+                Route.of("GET", "/sync", Role.VIEWER, this::matrix)
+                        .describedAs("Shows the status of each item on each host.")
                         .withQuery("brief", "With true, the sync status omits rows that are synced.")
                         .returnsList(RestViews.SyncRow.class)
                         .returns(RestViews.Unsynced.class),
-                Route.of(
-                        "POST",
-                        "/sync/retry",
-                        Role.OPERATOR,
-                        "Retries failed transfers on this host now, and releases its quarantined content.",
-                        exchange -> catalog.retryNow()));
+                Route.of("POST", "/sync/retry", Role.OPERATOR, exchange -> catalog.retryNow())
+                        .describedAs(
+                                "Retries failed transfers on this host now, and releases its quarantined content."));
     }
 
     @Override

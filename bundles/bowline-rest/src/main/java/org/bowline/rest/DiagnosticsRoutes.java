@@ -64,8 +64,8 @@ public final class DiagnosticsRoutes implements Routes {
                         "GET",
                         "/diagnostics/state",
                         Role.ADMIN,
-                        "Dumps this host's copy of the group's state, without secrets.",
                         exchange -> ServletExchange.of(exchange).respondLarge(this::state))
+                .describedAs("Dumps this host's copy of the group's state, without secrets.")
                 .returns(State.class));
     }
 

@@ -29,13 +29,10 @@ public final class EventsRoutes implements Routes {
 
     @Override
     public List<Route> routes() {
-        return List.of(Route.of(
-                        "GET",
-                        "/events",
-                        Role.VIEWER,
+        return List.of(Route.of("GET", "/events", Role.VIEWER, exchange -> listen(ServletExchange.of(exchange)))
+                .describedAs(
                         "Streams server-sent events: a snapshot of all topics, each topic that changes, and a ping every 15 s."
-                                + " A topic such as hosts has the same JSON as the route of that name.",
-                        exchange -> listen(ServletExchange.of(exchange)))
+                                + " A topic such as hosts has the same JSON as the route of that name.")
                 .withHeader("Last-Event-ID", "Replaces the snapshot by what changed since that event.")
                 .withQuery("brief", "With true, the sync status omits rows that are synced.")
                 .returns(200, "text/event-stream"));

@@ -40,23 +40,17 @@ public final class HostsRoutes implements Routes, EventSource {
     @Override
     public List<Route> routes() {
         return List.of(
-                Route.of("GET", "/hosts", Role.VIEWER, "Lists the linked hosts.", this::list)
+                Route.of("GET", "/hosts", Role.VIEWER, this::list)
+                        .describedAs("Lists the linked hosts.")
                         .returns(RestViews.Hosts.class),
-                Route.of("GET", "/hosts/{id}", Role.VIEWER, "Shows a linked host.", this::show)
+                Route.of("GET", "/hosts/{id}", Role.VIEWER, this::show)
+                        .describedAs("Shows a linked host.")
                         .returns(HostRow.class),
-                Route.of(
-                                "PATCH",
-                                "/hosts/{id}",
-                                Role.OPERATOR,
-                                "Explains why a host's addresses cannot be changed.",
-                                this::change)
+                Route.of("PATCH", "/hosts/{id}", Role.OPERATOR, this::change)
+                        .describedAs("Explains why a host's addresses cannot be changed.")
                         .withBody(Wanted.class),
-                Route.of(
-                                "DELETE",
-                                "/hosts/{id}",
-                                Role.OPERATOR,
-                                "Unlinks a follower, on its leader or on itself.",
-                                this::remove)
+                Route.of("DELETE", "/hosts/{id}", Role.OPERATOR, this::remove)
+                        .describedAs("Unlinks a follower, on its leader or on itself.")
                         .withQuery("forget", "With true, a leader removes an unreachable follower.")
                         .withDryRun(ActionPlan.class)
                         .returns(204),
@@ -64,8 +58,8 @@ public final class HostsRoutes implements Routes, EventSource {
                                 "POST",
                                 "/hosts/{id}/check",
                                 Role.OPERATOR,
-                                "Checks each address of a host from here.",
                                 exchange -> exchange.respond(pairing.check(exchange.host("id"))))
+                        .describedAs("Checks each address of a host from here.")
                         .returns(ReachabilityCheck.class));
     }
 

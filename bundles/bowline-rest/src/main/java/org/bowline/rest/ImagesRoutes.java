@@ -31,12 +31,8 @@ public final class ImagesRoutes implements Routes {
 
     @Override
     public List<Route> routes() {
-        return List.of(Route.of(
-                        "GET",
-                        "/images/{digest}",
-                        Role.VIEWER,
-                        "Lists the images in an archive, and the layers that they share with others.",
-                        this::show)
+        return List.of(Route.of("GET", "/images/{digest}", Role.VIEWER, this::show)
+                .describedAs("Lists the images in an archive, and the layers that they share with others.")
                 .returnsList(Images.ImageSharing.class));
     }
 

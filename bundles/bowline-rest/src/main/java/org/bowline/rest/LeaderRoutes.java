@@ -45,45 +45,33 @@ public final class LeaderRoutes implements Routes, EventSource {
                                 "GET",
                                 "/leader",
                                 Role.VIEWER,
-                                "Shows whether this host leads. Viewers do not see the token.",
                                 exchange -> exchange.respond(RestViews.leader(leader(exchange), exchange.role())))
+                        .describedAs("Shows whether this host leads. Viewers do not see the token.")
                         .returns(LeaderView.class),
-                Route.of("POST", "/leader", Role.OPERATOR, "Starts token generation.", this::start)
+                Route.of("POST", "/leader", Role.OPERATOR, this::start)
+                        .describedAs("Starts token generation.")
                         .returns(LeaderView.class),
-                Route.of("DELETE", "/leader", Role.OPERATOR, "Stops token generation.", this::stop)
+                Route.of("DELETE", "/leader", Role.OPERATOR, this::stop)
+                        .describedAs("Stops token generation.")
                         .returns(LeaderView.class)
                         .withDryRun(ActionPlan.class),
-                Route.of(
-                                "POST",
-                                "/leader/takeover",
-                                Role.ADMIN,
-                                "Makes this host the leader after the leader was lost or challenged.",
-                                this::takeOver)
+                Route.of("POST", "/leader/takeover", Role.ADMIN, this::takeOver)
+                        .describedAs("Makes this host the leader after the leader was lost or challenged.")
                         .returns(LeaderView.class)
                         .withDryRun(ActionPlan.class),
-                Route.of(
-                                "POST",
-                                "/leader/yield",
-                                Role.ADMIN,
-                                "Follows the host that took over. Changes that only this host accepted are set aside.",
-                                this::yield)
+                Route.of("POST", "/leader/yield", Role.ADMIN, this::yield)
+                        .describedAs(
+                                "Follows the host that took over. Changes that only this host accepted are set aside.")
                         .returns(LinkView.class)
                         .withDryRun(ActionPlan.class),
-                Route.of(
-                                "GET",
-                                "/leader/token",
-                                Role.OPERATOR,
-                                "Shows the pairing token; a new one if the current one is about to expire.",
-                                exchange -> exchange.respond(shown(exchange)))
+                Route.of("GET", "/leader/token", Role.OPERATOR, exchange -> exchange.respond(shown(exchange)))
+                        .describedAs("Shows the pairing token; a new one if the current one is about to expire.")
                         .returns(TokenView.class),
-                Route.of("GET", "/leader/token.txt", Role.OPERATOR, "Shows the pairing token as one line.", this::text)
+                Route.of("GET", "/leader/token.txt", Role.OPERATOR, this::text)
+                        .describedAs("Shows the pairing token as one line.")
                         .returns(200, "text/plain"),
-                Route.of(
-                                "GET",
-                                "/leader/token.svg",
-                                Role.OPERATOR,
-                                "Shows the current token as a QR code.",
-                                this::picture)
+                Route.of("GET", "/leader/token.svg", Role.OPERATOR, this::picture)
+                        .describedAs("Shows the current token as a QR code.")
                         .returns(200, "image/svg+xml"));
     }
 

@@ -44,36 +44,27 @@ public final class LinkRoutes implements Routes, EventSource {
     @Override
     public List<Route> routes() {
         return List.of(
-                Route.of("GET", "/link", Role.VIEWER, "Shows this host's leader and its recent links.", this::show)
+                Route.of("GET", "/link", Role.VIEWER, this::show)
+                        .describedAs("Shows this host's leader and its recent links.")
                         .returns(LinkView.class),
-                Route.of(
-                                "POST",
-                                "/link",
-                                Role.ADMIN,
-                                "Links this host to a token's leader. On a follower, finds its own leader at a new address.",
-                                this::link)
+                Route.of("POST", "/link", Role.ADMIN, this::link)
+                        .describedAs(
+                                "Links this host to a token's leader. On a follower, finds its own leader at a new address.")
                         .withBody(Pasted.class)
                         .withQuery("wait", WaitParameter.DESCRIPTION)
                         .withDryRun(LinkPreview.class)
                         .returns(LinkView.Operation.class)
                         .returns(202, LinkView.Operation.class),
-                Route.of(
-                                "POST",
-                                "/link/preview",
-                                Role.ADMIN,
-                                "Shows what linking would do, and changes nothing.",
-                                this::preview)
+                Route.of("POST", "/link/preview", Role.ADMIN, this::preview)
+                        .describedAs("Shows what linking would do, and changes nothing.")
                         .withBody(Pasted.class)
                         .withDryRun(LinkPreview.class),
-                Route.of("DELETE", "/link", Role.OPERATOR, "Unlinks this host from its leader.", this::unlink)
+                Route.of("DELETE", "/link", Role.OPERATOR, this::unlink)
+                        .describedAs("Unlinks this host from its leader.")
                         .withDryRun(ActionPlan.class)
                         .returns(204),
-                Route.of(
-                                "POST",
-                                "/link/identity",
-                                Role.ADMIN,
-                                "Gives a copied host a new key. It keeps its content, settings and users.",
-                                this::newIdentity)
+                Route.of("POST", "/link/identity", Role.ADMIN, this::newIdentity)
+                        .describedAs("Gives a copied host a new key. It keeps its content, settings and users.")
                         .withDryRun(ActionPlan.class)
                         .returns(204));
     }

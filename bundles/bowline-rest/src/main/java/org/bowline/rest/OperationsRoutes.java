@@ -42,22 +42,16 @@ public final class OperationsRoutes implements Routes {
     @Override
     public List<Route> routes() {
         return List.of(
-                Route.of("GET", "/operations", Role.VIEWER, "Lists background operations, newest first.", this::list)
+                Route.of("GET", "/operations", Role.VIEWER, this::list)
+                        .describedAs("Lists background operations, newest first.")
                         .returnsList(Operation.class),
-                Route.of(
-                                "GET",
-                                "/operations/{id}",
-                                Role.VIEWER,
-                                "Shows an operation. A wait also ends when it is paused.",
-                                this::show)
+                Route.of("GET", "/operations/{id}", Role.VIEWER, this::show)
+                        .describedAs("Shows an operation. A wait also ends when it is paused.")
                         .withQuery("wait", WaitParameter.DESCRIPTION)
                         .returns(Operation.class),
-                Route.of(
-                        "DELETE",
-                        "/operations/{id}",
-                        Role.DEPLOYER,
-                        "Cancels an operation. For the creation of a cluster, requires the role for deleting it.",
-                        this::cancel));
+                Route.of("DELETE", "/operations/{id}", Role.DEPLOYER, this::cancel)
+                        .describedAs(
+                                "Cancels an operation. For the creation of a cluster, requires the role for deleting it."));
     }
 
     private void list(Exchange exchange) throws IOException {

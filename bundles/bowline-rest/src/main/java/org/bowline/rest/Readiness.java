@@ -43,13 +43,10 @@ public final class Readiness implements Routes {
 
     @Override
     public List<Route> routes() {
-        return List.of(Route.of(
-                        "GET",
-                        "/health",
-                        Role.ANYONE,
-                        "Shows whether the agent is ready.",
-                        exchange -> exchange.respond(new Health(ready(), reason())))
-                .returns(Health.class));
+        return List.of(
+                Route.of("GET", "/health", Role.ANYONE, exchange -> exchange.respond(new Health(ready(), reason())))
+                        .describedAs("Shows whether the agent is ready.")
+                        .returns(Health.class));
     }
 
     /** Whether this host can link and hold content now. */

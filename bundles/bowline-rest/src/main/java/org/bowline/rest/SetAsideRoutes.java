@@ -89,19 +89,11 @@ public final class SetAsideRoutes implements Routes, EventSource {
     @Override
     public List<Route> routes() {
         return List.of(
-                Route.of(
-                                "GET",
-                                "/group/aside",
-                                Role.ADMIN,
-                                "Lists the changes that were set aside in takeovers.",
-                                this::list)
+                Route.of("GET", "/group/aside", Role.ADMIN, this::list)
+                        .describedAs("Lists the changes that were set aside in takeovers.")
                         .returnsList(AsideView.class),
-                Route.of(
-                                "DELETE",
-                                "/group/aside/{id}",
-                                Role.ADMIN,
-                                "Permanently deletes changes that were set aside.",
-                                this::drop)
+                Route.of("DELETE", "/group/aside/{id}", Role.ADMIN, this::drop)
+                        .describedAs("Permanently deletes changes that were set aside.")
                         .withDryRun(Drop.class)
                         .returns(204));
     }

@@ -30,12 +30,9 @@ public final class ShellRoutes implements Routes {
 
     @Override
     public List<Route> routes() {
-        return List.of(Route.of(
-                        "POST",
-                        "/shell",
-                        Role.ADMIN,
-                        "Runs one command for bin/bowline --host. Request and response are concurrent streams of frames.",
-                        exchange -> run(ServletExchange.of(exchange)))
+        return List.of(Route.of("POST", "/shell", Role.ADMIN, exchange -> run(ServletExchange.of(exchange)))
+                .describedAs(
+                        "Runs one command for bin/bowline --host. Request and response are concurrent streams of frames.")
                 .withBody("application/octet-stream")
                 .returns(200, "application/octet-stream"));
     }

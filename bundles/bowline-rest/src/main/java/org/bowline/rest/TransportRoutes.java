@@ -38,19 +38,11 @@ public final class TransportRoutes implements Routes {
     @Override
     public List<Route> routes() {
         return List.of(
-                Route.of(
-                                "GET",
-                                "/link/transport",
-                                Role.VIEWER,
-                                "Shows the transports in use and the preferred one.",
-                                this::show)
+                Route.of("GET", "/link/transport", Role.VIEWER, this::show)
+                        .describedAs("Shows the transports in use and the preferred one.")
                         .returns(Transports.View.class),
-                Route.of(
-                                "PUT",
-                                "/link/transport",
-                                Role.ADMIN,
-                                "Prefers another transport, such as ssh. Hosts stay linked.",
-                                this::prefer)
+                Route.of("PUT", "/link/transport", Role.ADMIN, this::prefer)
+                        .describedAs("Prefers another transport, such as ssh. Hosts stay linked.")
                         .withBody(Wanted.class)
                         .returns(Transports.View.class));
     }

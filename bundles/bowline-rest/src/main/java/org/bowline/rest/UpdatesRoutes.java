@@ -56,73 +56,43 @@ public final class UpdatesRoutes implements Routes, EventSource {
     @Override
     public List<Route> routes() {
         return List.of(
-                Route.of(
-                                "GET",
-                                "/updates",
-                                Role.VIEWER,
-                                "Shows releases, the newest rollout, and the history.",
-                                exchange -> exchange.respond(updates.view()))
+                Route.of("GET", "/updates", Role.VIEWER, exchange -> exchange.respond(updates.view()))
+                        .describedAs("Shows releases, the newest rollout, and the history.")
                         .returns(UpdatesView.class),
-                Route.of(
-                                "POST",
-                                "/updates",
-                                Role.DEPLOYER,
-                                "Rolls out a release, beginning with the hosts in first. It stops if more than maxFailures hosts fail.",
-                                this::start)
+                Route.of("POST", "/updates", Role.DEPLOYER, this::start)
+                        .describedAs(
+                                "Rolls out a release, beginning with the hosts in first. It stops if more than maxFailures hosts fail.")
                         .withBody(Order.class)
                         .withDryRun(UpdatePlan.class)
                         .returns(202, Begun.class),
-                Route.of(
-                                "POST",
-                                "/updates/freeze",
-                                Role.ADMIN,
-                                "Forbids rollouts and pauses the current one.",
-                                this::freeze)
+                Route.of("POST", "/updates/freeze", Role.ADMIN, this::freeze)
+                        .describedAs("Forbids rollouts and pauses the current one.")
                         .withBody(Why.class),
-                Route.of("DELETE", "/updates/freeze", Role.ADMIN, "Allows rollouts again.", this::unfreeze),
-                Route.of(
-                                "DELETE",
-                                "/updates/plugins/{name}",
-                                Role.DEPLOYER,
-                                "Removes a plug-in from all hosts.",
-                                this::remove)
+                Route.of("DELETE", "/updates/freeze", Role.ADMIN, this::unfreeze)
+                        .describedAs("Allows rollouts again."),
+                Route.of("DELETE", "/updates/plugins/{name}", Role.DEPLOYER, this::remove)
+                        .describedAs("Removes a plug-in from all hosts.")
                         .withDryRun(UpdatePlan.class)
                         .returns(202, Begun.class),
-                Route.of(
-                                "GET",
-                                "/updates/{id}",
-                                Role.VIEWER,
-                                "Shows a rollout (the id rollout means the newest), or a release by its digest.",
-                                this::show)
+                Route.of("GET", "/updates/{id}", Role.VIEWER, this::show)
+                        .describedAs("Shows a rollout (the id rollout means the newest), or a release by its digest.")
                         .withQuery("wait", WaitParameter.DESCRIPTION)
                         .returns(RolloutView.class)
                         .returns(ReleaseView.class),
-                Route.of(
-                        "POST",
-                        "/updates/{id}/pause",
-                        Role.DEPLOYER,
-                        "Pauses a rollout. Hosts that have begun finish.",
-                        this::pause),
-                Route.of(
-                        "POST",
-                        "/updates/{id}/resume",
-                        Role.DEPLOYER,
-                        "Resumes a rollout and retries failed hosts.",
-                        this::resume),
-                Route.of(
-                                "POST",
-                                "/updates/{id}/rollback",
-                                Role.DEPLOYER,
-                                "Reverts a rollout on all hosts.",
-                                this::rollBack)
+                Route.of("POST", "/updates/{id}/pause", Role.DEPLOYER, this::pause)
+                        .describedAs("Pauses a rollout. Hosts that have begun finish."),
+                Route.of("POST", "/updates/{id}/resume", Role.DEPLOYER, this::resume)
+                        .describedAs("Resumes a rollout and retries failed hosts."),
+                Route.of("POST", "/updates/{id}/rollback", Role.DEPLOYER, this::rollBack)
+                        .describedAs("Reverts a rollout on all hosts.")
                         .withDryRun(UpdatePlan.class)
                         .returns(202, Begun.class),
                 Route.of(
                                 "GET",
                                 "/hosts/{id}/bundles",
                                 Role.VIEWER,
-                                "Lists a host's OSGi bundles and components; waits at most 10 s for it.",
                                 exchange -> exchange.respond(updates.inventory(exchange.host("id"))))
+                        .describedAs("Lists a host's OSGi bundles and components; waits at most 10 s for it.")
                         .returns(Inventory.class));
     }
 

@@ -55,39 +55,30 @@ public final class UploadsRoutes implements Routes {
     @Override
     public List<Route> routes() {
         return List.of(
-                Route.of(
-                                "GET",
-                                "/uploads",
-                                Role.OPERATOR,
-                                "Lists uploads in progress. Only admins see whole ids.",
-                                this::list)
+                Route.of("GET", "/uploads", Role.OPERATOR, this::list)
+                        .describedAs("Lists uploads in progress. Only admins see whole ids.")
                         .returnsList(UploadRow.class),
-                Route.of(
-                        "OPTIONS",
-                        "/uploads",
-                        Role.ANYONE,
-                        "Lists the supported extensions of tus 1.0 in headers.",
-                        tus::options),
+                Route.of("OPTIONS", "/uploads", Role.ANYONE, tus::options)
+                        .describedAs("Lists the supported extensions of tus 1.0 in headers."),
                 upload("POST", "/uploads", "Begins a tus upload; without Tus-Resumable, like PUT.", this::create)
                         .returns(201, TusUploads.Begun.class),
                 upload("PUT", "/uploads", "Uploads a file, or a tar archive of files.", plain::take),
                 upload("PUT", "/uploads/{id}", "Uploads a file under this name: curl -T FILE.", plain::take),
-                Route.of(
-                                "GET",
-                                "/uploads/{id}",
-                                Role.OPERATOR,
-                                "Reports Upload-Offset and Upload-Length, by id or by the name of your interrupted PUT.",
-                                tus::offset)
+                Route.of("GET", "/uploads/{id}", Role.OPERATOR, tus::offset)
+                        .describedAs(
+                                "Reports Upload-Offset and Upload-Length, by id or by the name of your interrupted PUT.")
                         .returns(200),
-                Route.of("PATCH", "/uploads/{id}", Role.OPERATOR, "Appends a part to a tus upload.", tus::append)
+                Route.of("PATCH", "/uploads/{id}", Role.OPERATOR, tus::append)
+                        .describedAs("Appends a part to a tus upload.")
                         .withHeader("Upload-Offset", "Where the part begins; required.")
                         .withHeader("Upload-Checksum", "sha256 and the hash in base64; for at most 64 MiB.")
                         .withBody(TusUploads.MEDIA_TYPE),
-                Route.of("DELETE", "/uploads/{id}", Role.OPERATOR, "Cancels an upload.", tus::cancel));
+                Route.of("DELETE", "/uploads/{id}", Role.OPERATOR, tus::cancel).describedAs("Cancels an upload."));
     }
 
     private static Route upload(String method, String path, String summary, Route.Handler handler) {
-        return Route.of(method, path, Role.OPERATOR, summary, handler)
+        return Route.of(method, path, Role.OPERATOR, handler)
+                .describedAs(summary)
                 .withQuery("name", "The name of the file, unless it is in the path.")
                 .withQuery("digest", "The expected digest; the headers Repr-Digest and Digest work too.")
                 .withQuery("unpack", "With true, the body is a tar archive, and each file becomes an item.")

@@ -48,17 +48,20 @@ class ModuleRoutesTest {
                                     "GET",
                                     "/notes/{id}",
                                     Role.VIEWER,
-                                    "Shows a note.",
                                     exchange -> exchange.respond(exchange.pathParameter("id")))
+                            .describedAs("Shows a note.")
                             .returns(Note.class),
-                    Route.of("PUT", "/notes/{id}", Role.OPERATOR, "Changes a note.", exchange -> {
+                    Route.of("PUT", "/notes/{id}", Role.OPERATOR, exchange -> {
                                 throw new RefusedException(
                                         LOCKED, exchange.actor().name());
                             })
+                            .describedAs("Changes a note.")
                             .withBody(Draft.class),
-                    Route.of("GET", "/notes/metrics", Role.METRICS, "Does nothing.", exchange -> {}),
-                    Route.of("GET", "/hosts/{name}", Role.ANYONE, "Exists already.", exchange -> {}),
-                    Route.of("GET", "/elsewhere", Role.ANYONE, "Is outside the paths.", exchange -> {}));
+                    Route.of("GET", "/notes/metrics", Role.METRICS, exchange -> {})
+                            .describedAs("Does nothing."),
+                    Route.of("GET", "/hosts/{name}", Role.ANYONE, exchange -> {})
+                            .describedAs("Exists already."),
+                    Route.of("GET", "/elsewhere", Role.ANYONE, exchange -> {}).describedAs("Is outside the paths."));
         }
     }
 

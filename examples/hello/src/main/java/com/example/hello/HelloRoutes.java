@@ -24,7 +24,8 @@ public final class HelloRoutes implements Routes {
 
     @Override
     public List<Route> routes() {
-        return List.of(Route.of("POST", "/hello/{host}", Role.OPERATOR, "Greets another host.", this::greet)
+        return List.of(Route.of("POST", "/hello/{host}", Role.OPERATOR, this::greet)
+                .describedAs("Greets another host.")
                 .returns(Greeter.Greeting.class));
     }
 

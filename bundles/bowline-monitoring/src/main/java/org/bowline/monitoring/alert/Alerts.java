@@ -202,8 +202,8 @@ public final class Alerts implements Routes {
                         "POST",
                         "/alerts/test",
                         Role.ADMIN,
-                        "Sends a test alert from this host to all receivers, and waits for them.",
                         exchange -> exchange.respond(new ItemList<>(test(exchange.actor()))))
+                .describedAs("Sends a test alert from this host to all receivers, and waits for them.")
                 .returnsList(Delivery.class));
     }
 }

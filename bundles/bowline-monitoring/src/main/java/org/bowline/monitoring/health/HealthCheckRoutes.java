@@ -43,7 +43,8 @@ public final class HealthCheckRoutes implements Routes, MetricSource {
 
     @Override
     public List<Route> routes() {
-        return List.of(Route.of("GET", "/health/checks", Role.VIEWER, "Runs health checks on this host.", this::run)
+        return List.of(Route.of("GET", "/health/checks", Role.VIEWER, this::run)
+                .describedAs("Runs health checks on this host.")
                 .withQuery("tags", "Names or tags, separated by commas; a minus excludes one. All checks by default.")
                 .returns(Report.class)
                 .returns(503, Report.class));

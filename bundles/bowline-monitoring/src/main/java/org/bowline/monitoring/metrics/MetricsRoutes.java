@@ -69,9 +69,9 @@ public final class MetricsRoutes implements Routes {
 
     @Override
     public List<Route> routes() {
-        return List.of(
-                Route.of("GET", "/metrics", Role.METRICS, "Shows metrics in Prometheus' text format.", this::respond)
-                        .returns(200, "text/plain"));
+        return List.of(Route.of("GET", "/metrics", Role.METRICS, this::respond)
+                .describedAs("Shows metrics in Prometheus' text format.")
+                .returns(200, "text/plain"));
     }
 
     private void respond(Exchange exchange) throws IOException {

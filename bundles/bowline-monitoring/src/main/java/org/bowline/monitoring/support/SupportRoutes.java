@@ -32,29 +32,18 @@ public final class SupportRoutes implements Routes {
     @Override
     public List<Route> routes() {
         return List.of(
-                Route.of(
-                                "GET",
-                                "/logs/{id}",
-                                Role.OPERATOR,
-                                "Shows the log of an agent, or of self, with secrets masked. A follower shows only its own.",
-                                this::logs)
+                Route.of("GET", "/logs/{id}", Role.OPERATOR, this::logs)
+                        .describedAs(
+                                "Shows the log of an agent, or of self, with secrets masked. A follower shows only its own.")
                         .withQuery("lines", "How many lines, at most 1000; 100 by default.")
                         .withQuery("after", "The cursor of an earlier response, to follow the log.")
                         .returns(LogPage.class),
-                Route.of(
-                                "GET",
-                                "/support-bundle",
-                                Role.ADMIN,
-                                "Downloads logs and state, with secrets masked.",
-                                this::bundle)
+                Route.of("GET", "/support-bundle", Role.ADMIN, this::bundle)
+                        .describedAs("Downloads logs and state, with secrets masked.")
                         .withQuery("host", "self (the default), all, or the id of a host.")
                         .returns(200, "application/zip"),
-                Route.of(
-                                "GET",
-                                "/support-bundle/plan",
-                                Role.ADMIN,
-                                "Lists what a support bundle would contain.",
-                                this::plan)
+                Route.of("GET", "/support-bundle/plan", Role.ADMIN, this::plan)
+                        .describedAs("Lists what a support bundle would contain.")
                         .withQuery("host", "self (the default), all, or the id of a host.")
                         .returns(SupportPlan.class));
     }

@@ -34,22 +34,15 @@ public final class CertificateRoutes implements Routes {
     @Override
     public List<Route> routes() {
         return List.of(
-                Route.of(
-                                "GET",
-                                "/certificate",
-                                Role.VIEWER,
-                                "Shows the certificate of the Local UI and REST.",
-                                this::show)
+                Route.of("GET", "/certificate", Role.VIEWER, this::show)
+                        .describedAs("Shows the certificate of the Local UI and REST.")
                         .returns(SiteCertificate.View.class),
-                Route.of(
-                                "PUT",
-                                "/certificate",
-                                Role.ADMIN,
-                                "Installs a certificate, its chain and its key.",
-                                this::install)
+                Route.of("PUT", "/certificate", Role.ADMIN, this::install)
+                        .describedAs("Installs a certificate, its chain and its key.")
                         .withBody(Installation.class)
                         .returns(SiteCertificate.View.class),
-                Route.of("DELETE", "/certificate", Role.ADMIN, "Returns to the host's own certificate.", this::remove));
+                Route.of("DELETE", "/certificate", Role.ADMIN, this::remove)
+                        .describedAs("Returns to the host's own certificate."));
     }
 
     private void show(Exchange exchange) throws IOException {

@@ -64,23 +64,16 @@ public final class SessionRoutes implements Routes {
     @Override
     public List<Route> routes() {
         return List.of(
-                Route.of("GET", "/session", Role.VIEWER, "Shows who is signed in.", this::show)
+                Route.of("GET", "/session", Role.VIEWER, this::show)
+                        .describedAs("Shows who is signed in.")
                         .returns(SessionView.class),
-                Route.of(
-                                "POST",
-                                "/session",
-                                Role.ANYONE,
-                                "Signs in and sets the session cookie.",
-                                limited(access, this::begin))
+                Route.of("POST", "/session", Role.ANYONE, limited(access, this::begin))
+                        .describedAs("Signs in and sets the session cookie.")
                         .withBody(SignIn.class)
                         .returns(SessionView.class),
-                Route.of("DELETE", "/session", Role.ANYONE, "Signs out.", this::end),
-                Route.of(
-                                "PUT",
-                                "/session/password",
-                                Role.VIEWER,
-                                "Changes your password, ends all your sessions, and starts a new one.",
-                                limited(access, this::changePassword))
+                Route.of("DELETE", "/session", Role.ANYONE, this::end).describedAs("Signs out."),
+                Route.of("PUT", "/session/password", Role.VIEWER, limited(access, this::changePassword))
+                        .describedAs("Changes your password, ends all your sessions, and starts a new one.")
                         .withBody(PasswordChange.class)
                         .returns(SessionView.class));
     }

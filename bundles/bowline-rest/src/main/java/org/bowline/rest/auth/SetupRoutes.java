@@ -55,19 +55,11 @@ public final class SetupRoutes implements Routes {
     @Override
     public List<Route> routes() {
         return List.of(
-                Route.of(
-                                "GET",
-                                "/setup",
-                                Role.ANYONE,
-                                "Shows the host's name, and whether it needs its first admin.",
-                                this::show)
+                Route.of("GET", "/setup", Role.ANYONE, this::show)
+                        .describedAs("Shows the host's name, and whether it needs its first admin.")
                         .returns(SetupView.class),
-                Route.of(
-                                "POST",
-                                "/setup",
-                                Role.ANYONE,
-                                "Creates the first admin; requires the setup code.",
-                                SessionRoutes.limited(access, this::recorded))
+                Route.of("POST", "/setup", Role.ANYONE, SessionRoutes.limited(access, this::recorded))
+                        .describedAs("Creates the first admin; requires the setup code.")
                         .withBody(FirstAdmin.class));
     }
 

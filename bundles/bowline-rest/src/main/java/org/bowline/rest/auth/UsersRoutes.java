@@ -47,44 +47,38 @@ public final class UsersRoutes implements Routes {
     @Override
     public List<Route> routes() {
         return List.of(
-                Route.of("GET", "/users", Role.ADMIN, "Lists the users who can sign in on this host.", this::list)
+                Route.of("GET", "/users", Role.ADMIN, this::list)
+                        .describedAs("Lists the users who can sign in on this host.")
                         .returnsList(Accounts.UserRow.class),
-                Route.of("POST", "/users", Role.ADMIN, "Adds a user, with the scope host or group.", this::add)
+                Route.of("POST", "/users", Role.ADMIN, this::add)
+                        .describedAs("Adds a user, with the scope host or group.")
                         .withBody(NewUser.class),
-                Route.of(
-                                "PUT",
-                                "/users/{name}/role",
-                                Role.ADMIN,
-                                "Changes a user's role and ends their sessions.",
-                                this::changeRole)
+                Route.of("PUT", "/users/{name}/role", Role.ADMIN, this::changeRole)
+                        .describedAs("Changes a user's role and ends their sessions.")
                         .withBody(NewRole.class),
-                Route.of(
-                                "PUT",
-                                "/users/{name}/password",
-                                Role.ADMIN,
-                                "Resets a user's password and ends their sessions.",
-                                this::resetPassword)
+                Route.of("PUT", "/users/{name}/password", Role.ADMIN, this::resetPassword)
+                        .describedAs("Resets a user's password and ends their sessions.")
                         .withBody(NewPassword.class),
                 Route.of(
-                        "DELETE",
-                        "/users/{name}",
-                        Role.ADMIN,
-                        "Removes a user, but never the last admin.",
-                        exchange -> accounts.removeUser(exchange.pathParameter("name"), exchange.actor())),
-                Route.of("GET", "/sessions", Role.ADMIN, "Lists the sessions on this host.", this::listSessions)
-                        .returnsList(Accounts.SessionRow.class),
-                Route.of("DELETE", "/sessions/{id}", Role.ADMIN, "Ends a session.", this::endSession),
-                Route.of("GET", "/tokens", Role.ADMIN, "Lists the API tokens, without their secrets.", this::listTokens)
-                        .returnsList(Accounts.TokenRow.class),
-                Route.of(
-                                "POST",
-                                "/tokens",
+                                "DELETE",
+                                "/users/{name}",
                                 Role.ADMIN,
-                                "Creates an API token, which is shown only once.",
-                                this::addToken)
+                                exchange -> accounts.removeUser(exchange.pathParameter("name"), exchange.actor()))
+                        .describedAs("Removes a user, but never the last admin."),
+                Route.of("GET", "/sessions", Role.ADMIN, this::listSessions)
+                        .describedAs("Lists the sessions on this host.")
+                        .returnsList(Accounts.SessionRow.class),
+                Route.of("DELETE", "/sessions/{id}", Role.ADMIN, this::endSession)
+                        .describedAs("Ends a session."),
+                Route.of("GET", "/tokens", Role.ADMIN, this::listTokens)
+                        .describedAs("Lists the API tokens, without their secrets.")
+                        .returnsList(Accounts.TokenRow.class),
+                Route.of("POST", "/tokens", Role.ADMIN, this::addToken)
+                        .describedAs("Creates an API token, which is shown only once.")
                         .withBody(WantedToken.class)
                         .returns(201, Accounts.NewToken.class),
-                Route.of("DELETE", "/tokens/{id}", Role.ADMIN, "Revokes an API token.", this::revokeToken));
+                Route.of("DELETE", "/tokens/{id}", Role.ADMIN, this::revokeToken)
+                        .describedAs("Revokes an API token."));
     }
 
     private void list(Exchange exchange) throws IOException {

@@ -27,7 +27,8 @@ public final class RouteTable {
 
     private final Supplier<Stream<String>> installedPaths;
     private final Map<Routes, List<Route>> services = new LinkedHashMap<>(); // guarded by this
-    private final Route openApi = Route.of("GET", "/openapi.json", Role.ANYONE, "Describes this API.", this::describe)
+    private final Route openApi = Route.of("GET", "/openapi.json", Role.ANYONE, this::describe)
+            .describedAs("Describes this API.")
             .returns(JsonNode.class);
     private volatile List<Route> routes = List.of(openApi);
 

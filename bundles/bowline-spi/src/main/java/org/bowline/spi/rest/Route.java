@@ -54,9 +54,16 @@ public record Route(
     /** @param body empty if the response has none */
     public record Response(int status, Optional<Body> body) {}
 
-    /** A route without parameters and without a request body. */
-    public static Route of(String method, String path, Role role, String summary, Handler handler) {
-        return new Route(method, path, role, summary, handler, List.of(), Optional.empty(), List.of());
+    /** A route that still needs its summary. */
+    @FunctionalInterface
+    public interface Draft {
+        /** Returns the route, without parameters and without a request body. */
+        Route describedAs(String summary);
+    }
+
+    /** Begins a route. */
+    public static Draft of(String method, String path, Role role, Handler handler) {
+        return summary -> new Route(method, path, role, summary, handler, List.of(), Optional.empty(), List.of());
     }
 
     /** Adds a query parameter. */
