@@ -204,7 +204,12 @@ class PluginSlowIT {
         new JarCopy(new ProductFeatures(TestAgents.home()).jars("bowline-spi").get(0))
                 .version("99.0.0")
                 .write(spi);
-        deploy("--name", "motto", provider("1.1.0").toString(), spi.toString());
+        // Over REST, because the new spi restarts the shell, which ends a deploy command that is waiting.
+        String release = files.resolve("motto.release").toString();
+        String next = provider("1.1.0").toString();
+        run("bundle", "--name", "motto", "--version", "1.1.0", "--sequence", "2", "-o", release, next, "" + spi);
+        run("sign", "--key", files.resolve("acme.key").toString(), release);
+        rollouts.all(Path.of(release));
         assertThat(seen).hasContent("1.1.0");
         assertThat(site.notEverywhere("org.bowline.spi", "99.0.0")).isEmpty();
         assertThat(Shell.run(a, "", "update:rollback", "--dry-run").output())
