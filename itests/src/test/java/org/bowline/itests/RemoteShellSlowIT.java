@@ -143,7 +143,7 @@ class RemoteShellSlowIT {
                 .asText();
         assertThat(sameAsRest("user:tokens", "/tokens").findValuesAsText("name"))
                 .contains("look");
-        assertThat(laptop.run(3, viewer, "login", "alpha").errors()).contains("This needs admin");
+        assertThat(laptop.run(3, viewer, "login", "alpha").errors()).contains("admin", "viewer");
     }
 
     @Test
@@ -222,6 +222,7 @@ class RemoteShellSlowIT {
                 .isEqualTo("done");
         assertThat(items("alpha", "update:list")).hasSize(1);
         assertThat(items("alpha", "update:history")).hasSize(1);
+        laptop.json(4, "alpha", "hello:greet nobody");
         laptop.json(0, "alpha", "update:check com.example.hello");
         laptop.json(0, "alpha", "update:apply com.example.hello --dry-run");
         laptop.json(0, "alpha", "update:remove com.example.hello --dry-run");
