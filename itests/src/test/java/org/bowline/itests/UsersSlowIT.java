@@ -128,7 +128,7 @@ class UsersSlowIT {
         Shell.Outcome onFollower = Shell.run(beta, SECOND, "user:reset", "ann");
         assertThat(onFollower.exitCode()).isEqualTo(5);
         assertThat(onFollower.errors()).contains(alpha.url(), "user:add");
-        assertThat(Shell.run(alpha, "", "user:remove", "ann", "-y").errors()).contains("There would be no admin");
+        assertThat(Shell.run(alpha, "", "user:remove", "ann", "-y").errors()).contains("admin is required");
         Visitor ann = new Visitor();
         assertThat(ann.signIn(beta, "ann", FIRST)).isEqualTo(200);
 
@@ -209,7 +209,7 @@ class UsersSlowIT {
         String wrong = Files.readString(PEM.resolve("renewed.crt")) + Files.readString(PEM.resolve("edge.key"));
         Shell.Outcome refused = Shell.run(beta, wrong, "site:certificate", "--stdin");
         assertThat(refused.exitCode()).isEqualTo(2);
-        assertThat(refused.errors()).contains("The key cannot be used");
+        assertThat(refused.errors()).contains("private key cannot be used");
         assertThat(servedBy(beta)).isEqualTo("CN=edge");
 
         Path tls = Files.createDirectory(beta.base().resolve("etc/tls"));

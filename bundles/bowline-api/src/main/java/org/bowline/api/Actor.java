@@ -12,10 +12,11 @@ public record Actor(String name, String via) {
 
     public Actor {
         if (name.isBlank() || name.length() > 128) {
-            throw new IllegalArgumentException("actor name of " + name.length() + " characters, expected 1 to 128");
+            throw new IllegalArgumentException(
+                    "the actor name has " + name.length() + " characters, expected 1 to 128");
         }
         if (via.isBlank()) {
-            throw new IllegalArgumentException("an actor that does not say how the request came in");
+            throw new IllegalArgumentException("the actor's 'via' must not be blank");
         }
         name = UntrustedText.wellFormed(name);
         via = UntrustedText.wellFormed(via);

@@ -23,12 +23,12 @@ public final class DisplayName {
      */
     public static void require(String name, int most) {
         if (isBlank(name) || name.length() > most) {
-            throw new IllegalArgumentException("a name of " + name.length() + " characters, expected 1 to " + most);
+            throw new IllegalArgumentException("the name has " + name.length() + " characters, expected 1 to " + most);
         }
         OptionalInt unseen = unseen(name);
         if (unseen.isPresent()) {
             throw new IllegalArgumentException(
-                    "a name with a character that cannot be seen, U+%04X; leave it out".formatted(unseen.getAsInt()));
+                    "the name contains the invisible character U+%04X; remove it".formatted(unseen.getAsInt()));
         }
     }
 

@@ -41,7 +41,7 @@ public interface RefusalType {
     static RefusalType of(String code, int status, String title, String fix) {
         record Declared(String code, int status, String title, String fix) implements RefusalType {}
         if (!code.matches("[a-z0-9]+(-[a-z0-9]+)*") || status < 400 || status > 599) {
-            throw new IllegalArgumentException("invalid code or status of a refusal: " + code + ", " + status);
+            throw new IllegalArgumentException("invalid refusal code or status: " + code + ", " + status);
         }
         return new Declared(code, status, title, fix);
     }

@@ -37,11 +37,11 @@ public final class StartupProblem {
     /** What somebody is told who asks for a part that is not there. */
     public static RefusedException refusal(@Nullable Supplier<?> installer, String part) {
         if (isUpdate(installer)) {
-            return new RefusedException(Refusal.BEING_UPDATED, part + " is being exchanged");
+            return new RefusedException(Refusal.BEING_UPDATED, part + " is being updated");
         }
         String trouble = trouble(installer);
         return trouble.isEmpty()
-                ? new RefusedException(Refusal.STARTING, part + " is not there yet")
+                ? new RefusedException(Refusal.STARTING, part + " is not available yet")
                 : new RefusedException(Refusal.CANNOT_START, trouble);
     }
 

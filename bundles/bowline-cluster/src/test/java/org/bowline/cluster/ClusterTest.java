@@ -302,7 +302,7 @@ class ClusterTest extends FiveHosts {
         cluster();
         b.group.loseLeader(Optional.of(Duration.ofSeconds(42)));
 
-        assertThat(b.view().cannotDelete().orElseThrow().detail()).contains("a and c have not answered since ");
+        assertThat(b.view().cannotDelete().orElseThrow().detail()).contains("a and c have been unreachable since ");
         refused(Refusal.MAJORITY_LOST, () -> b.change(new ClusterChange.Delete()));
         refused(Refusal.MAJORITY_LOST, () -> b.change(new ClusterChange.Remove(d.id())));
     }

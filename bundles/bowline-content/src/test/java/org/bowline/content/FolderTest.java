@@ -259,7 +259,7 @@ class FolderTest extends ContentSiteFixture {
                 new Tar().file("a", SMALL).file("b", Site.random(700, 2)).end();
 
         for (int length = 0; length <= archive.length - 2 * TarHeader.BLOCK; length += TarHeader.BLOCK / 2) {
-            assertRefused(a, Arrays.copyOf(archive, length), Refusal.ARCHIVE_INVALID, "ends too early");
+            assertRefused(a, Arrays.copyOf(archive, length), Refusal.ARCHIVE_INVALID, "is truncated");
         }
     }
 

@@ -239,7 +239,7 @@ class ImageUploadTest extends ContentSiteFixture {
         archive.list("app:1", archive.image("amd64", BASE, APP));
         byte[] whole = archive.tar();
 
-        assertRefused(Arrays.copyOf(whole, 300_000), "ends too early");
+        assertRefused(Arrays.copyOf(whole, 300_000), "is truncated");
         assertRefused(Arrays.copyOf(TestImages.gzip(whole), 300_000), "cannot be decompressed");
         archive.files().remove(TestImages.path(TestImages.digest(APP)));
         assertRefused(archive.tar(), "lacks the blob " + TestImages.digest(APP));
@@ -247,7 +247,7 @@ class ImageUploadTest extends ContentSiteFixture {
 
     @Test
     void aNameThatNoEngineCouldPullIsRefused() {
-        assertRefused(archive.save("docker.io/x\"\n[[registry]]:1", APP).tar(), "not the name of an image");
+        assertRefused(archive.save("docker.io/x\"\n[[registry]]:1", APP).tar(), "invalid image name");
     }
 
     @Test

@@ -204,7 +204,7 @@ class SuccessionTest {
         assertThatThrownBy(() -> a.uploads.create("x", OptionalLong.of(1), Site.ADMIN))
                 .isInstanceOfSatisfying(
                         RefusedException.class, e -> assertThat(e.refusal()).isEqualTo(Refusal.SUPERSEDED))
-                .hasMessage("b took this group over");
+                .hasMessage("b has taken over this group");
     }
 
     @Test

@@ -150,7 +150,7 @@ class ThreeVotersTest {
         assertThat(refused.refusal()).isIn(Refusal.NO_QUORUM, Refusal.MAJORITY_LOST);
         assertThat(a.texts()).contains("one");
         await().untilAsserted(() ->
-                assertThatThrownBy(() -> a.write("alone")).hasMessageContaining("have not answered since"));
+                assertThatThrownBy(() -> a.write("alone")).hasMessageContaining("have been unreachable since"));
         b.start();
         c.start();
         await().ignoreException(RefusedException.class).until(() -> a.write("together") > 0);

@@ -280,6 +280,6 @@ class InstallerStateMachineTest extends InstallerFixture {
         assertThat(state())
                 .containsEntry("order", "1")
                 .containsEntry("phase", "returned")
-                .containsEntry("reason", "\"bowline-a\" is no name/version");
+                .containsEntry("reason", "\"bowline-a\" is not of the form name/version");
     }
 }

@@ -173,7 +173,7 @@ class ClusterUseTest {
         assertThat(a.pairing().leader().cannotStart()).map(Reason::refusal).contains(Refusal.MAJORITY_LOST);
         Reason lost = row(a, "free").cannotUnlink().orElseThrow();
         assertThat(lost.refusal()).isEqualTo(Refusal.MAJORITY_LOST);
-        assertThat(lost.detail()).matches("b has not answered since \\d\\d:\\d\\d UTC");
+        assertThat(lost.detail()).matches("b has been unreachable since \\d\\d:\\d\\d UTC");
         assertThat(row(a, "free").cannotForget()).isEqualTo(row(a, "free").cannotUnlink());
         assertThat(row(free, "free").cannotUnlink()).as("it may go by itself").isEmpty();
         assertThat(late.link(copied).reason()).map(Reason::refusal).contains(Refusal.MAJORITY_LOST);

@@ -228,7 +228,7 @@ class RefusalTest extends TwoHosts {
         assertThat(a.token()).isNotEqualTo(token);
         Operation operation = b.link(token);
         assertFailed(operation, Refusal.TOKEN_UNKNOWN);
-        assertThat(operation.reason().orElseThrow().fix()).contains("shows now");
+        assertThat(operation.reason().orElseThrow().fix()).contains("current token");
     }
 
     @Test

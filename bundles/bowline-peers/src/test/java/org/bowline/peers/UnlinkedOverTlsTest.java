@@ -111,7 +111,7 @@ class UnlinkedOverTlsTest {
 
         for (int i = 0; i < 5; i++) {
             assertThatThrownBy(() -> there.peers.open(here.id(), "feed/1"))
-                    .hasMessageContaining("does not let this host open feed/1");
+                    .hasMessageContaining("does not allow this host to open feed/1");
         }
         try (Channel pairing = there.peers.open(here.endpoint(), here.id(), "pair/1", AwaitDefaults.LIMIT)) {
             assertThat(Echo.answers(pairing)).isTrue();

@@ -89,7 +89,7 @@ class GroupSettingsTest {
 
         assertThat(leader.setting(NTP).cannotChange().orElseThrow().refusal()).isEqualTo(Refusal.MAJORITY_LOST);
         assertThat(refused(() -> leader.change(NTP, "servers", "192.0.2.1")).detail())
-                .matches("edge-2 has not answered since \\d\\d:\\d\\d UTC");
+                .matches("edge-2 has been unreachable since \\d\\d:\\d\\d UTC");
     }
 
     @Test

@@ -58,19 +58,19 @@ class RefusalsTest {
 
     @Test
     void namesAndVersionsThatAreRefusedAreNamed() throws Exception {
-        refused(named("-x", "1", "1"), 2, "the release \"-x\" is not a name");
-        refused(named("a b", "1", "1"), 2, "is not a name");
-        refused(named("x".repeat(65), "1", "1"), 2, "is not a name");
+        refused(named("-x", "1", "1"), 2, "the release \"-x\" is not a valid name");
+        refused(named("a b", "1", "1"), 2, "is not a valid name");
+        refused(named("x".repeat(65), "1", "1"), 2, "is not a valid name");
         refused(named("a", "1.x", "1"), 2, "the release's version \"1.x\" is not an OSGi version");
         refused(named("a", "1.2.3.4.5", "1"), 2, "is not an OSGi version");
         refused(named("a", "1", "0"), 2, "--sequence 0 is not a number from 1 on");
         refused(named("a", "1", "9".repeat(19)), 2, "is not a number");
-        refused(bundle("--feature", "a/b", jar), 2, "the feature \"a/b\" is not a name");
+        refused(bundle("--feature", "a/b", jar), 2, "the feature \"a/b\" is not a valid name");
         refused(bundle("--feature=a", "--feature-version=x", jar), 2, "not an OSGi version");
         refused(bundle("--replaces", "acme.probe", jar), 2, "acme.probe replaces itself");
-        refused(Cli.run("keygen", folder.resolve("a b")), 2, "the publisher \"a b\" is not a name");
+        refused(Cli.run("keygen", folder.resolve("a b")), 2, "the publisher \"a b\" is not a valid name");
         Path odd = Jars.bundle(folder, "acme probe", "1.0.0");
-        refused(bundle(odd), 5, "Bundle-SymbolicName \"acme probe\" is not a name");
+        refused(bundle(odd), 5, "Bundle-SymbolicName \"acme probe\" is not a valid name");
         Path old = Jars.bundle(folder, "acme.old", "1.0-SNAPSHOT");
         refused(bundle(old), 5, "Bundle-Version \"1.0-SNAPSHOT\" is not an OSGi version");
     }
@@ -116,9 +116,9 @@ class RefusalsTest {
                 "Bundle-Name",
                 "with other bytes");
 
-        refused(bundle(jar, jar), 2, "the feature acme.probe is in it twice");
-        refused(bundle(jar, "--feature", "Acme.Probe", other), 2, "is in it twice");
-        refused(bundle(jar, "--feature", "x", newer), 2, "acme.probe is in it as 1.0.0 and as 1.1.0");
+        refused(bundle(jar, jar), 2, "the feature acme.probe is listed twice");
+        refused(bundle(jar, "--feature", "Acme.Probe", other), 2, "is listed twice");
+        refused(bundle(jar, "--feature", "x", newer), 2, "acme.probe is included in two versions, 1.0.0 and 1.1.0");
         refused(bundle(jar, "--feature", "x", same), 5, "Two different files would be");
         refused(bundle("--replaces", "x", jar, other), 2, "--replaces is for one feature");
     }
@@ -134,7 +134,7 @@ class RefusalsTest {
         refused(bundle("--home", home), 5, "it has a folder data");
         Files.delete(home.resolve("data"));
         Files.writeString(home.resolve("etc/org.apache.karaf.features.cfg"), "featuresBoot=scr\n");
-        refused(bundle("--home", home), 5, "names no features of Bowline");
+        refused(bundle("--home", home), 5, "does not list any Bowline features");
         Files.delete(home.resolve("bin/bowline-jvm"));
         refused(bundle("--home", home), 5, "it has no bin/bowline-jvm");
     }
@@ -166,7 +166,7 @@ class RefusalsTest {
 
         refused(sign(folder.resolve("gone.key")), 4, "There is no file");
         refused(sign(rsa), 5, "is no Ed25519 private key");
-        refused(sign(folder.resolve("acme.pem")), 5, "has no -----BEGIN PRIVATE KEY-----");
+        refused(sign(folder.resolve("acme.pem")), 5, "does not contain -----BEGIN PRIVATE KEY-----");
 
         assertThat(release).hasBinaryContent(before);
     }
@@ -183,7 +183,7 @@ class RefusalsTest {
         Files.write(other, TarHeader.of(ReleaseReader.ENVELOPE, Envelope.LARGEST + 1L));
         refused(Cli.run("show", other), 5, "it does not begin with");
         Files.write(other, TarHeader.of(ReleaseReader.ENVELOPE, 100));
-        refused(Cli.run("show", other), 5, "is cut off");
+        refused(Cli.run("show", other), 5, "is truncated");
     }
 
     @Test
@@ -194,7 +194,7 @@ class RefusalsTest {
             Files.write(release, cut);
 
             assertThat(sign(key).code()).as("cut at " + length).isEqualTo(5);
-            assertThat(Cli.run("show", release).err()).contains("is cut off");
+            assertThat(Cli.run("show", release).err()).contains("is truncated");
             assertThat(release).hasBinaryContent(cut);
         }
         assertThat(folder).isDirectoryNotContaining("glob:**.tmp");
@@ -226,7 +226,7 @@ class RefusalsTest {
         byte[] whole = Files.readAllBytes(release);
         Files.write(release, Arrays.copyOf(whole, whole.length + 512));
 
-        refused(Cli.run("show", release), 5, "something follows its end");
+        refused(Cli.run("show", release), 5, "trailing data");
     }
 
     @Test

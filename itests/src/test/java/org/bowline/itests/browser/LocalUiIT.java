@@ -68,7 +68,7 @@ class LocalUiIT {
         a.type("Password", PASSWORD);
         a.type("Password again", PASSWORD);
         a.press("Create admin");
-        a.see("The setup code is wrong", "Read it on the console");
+        a.see("The setup code is wrong", "shown on the console");
         a.look("first-run-wrong-code");
 
         a.type("Setup code", Files.readString(alpha.base().resolve("data/ui/setup-code")));
@@ -137,7 +137,7 @@ class LocalUiIT {
         b.keys().seeFocusOn(b.button(LINK));
         b.key("Enter");
         b.keys().type(b.field("Token"), "not a token");
-        b.see("This is not a token");
+        b.see("The token is not valid base64");
         assertThat(b.button("Confirm")).hasAttribute("aria-disabled", "true");
         copyAndPaste();
         b.see("Checks", "Same deployment mode");
@@ -156,7 +156,7 @@ class LocalUiIT {
     private static void link() {
         copyAndPaste();
         b.keys().press(b.button("Confirm"));
-        if (!b.seeEither("Linked to alpha", "The leader cannot reach this host back")) {
+        if (!b.seeEither("Linked to alpha", "The leader cannot connect back to this host")) {
             b.key("Escape"); // it has three seconds for that, and a busy machine may need more
             b.keys().press(b.button(LINK));
             copyAndPaste();

@@ -94,7 +94,7 @@ class LostHostsIT {
 
         a.press("Actions for gamma");
         assertThat(a.entry("Forget")).hasAttribute("aria-disabled", "true");
-        a.see("The host can be reached");
+        a.see("The host is still reachable");
         a.press("Actions for gamma");
     }
 

@@ -95,7 +95,7 @@ class UpdatesIT {
 
         a.upload(strangers.next("bowline-content", "0.1.7", 7));
 
-        a.seeRow("bowline 0.1.7", "Nobody known", "Refused", "not signed by a publisher");
+        a.seeRow("bowline 0.1.7", "Nobody known", "Refused", "not signed by a trusted publisher");
         a.seeRow("bowline 0.1.7", "etc/publishers/NAME.pem");
         assertThat(a.button("Roll out bowline 0.1.7")).hasAttribute("aria-disabled", "true");
         a.look("updates-refused");

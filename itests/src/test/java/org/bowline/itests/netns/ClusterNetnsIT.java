@@ -55,7 +55,7 @@ class ClusterNetnsIT {
                 () -> upload(c, "perhaps.txt").refusal().equals("majority-lost"));
         Rest.Answer never = upload(c, "never.txt");
         assertThat(never.refusal()).isEqualTo("majority-lost");
-        assertThat(never.body().path("detail").asText()).contains("alpha and beta have not answered since ");
+        assertThat(never.body().path("detail").asText()).contains("alpha and beta have been unreachable since ");
         Site.await(
                 "the larger side goes on",
                 Site.SOON,

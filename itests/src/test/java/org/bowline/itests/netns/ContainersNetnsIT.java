@@ -169,9 +169,9 @@ class ContainersNetnsIT {
         assertThat(run(5, "cluster:create site -y --provider wrong.yaml" + HOSTS))
                 .contains("Line 23: readynessProbe is not supported in containers");
         assertThat(run(5, "cluster:create site -y --provider unfit.yaml" + HOSTS))
-                .contains("Missing: An image is missing: Line 15: No archive in the content has example.org/hello:7")
-                .containsPattern("gamma: An image is missing: Line \\d+: example.org/other:1 is for linux/s390x")
-                .containsPattern("beta: A port is taken: Line \\d+: 5080/tcp cannot be opened");
+                .contains("Missing: An image is missing: Line 15: No uploaded archive contains example.org/hello:7")
+                .containsPattern("gamma: An image is missing: Line \\d+: example.org/other:1 is built for linux/s390x")
+                .containsPattern("beta: A port is already in use: Line \\d+: 5080/tcp cannot be opened");
         assertThat(ClusterCalls.now(alpha).isNull()).isTrue();
     }
 

@@ -148,7 +148,7 @@ public abstract class TransportContract {
 
             assertThatThrownBy(() -> stranger.dial(right, "feed/1").input().read())
                     .isInstanceOf(IOException.class)
-                    .hasMessageContaining("does not let this host open feed/1");
+                    .hasMessageContaining("does not allow this host to open feed/1");
             assertThat(right.acceptedNoMore()).isTrue();
         }
     }
@@ -162,7 +162,7 @@ public abstract class TransportContract {
 
         assertThatThrownBy(() -> left.dial(right, "feed/1").input().read())
                 .isInstanceOf(IOException.class)
-                .hasMessageContaining("does not let this host open feed/1");
+                .hasMessageContaining("does not allow this host to open feed/1");
         assertThat(right.acceptedNoMore()).isTrue();
     }
 

@@ -22,7 +22,7 @@ public record AuditEvent(Actor actor, String action, String subject, Outcome out
 
     public AuditEvent {
         if (!action.matches("[a-z]+(\\.[a-z-]+)+")) {
-            throw new IllegalArgumentException("action " + action + ", expected module and verb");
+            throw new IllegalArgumentException("invalid audit action " + action + ", expected module.verb");
         }
         detail = detail.length() > MOST_DETAIL ? detail.substring(0, MOST_DETAIL) : detail;
     }

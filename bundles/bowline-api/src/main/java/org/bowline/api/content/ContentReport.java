@@ -36,7 +36,7 @@ public record ContentReport(
         Objects.requireNonNull(state, "state");
         Objects.requireNonNull(missing, "missing");
         if (percent < 0 || percent > 100) {
-            throw new IllegalArgumentException(percent + " percent");
+            throw new IllegalArgumentException("percent must be between 0 and 100, but is " + percent);
         }
         reason = UntrustedText.wellFormed(reason);
         fix = UntrustedText.wellFormed(fix);

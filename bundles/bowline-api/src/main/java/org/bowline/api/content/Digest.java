@@ -17,7 +17,7 @@ public record Digest(@JsonValue String value) implements Comparable<Digest> {
         if (value.length() != PREFIX.length() + 64
                 || !value.startsWith(PREFIX)
                 || !value.chars().skip(PREFIX.length()).allMatch(Digest::hexDigit)) {
-            throw new IllegalArgumentException("not a digest: " + value);
+            throw new IllegalArgumentException("invalid digest: " + value);
         }
     }
 

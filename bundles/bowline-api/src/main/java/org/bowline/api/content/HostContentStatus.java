@@ -22,8 +22,8 @@ public record HostContentStatus(
     public HostContentStatus {
         Objects.requireNonNull(state, "state");
         if (percent < 0 || percent > 100 || bytesLeft < 0 || bytesPerSecond < 0) {
-            throw new IllegalArgumentException(
-                    percent + " percent, " + bytesLeft + " bytes left, " + bytesPerSecond + "/s");
+            throw new IllegalArgumentException("invalid sync progress: " + percent + " percent, " + bytesLeft
+                    + " bytes left, " + bytesPerSecond + " bytes/s");
         }
         source = UntrustedText.wellFormed(source);
         reason = UntrustedText.wellFormed(reason);

@@ -35,11 +35,12 @@ public record Image(List<String> names, Digest digest, List<String> platforms, l
         Objects.requireNonNull(digest);
         for (String name : names) {
             if (name.length() > MAX_NAME || !NAME.matcher(name).matches()) {
-                throw new IllegalArgumentException("not the name of an image: " + DisplayName.shown(name, MAX_NAME));
+                throw new IllegalArgumentException("invalid image name: " + DisplayName.shown(name, MAX_NAME));
             }
         }
         if (!platforms.stream().allMatch(PLATFORM.asMatchPredicate())) {
-            throw new IllegalArgumentException("not a platform: " + DisplayName.shown(platforms.toString(), MAX_NAME));
+            throw new IllegalArgumentException(
+                    "invalid image platform: " + DisplayName.shown(platforms.toString(), MAX_NAME));
         }
     }
 

@@ -66,12 +66,12 @@ public interface Images {
     default Optional<Reason> cannotRun(String name) throws IOException {
         Optional<Image> image = find(name);
         if (image.isEmpty()) {
-            return Optional.of(new Reason(Refusal.IMAGE_MISSING, "No archive in the content has " + name));
+            return Optional.of(new Reason(Refusal.IMAGE_MISSING, "No uploaded archive contains " + name));
         }
         return image.filter(found -> !found.supports(Image.hostPlatform()))
                 .map(found -> new Reason(
                         Refusal.IMAGE_MISSING,
-                        "%s is for %s, but this host is %s"
+                        "%s is built for %s, but this host is %s"
                                 .formatted(
                                         name.split("@")[0],
                                         String.join(", ", found.platforms()),

@@ -15,7 +15,7 @@ public record Commit(List<Change> changes, List<Precondition> preconditions, Act
         changes = List.copyOf(changes);
         preconditions = List.copyOf(preconditions);
         if (changes.isEmpty()) {
-            throw new IllegalArgumentException("commit without a change");
+            throw new IllegalArgumentException("a commit must contain at least one change");
         }
     }
 

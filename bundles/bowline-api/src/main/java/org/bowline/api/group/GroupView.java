@@ -104,8 +104,8 @@ public record GroupView(
         return majorityLost()
                 .map(lost -> " since " + MINUTE.format(now.minus(lost)))
                 .map(since -> silent.isEmpty()
-                        ? "The control-plane nodes have agreed on no leader" + since
-                        : silentNames() + (silent.size() == 1 ? " has" : " have") + " not answered" + since);
+                        ? "The control-plane nodes have been unable to elect a leader" + since
+                        : silentNames() + (silent.size() == 1 ? " has" : " have") + " been unreachable" + since);
     }
 
     /**
@@ -124,7 +124,7 @@ public record GroupView(
                     Refusal.USE_THE_LEADER, "Use the leader " + leaderAddress().orElse("of the group")));
         }
         return challenge // first: the fix of a lost majority is to take over
-                .map(takeover -> new Reason(Refusal.SUPERSEDED, name(takeover.by()) + " took this group over"))
+                .map(takeover -> new Reason(Refusal.SUPERSEDED, name(takeover.by()) + " has taken over this group"))
                 .or(() -> withoutMajority(now).map(lost -> new Reason(Refusal.MAJORITY_LOST, lost)));
     }
 

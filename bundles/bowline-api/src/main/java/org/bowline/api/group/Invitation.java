@@ -18,7 +18,7 @@ public record Invitation(String groupId, long generation, long link, Set<HostId>
         voters = Set.copyOf(voters);
         members = List.copyOf(members);
         if (link < 1 || generation < 1 || voters.isEmpty()) {
-            throw new IllegalArgumentException("invitation without link, generation or voters");
+            throw new IllegalArgumentException("an invitation requires a link number, a generation and voters");
         }
     }
 }

@@ -14,7 +14,7 @@ import org.bowline.api.identity.HostId;
 public record Member(HostId id, String key, HostFacts facts, long link) {
     public Member { // another host may have written it
         if (id == null || key == null || facts == null) {
-            throw new IllegalArgumentException("a member needs id, key and facts");
+            throw new IllegalArgumentException("a member requires an id, a key and facts");
         }
     }
 }

@@ -20,7 +20,7 @@ public record Precondition(String slice, String key, long revision) {
         Objects.requireNonNull(slice, "slice");
         Objects.requireNonNull(key, "key");
         if (revision < 0) {
-            throw new IllegalArgumentException("revision " + revision + ", expected 0 or more");
+            throw new IllegalArgumentException("the revision must not be negative, but is " + revision);
         }
     }
 }

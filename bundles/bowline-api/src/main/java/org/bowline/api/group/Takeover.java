@@ -40,7 +40,7 @@ public record Takeover(String group, long generation, HostId by, List<Ancestor> 
         Objects.requireNonNull(signature, "signature");
         ancestors = List.copyOf(ancestors);
         if (ancestors.isEmpty()) {
-            throw new IllegalArgumentException("takeover of no group");
+            throw new IllegalArgumentException("a takeover requires at least one ancestor group");
         }
     }
 

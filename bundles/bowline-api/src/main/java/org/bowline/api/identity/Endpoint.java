@@ -10,13 +10,13 @@ package org.bowline.api.identity;
 public record Endpoint(String transport, String ip, int port) {
     public Endpoint {
         if (transport.isBlank()) {
-            throw new IllegalArgumentException("endpoint without transport");
+            throw new IllegalArgumentException("the endpoint's transport must not be blank");
         }
         if (IpLiteral.parse(ip).isEmpty()) {
-            throw new IllegalArgumentException("endpoint at " + ip + ", expected an IP address");
+            throw new IllegalArgumentException("invalid endpoint address " + ip + ", expected an IP address");
         }
         if (port < 1 || port > 65535) {
-            throw new IllegalArgumentException("port " + port + ", expected 1 to 65535");
+            throw new IllegalArgumentException("invalid port " + port + ", expected 1 to 65535");
         }
     }
 

@@ -47,7 +47,7 @@ public interface Host {
      * @since 1.1
      */
     default void prefer(String transport) throws IOException {
-        throw new IllegalArgumentException("this host has no choice of transports");
+        throw new IllegalArgumentException("this host does not support changing the transport");
     }
 
     /**
@@ -59,7 +59,7 @@ public interface Host {
      * @since 1.2
      */
     default void rename(String name) throws IOException {
-        throw new IllegalArgumentException("this host has no choice of names");
+        throw new IllegalArgumentException("this host cannot be renamed");
     }
 
     /**

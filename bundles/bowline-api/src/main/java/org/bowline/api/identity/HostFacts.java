@@ -57,7 +57,7 @@ public record HostFacts(
     public static void requireName(String name) {
         DisplayName.require(name, LONGEST_NAME);
         if (HostId.isId(name)) {
-            throw new IllegalArgumentException("a name that is the id of a host; choose another");
+            throw new IllegalArgumentException("the name looks like a host id; choose another name");
         }
     }
 

@@ -29,7 +29,7 @@ public record HostId(@JsonValue String value) implements Comparable<HostId> {
     @JsonCreator(mode = JsonCreator.Mode.DELEGATING)
     public HostId {
         if (!isId(value)) {
-            throw new IllegalArgumentException("not a host id: " + value);
+            throw new IllegalArgumentException("invalid host id: " + value);
         }
     }
 
@@ -68,7 +68,7 @@ public record HostId(@JsonValue String value) implements Comparable<HostId> {
         try {
             hash = MessageDigest.getInstance("SHA-256").digest(spki);
         } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every Java platform has SHA-256", e);
+            throw new IllegalStateException("SHA-256 is not available in this JVM", e);
         }
         StringBuilder letters = new StringBuilder(LENGTH);
         for (int bit = 0; bit < LENGTH * 5; bit += 5) {

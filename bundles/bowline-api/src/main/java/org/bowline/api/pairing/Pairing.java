@@ -45,7 +45,7 @@ public interface Pairing {
     default TokenView token(String reachedAt) throws RefusedException {
         return leader(reachedAt)
                 .token()
-                .orElseThrow(() -> new RefusedException(Refusal.NOT_LEADING, "No token is shown on this host"));
+                .orElseThrow(() -> new RefusedException(Refusal.NOT_LEADING, "This host is not generating tokens"));
     }
 
     /**

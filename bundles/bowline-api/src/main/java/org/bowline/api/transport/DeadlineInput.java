@@ -29,7 +29,7 @@ public final class DeadlineInput extends InputStream {
     public int read(byte[] into, int off, int len) throws IOException {
         long left = end - System.nanoTime();
         if (left <= 0) {
-            throw new SocketTimeoutException("not whole within " + inAll);
+            throw new SocketTimeoutException("timed out reading a complete message after " + inAll);
         }
         channel.readTimeout(Duration.ofMillis(left / 1_000_000 + 1)); // zero would wait for ever
         return channel.input().read(into, off, len);

@@ -53,6 +53,6 @@ public final class ExpectedPeer {
 
     /** Says that the peer has proven its key, and ended the connection when it saw the key of this host. */
     public static IOException refused(HostId peer, String protocol, IOException cause) {
-        return new IOException(peer + " does not let this host open " + protocol, cause);
+        return new IOException(peer + " does not allow this host to open " + protocol, cause);
     }
 }

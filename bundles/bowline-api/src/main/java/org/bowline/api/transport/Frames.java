@@ -45,7 +45,7 @@ public final class Frames {
      */
     public static byte[] receive(Channel channel, int most, Duration limit) throws IOException {
         return read(channel, new DeadlineInput(channel, limit), most)
-                .orElseThrow(() -> new EOFException("it closed the connection"));
+                .orElseThrow(() -> new EOFException("the peer closed the connection"));
     }
 
     /**
@@ -65,7 +65,8 @@ public final class Frames {
         }
         int length = ByteBuffer.wrap(head).getInt();
         if (length < 1 || length > most) {
-            throw new IOException("frame of " + length + " bytes on " + channel.protocol() + ", at most " + most);
+            throw new IOException("invalid frame of " + length + " bytes on " + channel.protocol()
+                    + ", expected at least 1 and at most " + most);
         }
         byte[] frame = new byte[0];
         for (int filled = 0; filled < length; filled = frame.length) {
@@ -73,7 +74,7 @@ public final class Frames {
             channel.holds(size);
             frame = Arrays.copyOf(frame, size);
             if (in.readNBytes(frame, filled, size - filled) < size - filled) {
-                throw new EOFException("frame is cut");
+                throw new EOFException("the frame is truncated");
             }
         }
         return Optional.of(frame);

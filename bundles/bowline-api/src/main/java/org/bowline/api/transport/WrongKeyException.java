@@ -10,13 +10,13 @@ public class WrongKeyException extends IOException {
     private final String found; // a host id; empty if the key was not proven
 
     public WrongKeyException(HostId expected, HostId found) {
-        super("expected host " + expected + ", but " + found + " answered");
+        super("expected host " + expected + ", but " + found + " responded");
         this.found = found.value();
     }
 
     /** The other one shows the certificate of the host that was asked for, which anybody can get. */
     public WrongKeyException(HostId expected) {
-        super("what answered shows the certificate of " + expected + ", but does not own its key");
+        super("the peer presented the certificate of " + expected + ", but does not own its key");
         this.found = "";
     }
 

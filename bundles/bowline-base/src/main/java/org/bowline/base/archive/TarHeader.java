@@ -63,11 +63,11 @@ public final class TarHeader {
     public static byte[] of(String path, long size) {
         if (size < 0 || size > LARGEST) {
             throw new IllegalArgumentException(
-                    "no tar header: " + path + " has " + size + " bytes, at most " + LARGEST);
+                    "cannot create a tar header: " + path + " has " + size + " bytes, expected at most " + LARGEST);
         }
         int slash = path.length() <= NAME ? -1 : path.indexOf('/', path.length() - NAME - 1);
         if (path.length() > NAME && (slash < 1 || slash > PREFIX)) {
-            throw new IllegalArgumentException("no tar header: no slash of " + path + " cuts it to fit a header");
+            throw new IllegalArgumentException("cannot create a tar header: the path " + path + " is too long");
         }
         return header(slash < 0 ? "" : path.substring(0, slash), path.substring(slash + 1), FILE, size);
     }

@@ -106,13 +106,13 @@ public final class TarReader {
         }
         Entry entry = next.get();
         boolean folder = entry.type() == Type.FOLDER;
-        require(entry.path().length() <= MAX_PATH, "has a name of more than " + MAX_PATH + " characters");
+        require(entry.path().length() <= MAX_PATH, "contains a path longer than " + MAX_PATH + " characters");
         String path = folder ? entry.path().replaceFirst("(?<!/)/++$", "") : entry.path();
-        require(entry.type() != Type.SPARSE_FILE, "has a sparse file: " + printable(path));
+        require(entry.type() != Type.SPARSE_FILE, "contains a sparse file: " + printable(path));
         require(
                 folder || entry.type() == Type.FILE,
-                "has something that is neither file nor folder: " + printable(path));
-        require(allowed.test(path), "has a name that is not allowed: " + printable(path));
+                "contains an entry that is neither a file nor a directory: " + printable(path));
+        require(allowed.test(path), "contains a path that is not allowed: " + printable(path));
         if (counts) {
             take(path, folder);
         }
@@ -132,11 +132,11 @@ public final class TarReader {
             contentEnd = position;
             TarHeader header = new TarHeader(block);
             if (header.isEnd()) {
-                require(count == 0 || extended.isEmpty(), "ends too early");
+                require(count == 0 || extended.isEmpty(), "is truncated");
                 endMark = block.length == TarHeader.BLOCK;
                 return Optional.empty();
             }
-            require(block.length == TarHeader.BLOCK, "ends too early");
+            require(block.length == TarHeader.BLOCK, "is truncated");
             requireIntact(header.isValid());
             if (!header.isExtension()) {
                 return Optional.of(entry(header, extended));
@@ -149,7 +149,7 @@ public final class TarReader {
     private void readExtension(TarHeader header, Map<String, String> extended) throws IOException {
         long size = header.size();
         requireIntact(size >= 0);
-        require(size <= MAX_EXTENSION, "has an extended header of more than 64 KiB");
+        require(size <= MAX_EXTENSION, "has an extended header larger than 64 KiB");
         contentEnd = position + size;
         byte[] bytes = content().readNBytes((int) size);
         switch (header.kind()) {
@@ -230,9 +230,9 @@ public final class TarReader {
         }
         Boolean before = taken.put(path, folder);
         takenLength += before == null ? path.length() : 0;
-        require(before == null || before && folder, "has two members in one place: " + printable(path));
+        require(before == null || before && folder, "contains a duplicate path: " + printable(path));
         require(taken.size() <= MAX_MEMBERS, "has more than " + MAX_MEMBERS + " members");
-        require(takenLength <= MAX_PATHS, "has paths of more than " + MAX_PATHS + " characters in total");
+        require(takenLength <= MAX_PATHS, "contains paths that exceed " + MAX_PATHS + " characters in total");
     }
 
     private static String printable(String path) {
@@ -266,7 +266,7 @@ public final class TarReader {
                 return length == 0 ? 0 : -1;
             }
             int read = in.read(into, offset, (int) Math.min(contentEnd - position, length));
-            require(read >= 0, "ends too early");
+            require(read >= 0, "is truncated");
             position += read;
             return read;
         }
@@ -278,10 +278,10 @@ public final class TarReader {
         try {
             in.skipNBytes(contentEnd - position);
         } catch (EOFException e) {
-            throw refusal.apply("ends too early");
+            throw refusal.apply("is truncated");
         }
         // The padding is read, not skipped, so that a caller that reads every member can hash the whole stream.
-        require(in.readNBytes(padding).length == padding, "ends too early");
+        require(in.readNBytes(padding).length == padding, "is truncated");
         contentEnd += padding;
         position = contentEnd;
     }
@@ -291,7 +291,9 @@ public final class TarReader {
         int length = 0;
         for (byte[] more = in.readNBytes(TarHeader.BLOCK); more.length > 0; more = in.readNBytes(TarHeader.BLOCK)) {
             length += more.length;
-            require(new TarHeader(more).isEnd() && length <= MAX_TRAILER, "has something behind its end");
+            require(
+                    new TarHeader(more).isEnd() && length <= MAX_TRAILER,
+                    "has trailing data after the end-of-archive marker");
         }
     }
 

@@ -80,7 +80,7 @@ public final class ConnectionDeadlines implements Closeable {
 
     /** What the failure of a dial means that had so much time. */
     public static IOException late(Duration timeout, IOException cause) {
-        IOException late = new SocketTimeoutException("no answer within " + timeout.toMillis() + " ms");
+        IOException late = new SocketTimeoutException("no response within " + timeout.toMillis() + " ms");
         late.initCause(cause);
         return late;
     }

@@ -23,7 +23,7 @@ public final class HostKeyManagers {
             factory.init(store, noPassword);
             return factory.getKeyManagers();
         } catch (GeneralSecurityException | IOException e) {
-            throw new IllegalStateException("JSSE does not take the key of this host", e);
+            throw new IllegalStateException("JSSE rejected this host's key", e);
         }
     }
 }

@@ -88,7 +88,7 @@ public final class StateFile {
             return read(parser);
         } catch (DamagedException e) {
             Path aside = setAside();
-            LOG.error("{}: a new one is begun, and what is left of the old one is in {}", e.toString(), aside);
+            LOG.error("{}. Starting with an empty state; the damaged file was moved to {}", e.toString(), aside);
             return Optional.empty();
         }
     }
@@ -109,7 +109,7 @@ public final class StateFile {
                 e.addSuppressed(denied);
                 throw e; // it names the fix
             }
-            LOG.warn("{}: a new one is made", e.toString());
+            LOG.warn("{}. The file was deleted and will be recreated", e.toString());
             return Optional.empty();
         }
     }
@@ -119,7 +119,7 @@ public final class StateFile {
         private static final long serialVersionUID = 1L;
 
         private DamagedException(Path path, Exception cause) {
-            super(path + " is damaged, as by a power cut or a failing disk", cause);
+            super(path + " is damaged, possibly by a power cut or a failing disk", cause);
         }
 
         @Override
@@ -146,7 +146,7 @@ public final class StateFile {
         try {
             T parsed = parser.parse(Files.readAllBytes(file));
             if (parsed == null) { // what a parser of JSON makes of the word null
-                throw new IOException("it holds nothing");
+                throw new IOException("the file contains no value");
             }
             return parsed;
         } catch (AccessDeniedException e) {
@@ -164,11 +164,11 @@ public final class StateFile {
             damage.addSuppressed(e);
             throw damage;
         }
-        LOG.warn("{}: its copy is used", damage.toString());
+        LOG.warn("{}. Using its backup copy", damage.toString());
         try {
             write(Files.readAllBytes(copy));
         } catch (IOException e) {
-            LOG.warn("{} stays damaged until the next start: {}", path, e.toString());
+            LOG.warn("Cannot repair {}; it remains damaged until the next start: {}", path, e.toString());
         }
         return found;
     }
@@ -183,12 +183,12 @@ public final class StateFile {
             if (!FILE.containsAll(mode) || !mode.contains(PosixFilePermission.OWNER_READ)) {
                 Files.setPosixFilePermissions(file, FILE);
                 LOG.warn(
-                        "{} had the mode {}; now its owner alone can read it",
+                        "{} had the permissions {}; it is now readable only by its owner",
                         file,
                         PosixFilePermissions.toString(mode));
             }
         } catch (IOException e) {
-            LOG.warn("The mode of {} is wrong; its owner should run: chmod 600 {}", file, file, e);
+            LOG.warn("Cannot correct the permissions of {}. As its owner, run: chmod 600 {}", file, file, e);
         }
     }
 
@@ -210,7 +210,7 @@ public final class StateFile {
         try {
             AtomicFiles.write(copy, out -> out.write(bytes), false, mode); // on the disk long before it is needed
         } catch (IOException e) {
-            LOG.debug("{} has no copy for now", path, e);
+            LOG.debug("Cannot write the backup copy of {}", path, e);
             Files.deleteIfExists(copy); // an old one must not come back
         }
     }

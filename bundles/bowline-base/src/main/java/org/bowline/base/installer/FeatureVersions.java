@@ -34,10 +34,10 @@ public record FeatureVersions(SortedMap<String, String> versions) {
             }
             var matcher = PART.matcher(word);
             if (!matcher.matches()) {
-                throw new IllegalArgumentException("\"" + word + "\" is no name/version");
+                throw new IllegalArgumentException("\"" + word + "\" is not of the form name/version");
             }
             if (parts.put(matcher.group(1), matcher.group(2)) != null) {
-                throw new IllegalArgumentException(matcher.group(1) + " is named twice");
+                throw new IllegalArgumentException(matcher.group(1) + " is listed twice");
             }
         }
         return new FeatureVersions(parts);

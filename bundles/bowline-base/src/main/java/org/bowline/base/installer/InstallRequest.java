@@ -32,10 +32,10 @@ public record InstallRequest(
     public InstallRequest {
         repositories = Set.copyOf(repositories);
         if (features.isEmpty()) {
-            throw new IllegalArgumentException("the order names no feature");
+            throw new IllegalArgumentException("the install request lists no features");
         }
         if (!HOME.matcher(home).matches()) {
-            throw new IllegalArgumentException("\"" + home + "\" is the name of no home");
+            throw new IllegalArgumentException("\"" + home + "\" is not a valid installation directory name");
         }
     }
 
@@ -94,7 +94,7 @@ public record InstallRequest(
             return usual;
         }
         if (!text.matches("\\d{1,5}")) {
-            throw new IllegalArgumentException(key + " is \"" + text + "\", no number of seconds");
+            throw new IllegalArgumentException(key + " is \"" + text + "\", expected a number of seconds");
         }
         return Duration.ofSeconds(Integer.parseInt(text));
     }

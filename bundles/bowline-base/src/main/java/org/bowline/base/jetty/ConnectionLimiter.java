@@ -65,7 +65,7 @@ public final class ConnectionLimiter implements SelectorManager.AcceptListener, 
                 channel.close();
             }
         } catch (IOException e) {
-            LOG.debug("A connection failed while it was accepted", e);
+            LOG.debug("Failed to accept a connection", e);
         }
     }
 
@@ -142,7 +142,7 @@ public final class ConnectionLimiter implements SelectorManager.AcceptListener, 
                 channel.close();
             }
         } catch (IOException e) {
-            LOG.debug("An evicted connection did not close", e);
+            LOG.debug("Failed to close an evicted connection", e);
         }
     }
 }

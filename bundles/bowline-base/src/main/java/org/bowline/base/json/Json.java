@@ -38,7 +38,7 @@ public final class Json {
         try {
             return MAPPER.writeValueAsBytes(value);
         } catch (JsonProcessingException e) {
-            throw new IllegalStateException("no JSON for " + value.getClass(), e);
+            throw new IllegalStateException("cannot serialise " + value.getClass() + " to JSON", e);
         }
     }
 
@@ -50,9 +50,9 @@ public final class Json {
     public static <T> T read(byte[] json, Class<T> type) throws IOException {
         try {
             return Optional.ofNullable(MAPPER.readValue(json, type))
-                    .orElseThrow(() -> new IOException("its message is null"));
+                    .orElseThrow(() -> new IOException("the peer's message is null"));
         } catch (JsonProcessingException e) {
-            throw new IOException("its message cannot be read", e);
+            throw new IOException("the peer's message cannot be parsed", e);
         }
     }
 

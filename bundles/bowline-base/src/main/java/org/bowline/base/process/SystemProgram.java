@@ -30,7 +30,7 @@ public final class SystemProgram {
                     .start();
             if (!process.waitFor(TIMEOUT, TimeUnit.SECONDS)) {
                 process.destroyForcibly();
-                throw new IOException(command + " did not end in " + TIMEOUT + " s");
+                throw new IOException(command + " timed out after " + TIMEOUT + " s");
             }
             int code = process.exitValue();
             if (code != 0 && !harmless.test(code)) {
@@ -47,7 +47,7 @@ public final class SystemProgram {
     private static String last(Path output) throws IOException {
         List<String> lines = Files.readAllLines(output, StandardCharsets.ISO_8859_1);
         return lines.isEmpty()
-                ? "it does not say why"
+                ? "the program produced no output"
                 : lines.get(lines.size() - 1).strip();
     }
 }

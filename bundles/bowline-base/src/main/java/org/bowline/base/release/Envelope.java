@@ -20,11 +20,12 @@ public record Envelope(String payloadType, byte[] payload, List<Signed> signatur
 
     public Envelope {
         if (!payloadType.equals(TYPE)) {
-            throw new IllegalArgumentException("its payloadType is not " + TYPE);
+            throw new IllegalArgumentException("the envelope's payloadType is not " + TYPE);
         }
         signatures = List.copyOf(signatures);
         if (signatures.size() > MOST_SIGNATURES) {
-            throw new IllegalArgumentException(signatures.size() + " signatures, at most " + MOST_SIGNATURES);
+            throw new IllegalArgumentException(
+                    "the envelope has " + signatures.size() + " signatures, expected at most " + MOST_SIGNATURES);
         }
     }
 
@@ -41,7 +42,7 @@ public record Envelope(String payloadType, byte[] payload, List<Signed> signatur
     public record Signed(String keyid, byte[] sig) {
         public Signed {
             if (!keyid.matches("[0-9a-f]{64}")) {
-                throw new IllegalArgumentException("a keyid is not a SHA-256 in hex");
+                throw new IllegalArgumentException("a keyid is not a hex-encoded SHA-256 hash");
             }
         }
     }

@@ -48,7 +48,7 @@ public final class JarHeaders {
                 return Optional.of(new Manifest(new ByteArrayInputStream(main)).getMainAttributes());
             }
         } catch (IllegalArgumentException e) {
-            throw new IOException("a jar that cannot be read: " + e.getMessage(), e);
+            throw new IOException("the jar cannot be read: " + e.getMessage(), e);
         }
     }
 
@@ -60,7 +60,7 @@ public final class JarHeaders {
             }
         }
         if (manifest.length > MAX_HEADERS) {
-            throw new IOException("its manifest has more than " + MAX_HEADERS + " bytes of headers");
+            throw new IOException("the jar's manifest has more than " + MAX_HEADERS + " bytes of headers");
         }
         return manifest;
     }
@@ -80,12 +80,12 @@ public final class JarHeaders {
         }
         if (end < 0
                 || end + END_LENGTH + Short.toUnsignedInt(bytes.getShort(end + END_COMMENT_LENGTH)) != tail.length) {
-            throw new IOException("it does not end like a zip file");
+            throw new IOException("the file is not a valid zip archive");
         }
         if (bytes.getShort(end + END_ENTRIES) == ZIP64_ENTRIES
                 || Integer.toUnsignedLong(bytes.getInt(end + END_DIRECTORY_SIZE)) > MAX_DIRECTORY) {
-            throw new IOException(
-                    "it has more than 65534 entries, or a directory of more than " + MAX_DIRECTORY + " bytes");
+            throw new IOException("the jar has more than 65534 entries, or a central directory larger than "
+                    + MAX_DIRECTORY + " bytes");
         }
     }
 }

@@ -25,7 +25,7 @@ public final class Names {
     public static String name(String what, String name) {
         if (name.length() > LONGEST_NAME || !NAME.matcher(name).matches()) {
             throw new IllegalArgumentException(
-                    "%s \"%s\" is not a name: 1 to %d of A-Z a-z 0-9 . _ -, first a letter or digit"
+                    "%s \"%s\" is not a valid name: use 1 to %d of A-Z a-z 0-9 . _ -, starting with a letter or digit"
                             .formatted(what, name, LONGEST_NAME));
         }
         return name;
@@ -60,7 +60,7 @@ public final class Names {
                 || !PATH.matcher(path).matches()
                 || DOTS.matcher(path).matches()) {
             throw new IllegalArgumentException(
-                    "\"%s\" is not a path of a release: at most %d characters, segments of A-Z a-z 0-9 . _ + -, no . or .."
+                    "\"%s\" is not a valid release path: use up to %d of A-Z a-z 0-9 . _ + - / and no . or .. segments"
                             .formatted(path, LONGEST_PATH));
         }
         return path;
@@ -75,7 +75,7 @@ public final class Names {
     public static String pathOf(String url) {
         Matcher parts = URL.matcher(url);
         if (url.length() > LONGEST_PATH || !parts.matches()) {
-            throw new IllegalArgumentException("not an mvn: URL of an artifact: " + url);
+            throw new IllegalArgumentException("not a valid mvn: artifact URL: " + url);
         }
         return path("%s%s/%s/%s/%3$s-%4$s%s.%s"
                 .formatted(

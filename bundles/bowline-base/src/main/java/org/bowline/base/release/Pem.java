@@ -24,7 +24,7 @@ public final class Pem {
         int from = text.indexOf(begin);
         int to = text.indexOf("-----END " + label + "-----", Math.max(from, 0));
         if (from < 0 || to < 0) {
-            throw new IOException(file.getFileName() + " has no " + begin);
+            throw new IOException(file.getFileName() + " does not contain " + begin);
         }
         try {
             return Base64.getMimeDecoder().decode(text.substring(from + begin.length(), to));

@@ -47,7 +47,7 @@ public record ProductDescriptor(String version, Map<String, String> features) {
         features.remove("bowline-installer");
         Matcher repository = REPOSITORY.matcher(config.getProperty("featuresRepositories", ""));
         if (!repository.find() || features.isEmpty()) {
-            throw new IOException(file + " names no features of Bowline");
+            throw new IOException(file + " does not list any Bowline features");
         }
         return new ProductDescriptor(repository.group(1), features);
     }

@@ -28,7 +28,7 @@ public record PublisherKey(PublicKey key, String id) {
         try {
             return new PublisherKey(KeyFactory.getInstance("Ed25519").generatePublic(new X509EncodedKeySpec(der)));
         } catch (GeneralSecurityException e) {
-            throw new IOException(file.getFileName() + " is no Ed25519 public key", e);
+            throw new IOException(file.getFileName() + " is not an Ed25519 public key", e);
         }
     }
 

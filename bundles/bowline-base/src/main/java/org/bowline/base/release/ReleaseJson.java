@@ -31,7 +31,7 @@ final class ReleaseJson {
         } catch (CharConversionException e) { // Jackson took it for UTF-32
             throw new ReleaseFormatException("is not a release: its JSON is not valid text");
         } catch (IOException e) {
-            throw new IllegalStateException("bytes in memory cannot be read", e);
+            throw new IllegalStateException("unexpected I/O error while parsing a byte array", e);
         }
     }
 
@@ -47,7 +47,7 @@ final class ReleaseJson {
         try {
             return StrictJson.MAPPER.writeValueAsBytes(value);
         } catch (JsonProcessingException e) {
-            throw new IllegalStateException("no JSON for " + value, e);
+            throw new IllegalStateException("cannot serialise " + value + " to JSON", e);
         }
     }
 }

@@ -64,12 +64,12 @@ public record ReleaseManifest(
     private static final int MOST_BRIEF = 30; // features; the product has fewer
 
     public ReleaseManifest {
-        require(format == FORMAT, "its format is " + format + ", known is " + FORMAT);
+        require(format == FORMAT, "its format is " + format + ", but only format " + FORMAT + " is supported");
         Names.name("the release", name);
         version = Names.version("the release's version", version);
-        require(sequence > 0, "its sequence is " + sequence + ", at least 1");
+        require(sequence > 0, "its sequence is " + sequence + ", expected at least 1");
         if (!product.isEmpty()) {
-            product = Names.version("the product's version", product);
+            product = Names.version("the agent version", product);
         }
         features = List.copyOf(features);
         files = List.copyOf(files);
@@ -77,13 +77,15 @@ public record ReleaseManifest(
         Set<String> paths = files.stream().map(Entry::path).collect(Collectors.toSet());
         requireApart(files);
         requireBundles(features, paths);
-        require(repository.isEmpty() == features.isEmpty(), "it has features or a feature repository, not both");
+        require(
+                repository.isEmpty() == features.isEmpty(),
+                "features and a feature repository must be specified together");
         if (!features.isEmpty()) {
             requireFile(Names.pathOf(repository), paths);
         }
         if (product.isEmpty()) {
-            require(!features.isEmpty(), "it has neither features nor a product");
-            require(files.stream().noneMatch(Entry::ofHome), "it has files of a product, and no product");
+            require(!features.isEmpty(), "the manifest lists neither features nor an agent");
+            require(files.stream().noneMatch(Entry::ofHome), "the manifest lists agent files but no agent version");
         } else {
             NEEDED_AT_HOME.forEach(needed -> requireFile(needed, paths));
         }
@@ -130,7 +132,7 @@ public record ReleaseManifest(
         public Entry {
             TarHeader.of(Names.path(path), size); // it must have one
             require(path.startsWith(REPOSITORY) || path.startsWith(HOME), path + " is outside " + REPOSITORY);
-            require(sha256.matches("[0-9a-f]{64}"), path + " has no SHA-256");
+            require(sha256.matches("[0-9a-f]{64}"), path + " has no valid SHA-256 digest");
         }
 
         /** Whether it is in the Maven repository. */
@@ -219,13 +221,14 @@ public record ReleaseManifest(
                 String other = versions.putIfAbsent(bundle.symbolicName(), bundle.version());
                 require(
                         other == null || other.equals(bundle.version()),
-                        "%s is in it as %s and as %s".formatted(bundle.symbolicName(), other, bundle.version()));
+                        "%s is included in two versions, %s and %s"
+                                .formatted(bundle.symbolicName(), other, bundle.version()));
             }
         }
     }
 
     private static void requireFile(String path, Set<String> paths) {
-        require(paths.contains(path), "it has no file " + path);
+        require(paths.contains(path), "the manifest does not list the file " + path);
     }
 
     /** No path is that of another file, or leads through one. */
@@ -233,7 +236,7 @@ public record ReleaseManifest(
         Set<String> paths = requireDistinct("file", files.stream().map(Entry::path));
         for (String path : paths) {
             for (int slash = path.indexOf('/'); slash > 0; slash = path.indexOf('/', slash + 1)) {
-                require(!paths.contains(path.substring(0, slash)), path + " is within a file");
+                require(!paths.contains(path.substring(0, slash)), path + " has a parent path that is a file");
             }
         }
     }
@@ -242,7 +245,7 @@ public record ReleaseManifest(
     private static Set<String> requireDistinct(String what, Stream<String> names) {
         Set<String> seen = new HashSet<>();
         names.forEach(name ->
-                require(seen.add(name.toLowerCase(Locale.ROOT)), "the " + what + " " + name + " is in it twice"));
+                require(seen.add(name.toLowerCase(Locale.ROOT)), "the " + what + " " + name + " is listed twice"));
         return seen;
     }
 

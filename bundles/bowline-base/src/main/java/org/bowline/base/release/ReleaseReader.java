@@ -37,7 +37,7 @@ public final class ReleaseReader {
         }
         byte[] json = in.readNBytes((int) size);
         if (json.length < size) {
-            throw new ReleaseFormatException("is cut off");
+            throw new ReleaseFormatException("is truncated");
         }
         requireZeros(TarHeader.padding(size));
         return Envelope.parse(json);
@@ -60,18 +60,17 @@ public final class ReleaseReader {
         for (ReleaseManifest.Entry file : manifest.files()) {
             byte[] header = in.readNBytes(TarHeader.BLOCK);
             if (header.length < TarHeader.BLOCK) {
-                throw new ReleaseFormatException("is cut off");
+                throw new ReleaseFormatException("is truncated");
             }
             if (!Arrays.equals(header, TarHeader.of(file.path(), file.size()))) {
-                throw new ReleaseFormatException(
-                        "was tampered with: " + file.path() + " does not begin where it should");
+                throw new ReleaseFormatException("was tampered with: " + file.path() + " has an unexpected tar header");
             }
             copy(file, target);
             requireZeros(TarHeader.padding(file.size()));
         }
         requireZeros(2 * TarHeader.BLOCK);
         if (in.read() >= 0) {
-            throw new ReleaseFormatException("was tampered with: something follows its end");
+            throw new ReleaseFormatException("was tampered with: there is trailing data after the archive");
         }
     }
 
@@ -83,18 +82,18 @@ public final class ReleaseReader {
         if (!hash.equals(file.sha256())) {
             throw new ReleaseFormatException(
                     in.available() == 0 && in.read() < 0
-                            ? "is cut off"
-                            : "was tampered with: " + file.path() + " has not the digest signed for");
+                            ? "is truncated"
+                            : "was tampered with: " + file.path() + " does not match its signed digest");
         }
     }
 
     private void requireZeros(int count) throws IOException {
         byte[] zeros = in.readNBytes(count);
         if (zeros.length < count) {
-            throw new ReleaseFormatException("is cut off");
+            throw new ReleaseFormatException("is truncated");
         }
         if (!Arrays.equals(zeros, new byte[count])) {
-            throw new ReleaseFormatException("was tampered with: it has other bytes than zeros between its files");
+            throw new ReleaseFormatException("was tampered with: the padding between files contains non-zero bytes");
         }
     }
 }

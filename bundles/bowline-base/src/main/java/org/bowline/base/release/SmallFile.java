@@ -19,7 +19,7 @@ public final class SmallFile {
         try (InputStream in = Files.newInputStream(file)) {
             byte[] bytes = in.readNBytes(most + 1);
             if (bytes.length > most) {
-                throw new IOException(file.getFileName() + " has more than " + most + " bytes");
+                throw new IOException(file.getFileName() + " is larger than " + most + " bytes");
             }
             return bytes;
         }

@@ -81,11 +81,11 @@ public record ShellFrame(char type, byte[] bytes) {
         char type = (char) header.get();
         int length = header.getInt();
         if (length < 0 || length > MAX_LENGTH) {
-            throw new IOException("frame of " + length + " bytes, expected at most " + MAX_LENGTH);
+            throw new IOException("invalid frame of " + length + " bytes, expected at most " + MAX_LENGTH);
         }
         ByteBuffer payload = ByteBuffer.allocate(length);
         if (!fill(socket, payload)) {
-            throw new EOFException("closed in the middle of a frame");
+            throw new EOFException("the connection was closed in the middle of a frame");
         }
         return Optional.of(new ShellFrame(type, payload.array()));
     }
@@ -103,7 +103,7 @@ public record ShellFrame(char type, byte[] bytes) {
         while (buffer.hasRemaining()) {
             if (socket.read(buffer) < 0) {
                 if (buffer.position() > 0) {
-                    throw new EOFException("closed in the middle of a frame");
+                    throw new EOFException("the connection was closed in the middle of a frame");
                 }
                 return false;
             }

@@ -62,7 +62,7 @@ public final class ReconcileLoop implements Closeable {
             try {
                 pause = round.get();
             } catch (RuntimeException | Error e) { // or no thread can be made for a moment
-                LOG.error("A round failed; the next is in {} s", AFTER_A_FAULT.toSeconds(), e);
+                LOG.error("Reconciliation failed; retrying in {} s", AFTER_A_FAULT.toSeconds(), e);
                 pause = AFTER_A_FAULT;
             }
             more = rest(pause);

@@ -40,12 +40,12 @@ public final class YamlParser {
             return Optional.ofNullable(yaml.compose(new StringReader(text))).filter(root -> !isNull(root));
         } catch (MarkedYAMLException e) { // not the cause: its message quotes the file, which may hold secrets
             String hint = e.getProblem().endsWith("got {")
-                    ? "; within [ ] and { }, a text with ${ in it has to be quoted"
+                    ? "; inside [ ] and { }, a string that contains ${ must be quoted"
                     : "";
             int line = e.getProblemMark() == null ? 0 : e.getProblemMark().getLine();
-            throw new YamlException(line, "not YAML: " + e.getProblem() + hint);
+            throw new YamlException(line, "invalid YAML: " + e.getProblem() + hint);
         } catch (YAMLException e) {
-            throw new YamlException(0, "not YAML: " + e.getMessage());
+            throw new YamlException(0, "invalid YAML: " + e.getMessage());
         }
     }
 
@@ -61,7 +61,7 @@ public final class YamlParser {
                 .isError();
         text.flip();
         if (failed) {
-            throw new YamlException(YamlException.lineAt(text, text.length()), "not UTF-8");
+            throw new YamlException(YamlException.lineAt(text, text.length()), "invalid UTF-8");
         }
         return text.toString();
     }

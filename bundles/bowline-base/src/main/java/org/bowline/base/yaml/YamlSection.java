@@ -69,16 +69,16 @@ public final class YamlSection {
         }
         for (NodeTuple entry : map.getValue()) {
             if (!(entry.getKeyNode() instanceof ScalarNode key)) {
-                throw new YamlException(entry.getKeyNode(), name + ": expected a word as key");
+                throw new YamlException(entry.getKeyNode(), name + ": expected a scalar key");
             }
             String path = prefix + key.getValue();
             Node value = entry.getValueNode();
             if (depth > MAX_DEPTH) {
-                throw new YamlException(key, "nested too deep");
+                throw new YamlException(key, "keys are nested too deeply");
             } else if (dotted && value instanceof MappingNode) {
                 add(path + ".", value, depth + 1);
             } else if (values.put(path, value) != null) {
-                throw new YamlException(key, path + " is there a second time");
+                throw new YamlException(key, path + " is defined twice");
             } else if (!dotted && YamlParser.isNull(value)) {
                 throw new YamlException(key, path + " has no value");
             } else {
@@ -139,7 +139,7 @@ public final class YamlSection {
         unread.clear();
         values.forEach((key, value) -> {
             if (!keys.matcher(key).matches()) {
-                throw new YamlException(value, name + ": no name for that: " + key);
+                throw new YamlException(value, name + ": invalid name: " + key);
             }
         });
         return values;
@@ -150,7 +150,7 @@ public final class YamlSection {
         if (value instanceof ScalarNode scalar) {
             return scalar;
         }
-        throw new YamlException(value, key + ": expected one value");
+        throw new YamlException(value, key + ": expected a single value");
     }
 
     public Optional<String> text(String key) {
@@ -205,7 +205,7 @@ public final class YamlSection {
     public <T> T end(T read) {
         unread.forEach((key, node) -> {
             throw new YamlException(
-                    node, "%s: unknown key %s; there are %s".formatted(name, key, String.join(", ", known)));
+                    node, "%s: unknown key %s; valid keys are %s".formatted(name, key, String.join(", ", known)));
         });
         return read;
     }

@@ -45,7 +45,7 @@ class TarHeaderTest {
 
     @Test
     void whatFitsNoHeaderIsRefused() {
-        assertThatThrownBy(() -> TarHeader.of("a/" + "b".repeat(101), 1)).hasMessageContaining("to fit a header");
+        assertThatThrownBy(() -> TarHeader.of("a/" + "b".repeat(101), 1)).hasMessageContaining("is too long");
         assertThatThrownBy(() -> TarHeader.of("a", 1L << 33)).hasMessageContaining("at most");
     }
 

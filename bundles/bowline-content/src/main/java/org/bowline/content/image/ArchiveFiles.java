@@ -98,7 +98,7 @@ final class ArchiveFiles {
             }
         }
         if (!tar.hasEndMark()) {
-            throw invalid("ends too early");
+            throw invalid("is truncated");
         }
         links.forEach((path, target) -> files.computeIfAbsent(path, link -> files.get(target)));
     }

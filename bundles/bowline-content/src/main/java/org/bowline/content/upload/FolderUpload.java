@@ -128,7 +128,7 @@ final class FolderUpload implements Closeable {
             }
         }
         if (!tar.hasEndMark()) {
-            throw invalid("ends too early");
+            throw invalid("is truncated");
         }
         if (files.isEmpty()) {
             throw invalid("has no file");

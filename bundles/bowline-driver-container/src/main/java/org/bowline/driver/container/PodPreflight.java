@@ -44,7 +44,7 @@ record PodPreflight(Podman podman, Images images, Optional<ImageRegistry.View> r
         for (Pod.Container container : manifest.containers()) {
             if (!container.image().contains("@")) { // no digest was found for it; nothing runs by its tag alone
                 missing.add(at(
-                        container.line(), Refusal.IMAGE_MISSING, "No archive in the content has " + container.image()));
+                        container.line(), Refusal.IMAGE_MISSING, "No uploaded archive contains " + container.image()));
             } else if (pods.stream().anyMatch(pod -> pod.all().contains(container))) {
                 images.cannotRun(container.image())
                         .ifPresent(why -> missing.add(at(container.line(), why.refusal(), why.detail())));

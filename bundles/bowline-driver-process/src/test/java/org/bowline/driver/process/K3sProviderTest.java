@@ -199,8 +199,8 @@ class K3sProviderTest {
                 .filteredOn(reason -> reason.refusal() != Refusal.HOST_UNFIT) // as the machine of this test is
                 .extracting(Reason::detail)
                 .containsExactly(
-                        "No archive in the content has app:2",
-                        "No archive in the content has " + PAUSE,
+                        "No uploaded archive contains app:2",
+                        "No uploaded archive contains " + PAUSE,
                         "There is no step between k3s 1.30.2+k3s1 and k3s 1.32.0+k3s1, which follows only 1.31, 1.32");
         assertThat(found.warnings()).singleElement().asString().startsWith("k3s has no simple way back.");
     }

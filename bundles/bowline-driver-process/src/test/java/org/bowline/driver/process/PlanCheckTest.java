@@ -78,7 +78,7 @@ class PlanCheckTest {
                     .containsExactly(
                             "host-unfit: It is for linux/vax, but this host is " + Image.hostPlatform(),
                             "host-unfit: The program no-such-program is not on the agent's PATH",
-                            "image-missing: No archive in the content has app:2",
+                            "image-missing: No uploaded archive contains app:2",
                             "port-taken: Port " + tcp.getLocalPort() + " cannot be opened",
                             "port-taken: Port " + udp.getLocalPort() + "/udp cannot be opened");
         }

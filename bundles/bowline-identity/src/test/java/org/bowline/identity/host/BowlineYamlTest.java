@@ -170,7 +170,7 @@ class BowlineYamlTest {
                 "enableMultiNode: 1 | enableMultiNode",
                 "stylus.enableMultiNode: true\\nenableMultiNode: false | contradicts",
                 "stylus.managementMode: local\\ninstallationMode: connected | contradicts",
-                "stylus.managementMode: local\\nstylus: {managementMode: x} | a second time",
+                "stylus.managementMode: local\\nstylus: {managementMode: x} | defined twice",
                 "workloadMarkers: etc/kubernetes | workloadMarkers",
                 "workloadMarkers: [/a, kubelet.conf] | workloadMarkers",
                 "workloadMarkers: [/] | workloadMarkers",
@@ -185,11 +185,11 @@ class BowlineYamlTest {
                 "apiTokens: [{name: t, role: root, sha256: x}] | role",
                 "apiTokens: [{name: t, role: admin, sha256: hunter2}] | sha256",
                 "apiTokens: [t] | apiTokens",
-                "name: a\\nname: b | name is there a second time",
+                "name: a\\nname: b | name is defined twice",
                 "stylus: {managementMode: local, installationMode: x} | contradicts",
                 "just text | expected lines",
-                "a: {b: {c: {d: {e: {f: 1}}}}} | nested too deep",
-                "name: \"open | not YAML",
+                "a: {b: {c: {d: {e: {f: 1}}}}} | nested too deeply",
+                "name: \"open | invalid YAML",
             })
     void aWrongValueIsNamedWithItsLineAndNeverShown(String text, String named) {
         assertThatThrownBy(() -> read(text.replace("\\n", "\n")))

@@ -40,7 +40,7 @@ class ConfiguredHostTest {
 
         assertThatThrownBy(() -> new ConfiguredHost(new AgentFolders(base, base, base.resolve("data")), "0.1.0"))
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessage("etc/bowline.yaml line 2: not UTF-8");
+                .hasMessage("etc/bowline.yaml line 2: invalid UTF-8");
     }
 
     @Test

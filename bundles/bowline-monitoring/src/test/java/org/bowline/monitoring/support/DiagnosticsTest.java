@@ -182,7 +182,7 @@ class DiagnosticsTest {
         Map<String, String> files = bundleOfAll();
 
         assertThat(files.get("______etc/bowline.log")).isEqualTo("a[2Jb");
-        assertThat(files.get("README.txt")).contains("beta does not answer: its message cannot be read");
+        assertThat(files.get("README.txt")).contains("beta does not answer: the peer's message cannot be parsed");
     }
 
     @Test

@@ -78,7 +78,7 @@ class ClusterCommandsTest {
         assertThat(ran.out())
                 .startsWith("There is no cluster. One could run: roles-only, etcd 3.4 (0d0d0d0d0d0d).\n")
                 .contains("alpha  192.0.2.1        free")
-                .contains("The host does not hold all content yet: gamma has 40 % of it.");
+                .contains("The host has not synced all content yet: gamma has 40 % of it.");
     }
 
     @Test
@@ -149,8 +149,8 @@ class ClusterCommandsTest {
                         """);
         assertThat(bad.code()).isEqualTo(5);
         assertThat(bad.out())
-                .contains("Missing: gamma: The host does not hold all content yet: It has 40 %.")
-                .contains("Missing: The number of control-plane nodes is not odd: There are 2.");
+                .contains("Missing: gamma: The host has not synced all content yet: It has 40 %.")
+                .contains("Missing: The number of control-plane nodes must be odd: There are 2.");
         assertThat(clusters.orders).isEmpty();
     }
 
@@ -197,7 +197,7 @@ class ClusterCommandsTest {
         Ran notes = run("cluster:plan demo --provider notes");
         assertThat(notes.code()).isEqualTo(4);
         assertThat(notes.error())
-                .startsWith("Nothing here can run that: notes is none of")
+                .startsWith("No such provider or driver: notes is none of")
                 .contains("an uncompressed tar whose first member is provider.yaml.");
     }
 

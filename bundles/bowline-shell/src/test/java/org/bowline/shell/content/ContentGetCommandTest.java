@@ -83,7 +83,7 @@ class ContentGetCommandTest {
 
         assertThat(get("maps/a.txt", folder).error()).contains("was not written", "are not those of sha256:");
         assertThat(shell.run("", "content:get", "maps/a.txt").code()).isEqualTo(5);
-        assertThat(get("coming", folder).error()).contains("Wait until it is Synced here");
+        assertThat(get("coming", folder).error()).contains("Synced on this host");
         assertThat(shell.run("", "content:get", "maps/a.txt", "-o", "json").error())
                 .contains("-o ./json");
         assertThat(folder).isEmptyDirectory();

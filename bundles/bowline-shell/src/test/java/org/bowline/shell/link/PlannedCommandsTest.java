@@ -62,7 +62,7 @@ class PlannedCommandsTest {
         Ran ran = shell.run("", "link:takeover", "-y");
 
         assertThat(ran.code()).isEqualTo(5);
-        assertThat(ran.error()).startsWith("The leader can be reached: beta answered 3 s ago.\nTake over only");
+        assertThat(ran.error()).startsWith("The leader is still reachable: beta answered 3 s ago.\nTake over only");
         assertThat(shell.run("", "link:takeover", "--dry-run").code()).isEqualTo(5);
         assertThat(pairing.acts).isEmpty();
     }
@@ -115,7 +115,7 @@ class PlannedCommandsTest {
         HostRow beta = FakePairing.row(FakePairing.OTHER, "beta", false, false);
         pairing.rows = List.of(FakePairing.moved(beta, "198.51.100.9"));
         assertThat(shell.run("", "link:unlink", "beta", "--forget", "-y").error())
-                .startsWith("The host can be reached: beta answers.");
+                .startsWith("The host is still reachable: beta answers.");
         pairing.rows = List.of(beta);
         assertThat(shell.run("", "link:unlink", "beta", "--forget", "--dry-run").code())
                 .isZero();

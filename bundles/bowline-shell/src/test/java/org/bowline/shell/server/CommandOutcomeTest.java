@@ -22,8 +22,7 @@ class CommandOutcomeTest {
         CommandOutcome outcome = CommandOutcome.of(new RefusedException(Refusal.TOKEN_EXPIRED, "12 s ago"));
 
         assertThat(outcome.code()).isEqualTo(6);
-        assertThat(outcome.message())
-                .isEqualTo("The token has expired: 12 s ago\nUse the token that the leader shows now.");
+        assertThat(outcome.message()).isEqualTo("The token has expired: 12 s ago\nUse the leader's current token.");
     }
 
     @Test

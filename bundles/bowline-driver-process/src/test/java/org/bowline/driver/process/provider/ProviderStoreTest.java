@@ -99,9 +99,9 @@ class ProviderStoreTest {
                 Arguments.of(
                         "begin with provider.yaml", new Archive().file("a", "").bytes()),
                 Arguments.of("begin with provider.yaml", none),
-                Arguments.of("ends too early", text),
-                Arguments.of("ends too early", Arrays.copyOf(good, 520)),
-                Arguments.of("ends too early", good().file("a", "b".repeat(600)).cut(700)),
+                Arguments.of("is truncated", text),
+                Arguments.of("is truncated", Arrays.copyOf(good, 520)),
+                Arguments.of("is truncated", good().file("a", "b".repeat(600)).cut(700)),
                 Arguments.of("is not an uncompressed tar archive", headerChangedAt(100)),
                 Arguments.of("is not an uncompressed tar archive", headerChangedAt(257)),
                 Arguments.of("not allowed: ../a", good().file("../a", "").bytes()),
@@ -111,33 +111,29 @@ class ProviderStoreTest {
                 Arguments.of("not allowed: a//b", good().file("a//b", "").bytes()),
                 Arguments.of("not allowed: a?b", good().file("a\nb", "").bytes()),
                 Arguments.of("not allowed: ./a", good().file("./a", "").bytes()),
-                Arguments.of(
-                        "neither file nor folder: a",
-                        good().member("a", '1', none).bytes()),
-                Arguments.of(
-                        "neither file nor folder: a",
-                        good().member("a", '2', none).bytes()),
-                Arguments.of(
-                        "neither file nor folder: a",
-                        good().member("a", '3', none).bytes()),
+                Arguments.of("nor a directory: a", good().member("a", '1', none).bytes()),
+                Arguments.of("nor a directory: a", good().member("a", '2', none).bytes()),
+                Arguments.of("nor a directory: a", good().member("a", '3', none).bytes()),
                 Arguments.of("sparse file: a", good().member("a", 'S', none).bytes()),
                 Arguments.of("damaged pax header", good().member("a", 'x', text).bytes()),
                 Arguments.of(
-                        "a name of more than 1024",
+                        "longer than 1024",
                         good().member("a", 'L', "a".repeat(2000).getBytes(StandardCharsets.US_ASCII))
                                 .file("a", "")
                                 .bytes()),
                 Arguments.of(
-                        "one place: a", good().file("a", "1").file("a", "2").bytes()),
+                        "duplicate path: a",
+                        good().file("a", "1").file("a", "2").bytes()),
                 Arguments.of(
-                        "one place: a", good().file("a", "").file("a/b", "").bytes()),
+                        "duplicate path: a",
+                        good().file("a", "").file("a/b", "").bytes()),
                 Arguments.of(
-                        "one place: a", good().file("a/b", "").file("a", "").bytes()),
-                Arguments.of("one place: provider.yaml", good().raw(good).bytes()),
+                        "duplicate path: a",
+                        good().file("a/b", "").file("a", "").bytes()),
+                Arguments.of("duplicate path: provider.yaml", good().raw(good).bytes()),
                 Arguments.of("more than 10000 members", many.bytes()),
                 Arguments.of(
-                        "something behind its end",
-                        good().raw(new byte[1024]).raw(good).bytes()),
+                        "trailing data", good().raw(new byte[1024]).raw(good).bytes()),
                 Arguments.of(
                         "more than 256 KiB", Archive.of("#".repeat(300 << 10)).bytes()),
                 Arguments.of(

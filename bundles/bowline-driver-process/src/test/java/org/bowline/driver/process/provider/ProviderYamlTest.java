@@ -193,11 +193,11 @@ class ProviderYamlTest {
                     every-node: {start: x, needs: {host: [gpu]}} ~ line 3: host: expected root, default-route
                     upgrade: {to: [2]} ~ line 3: upgrade: unknown key to; there are from, warning
                     description: none ~ line 1: provider.yaml: every-node is missing
-                    every-node: {start: [x, ${node.name}]} ~ line 3: not YAML: expected ',' or ']', but got {; within
-                    every-node: [ ~ line 4: not YAML
-                    every-node: !!java.net.URL {start: x} ~ line 3: not YAML: Global tag is not allowed
-                    every-node: &a {start: x, env: *a} ~ not YAML
-                    - a ~ line 3: not YAML
+                    every-node: {start: [x, ${node.name}]} ~ line 3: invalid YAML: expected ',' or ']', but got {; inside
+                    every-node: [ ~ line 4: invalid YAML
+                    every-node: !!java.net.URL {start: x} ~ line 3: invalid YAML: Global tag is not allowed
+                    every-node: &a {start: x, env: *a} ~ invalid YAML
+                    - a ~ line 3: invalid YAML
                     """)
     void namesAMistakeWithItsLine(String lines, String expected) {
         String text = "name: x\nversion: 1\n" + lines.replace("\\n", "\n") + "\n";
