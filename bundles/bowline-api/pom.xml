@@ -21,7 +21,7 @@
       <groupId>org.slf4j</groupId>
       <artifactId>slf4j-api</artifactId>
     </dependency>
-    <!-- Compares the exported packages with their baseline, in a test. -->
+    <!-- Used by the test that compares the exported packages with their baseline. -->
     <dependency>
       <groupId>biz.aQute.bnd</groupId>
       <artifactId>biz.aQute.bndlib</artifactId>
@@ -31,7 +31,7 @@
 
   <build>
     <plugins>
-      <!-- The editor of whoever writes a plug-in shows the Javadoc from it. -->
+      <!-- The sources jar lets plug-in authors read the Javadoc in their IDE. -->
       <plugin>
         <artifactId>maven-source-plugin</artifactId>
         <executions>

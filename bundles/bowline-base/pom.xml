@@ -14,7 +14,7 @@
   <description>Code that several modules need: each module's jar has its own copy of the packages it uses.</description>
 
   <dependencies>
-    <!-- Optional: who uses the packages that need it says so itself. -->
+    <!-- Optional: a module that uses these packages declares the dependency itself. -->
     <dependency>
       <groupId>com.fasterxml.jackson.core</groupId>
       <artifactId>jackson-databind</artifactId>

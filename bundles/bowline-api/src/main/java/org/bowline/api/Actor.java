@@ -1,13 +1,13 @@
 package org.bowline.api;
 
 /**
- * Who asked for a change. The log and the audit keep it with every change.
+ * Identifies who requested a change. The replicated log and the audit log record the actor of every change.
  *
- * @param name the signed-in user, or {@code system} where the agent acts by itself
- * @param via how the request came in: {@code rest}, {@code shell} or {@code system}
+ * @param name the signed-in user, or {@code system} for the agent's own actions
+ * @param via the source of the request: {@code rest}, {@code shell} or {@code system}
  */
 public record Actor(String name, String via) {
-    /** The agent itself: a renewal, a timeout, a reconciliation. */
+    /** The agent itself, for automatic actions such as renewals, timeouts and reconciliation. */
     public static final Actor SYSTEM = new Actor("system", "system");
 
     public Actor {

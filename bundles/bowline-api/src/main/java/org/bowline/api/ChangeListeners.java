@@ -3,25 +3,25 @@ package org.bowline.api;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 
-/** Those who want to know that something changed. Calls back on the thread that made the change. */
+/** A thread-safe list of change listeners. Listeners run on the thread that calls {@link #wake}. */
 public final class ChangeListeners {
     private final List<Watcher> watchers = new CopyOnWriteArrayList<>();
 
-    /** Calls back after each change until the subscription is closed; no call comes after that. */
+    /** Registers a listener. It is called after each change, and never after the subscription has been closed. */
     public Subscription watch(Runnable changed) {
         Watcher watcher = new Watcher(changed);
         watchers.add(watcher);
         return watcher;
     }
 
-    /** Something changed. Waits for the callbacks. */
+    /** Notifies all listeners of a change, and returns when they have finished. */
     public void wake() {
         watchers.forEach(Watcher::call);
     }
 
     private final class Watcher implements Subscription {
         private final Runnable changed;
-        private boolean closed; // guarded by this: no call arrives after close
+        private boolean closed; // guarded by this, so that the listener is never called after close
 
         Watcher(Runnable changed) {
             this.changed = changed;

@@ -6,33 +6,33 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 
-/** Lets a command or a request wait until the state of a module meets a condition. */
+/** Blocks a command or a request until the state of a module meets a condition. */
 public final class ConditionWait {
-    // No watch reports what changes with time alone, or in a module that has replaced the watched one.
-    private static final long LOOK_AGAIN = 500; // milliseconds
+    // Also poll, because a watch misses time-based changes and changes in a module that replaced the watched one.
+    private static final long POLL_INTERVAL = 500; // milliseconds
 
     private ConditionWait() {}
 
     /**
-     * Waits until it is done.
+     * Waits until the condition is true or the timeout expires.
      *
-     * @param watch the module's own watch
-     * @param done asked at once and after each change; may print
-     * @param limit how long at most
-     * @return whether it is done
-     * @throws InterruptedException if the thread is interrupted, as by Ctrl-C
+     * @param watch registers a change listener with the module
+     * @param condition evaluated immediately and after each change; may print progress
+     * @param timeout the maximum time to wait
+     * @return true if the condition was met, false on timeout
+     * @throws InterruptedException if the thread is interrupted, for example by Ctrl-C
      */
-    public static boolean until(Function<Runnable, Subscription> watch, BooleanSupplier done, Duration limit)
+    public static boolean until(Function<Runnable, Subscription> watch, BooleanSupplier condition, Duration timeout)
             throws InterruptedException {
         Semaphore changes = new Semaphore(0);
-        long end = System.nanoTime() + limit.toNanos();
+        long deadline = System.nanoTime() + timeout.toNanos();
         try (Subscription subscription = watch.apply(changes::release)) {
-            while (!done.getAsBoolean()) {
-                long left = TimeUnit.NANOSECONDS.toMillis(end - System.nanoTime());
-                if (left <= 0) {
+            while (!condition.getAsBoolean()) {
+                long remaining = TimeUnit.NANOSECONDS.toMillis(deadline - System.nanoTime());
+                if (remaining <= 0) {
                     return false;
                 }
-                if (changes.tryAcquire(Math.min(left, LOOK_AGAIN), TimeUnit.MILLISECONDS)) {
+                if (changes.tryAcquire(Math.min(remaining, POLL_INTERVAL), TimeUnit.MILLISECONDS)) {
                     changes.drainPermits();
                 }
             }

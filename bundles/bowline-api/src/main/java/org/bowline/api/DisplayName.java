@@ -3,27 +3,27 @@ package org.bowline.api;
 import java.util.OptionalInt;
 
 /**
- * The one rule for what people call things: hosts, content, tags, users, API tokens. A name can be read, typed again,
- * and told from others by looking at it.
+ * Validates the names that users give to hosts, content, tags, users and API tokens. A valid name has no invisible
+ * characters, so that it can be read, retyped and distinguished from other names.
  *
  * @since 1.2
  */
 public final class DisplayName {
-    /** Letters and signs that have a width, and nothing to see. */
-    private static final String BLANK_SIGNS = "\u034F\u115F\u1160\u17B4\u17B5\u2800\u3164\uFFA0";
+    /** Characters that Unicode classifies as letters, marks or symbols, but that are displayed as blank space. */
+    private static final String BLANK_CHARACTERS = "\u034F\u115F\u1160\u17B4\u17B5\u2800\u3164\uFFA0";
 
     private DisplayName() {}
 
     /**
-     * Refuses what nothing may be called.
+     * Checks that a name is valid.
      *
-     * @param most characters
-     * @throws IllegalArgumentException if it is blank, too long, or has a character that cannot be seen; the message
-     *     says which
+     * @param maxLength the maximum number of characters
+     * @throws IllegalArgumentException if the name is blank, is too long or contains an invisible character
      */
-    public static void require(String name, int most) {
-        if (isBlank(name) || name.length() > most) {
-            throw new IllegalArgumentException("the name has " + name.length() + " characters, expected 1 to " + most);
+    public static void require(String name, int maxLength) {
+        if (isBlank(name) || name.length() > maxLength) {
+            throw new IllegalArgumentException(
+                    "the name has " + name.length() + " characters, expected 1 to " + maxLength);
         }
         OptionalInt unseen = unseen(name);
         if (unseen.isPresent()) {
@@ -32,41 +32,41 @@ public final class DisplayName {
         }
     }
 
-    /** The first character of any text that cannot be seen; empty if there is none. */
+    /** Returns the code point of the first invisible character in the text, or empty if there is none. */
     public static OptionalInt unseen(String text) {
-        return text.codePoints().filter(sign -> !isVisible(sign)).findFirst();
+        return text.codePoints().filter(codePoint -> !isVisible(codePoint)).findFirst();
     }
 
-    /** Whether {@link #require} takes it. */
-    public static boolean isValid(String name, int most) {
-        return !isBlank(name) && name.length() <= most && unseen(name).isEmpty();
+    /** Returns whether {@link #require} would accept the name. */
+    public static boolean isValid(String name, int maxLength) {
+        return !isBlank(name) && name.length() <= maxLength && unseen(name).isEmpty();
     }
 
     /**
-     * A name that came from elsewhere, fit to be shown: cut, with a question mark for each character that cannot be
-     * seen, and for nothing at all.
+     * Sanitises an untrusted name for display. The name is truncated, and each invisible character is replaced with a
+     * question mark. A blank name becomes a single question mark.
      */
-    public static String shown(String name, int most) {
-        if (isValid(name, most)) {
+    public static String shown(String name, int maxLength) {
+        if (isValid(name, maxLength)) {
             return name;
         }
         StringBuilder shown = new StringBuilder();
         name.codePoints()
-                .limit(most)
-                .map(sign -> isVisible(sign) ? sign : '?')
-                .takeWhile(sign -> shown.length() + Character.charCount(sign) <= most)
+                .limit(maxLength)
+                .map(codePoint -> isVisible(codePoint) ? codePoint : '?')
+                .takeWhile(codePoint -> shown.length() + Character.charCount(codePoint) <= maxLength)
                 .forEach(shown::appendCodePoint);
         return isBlank(shown.toString()) ? "?" : shown.toString();
     }
 
-    /** Also of blanks that do not break a line. */
+    /** Unlike {@link String#isBlank}, this also treats non-breaking spaces as blank. */
     private static boolean isBlank(String name) {
         return name.codePoints().allMatch(Character::isSpaceChar);
     }
 
-    /** Control and zero-width characters, those that turn the direction of writing, halves. */
-    private static boolean isVisible(int sign) {
-        return switch (Character.getType(sign)) {
+    /** Returns false for control, zero-width and bidirectional formatting characters, and for unpaired surrogates. */
+    private static boolean isVisible(int codePoint) {
+        return switch (Character.getType(codePoint)) {
             case Character.CONTROL,
                     Character.FORMAT,
                     Character.SURROGATE,
@@ -74,7 +74,7 @@ public final class DisplayName {
                     Character.PARAGRAPH_SEPARATOR,
                     Character.PRIVATE_USE,
                     Character.UNASSIGNED -> false;
-            default -> BLANK_SIGNS.indexOf(sign) < 0;
+            default -> BLANK_CHARACTERS.indexOf(codePoint) < 0;
         };
     }
 }

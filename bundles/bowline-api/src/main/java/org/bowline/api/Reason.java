@@ -5,26 +5,26 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyOrder;
 
 /**
- * Why something cannot be done or did not work.
+ * Explains why an action is not allowed or has failed.
  *
- * @param refusal the named cause, with its fix
- * @param detail what exactly stands in the way, a sentence for people
+ * @param refusal the type of refusal, which includes a suggested fix
+ * @param detail a human-readable sentence that describes this particular case
  */
 @JsonPropertyOrder({"code", "title", "detail", "fix"})
 public record Reason(@JsonIgnore RefusalType refusal, String detail) {
-    /** The refusal's name on the wire, such as {@code has-followers}. */
+    /** Returns the machine-readable code of the refusal, such as {@code has-followers}. */
     @JsonProperty
     public String code() {
         return refusal.code();
     }
 
-    /** The refusal's one sentence for people. */
+    /** Returns a one-sentence summary of the refusal. */
     @JsonProperty
     public String title() {
         return refusal.title();
     }
 
-    /** What to do about it. */
+    /** Returns the suggested fix. */
     @JsonProperty
     public String fix() {
         return refusal.fix();

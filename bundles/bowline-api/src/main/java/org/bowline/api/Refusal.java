@@ -2,7 +2,7 @@ package org.bowline.api;
 
 import java.util.Locale;
 
-/** The refusals of Bowline's core. A module declares its own with {@link RefusalType#of}. */
+/** The built-in refusal types. A module can declare additional types with {@link RefusalType#of}. */
 public enum Refusal implements RefusalType {
     TOKEN_EMPTY(
             400, 6, "No token was provided", "Copy the token from the leader's Linked Edge Hosts page and paste it."),
@@ -372,7 +372,7 @@ public enum Refusal implements RefusalType {
         return name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 
-    /** The refusal of that name on the wire; {@link #INTERNAL} for one that this release does not know. */
+    /** Returns the refusal with the given code, or {@link #INTERNAL} if this release does not know the code. */
     public static Refusal ofCode(String code) {
         for (Refusal refusal : values()) {
             if (refusal.code().equals(code)) {

@@ -1,26 +1,30 @@
 package org.bowline.api;
 
 /**
- * A named reason for refusing a request, with its fix. REST, the Local UI and the shell all report it in the same form.
- * {@link Refusal} has the types of the core. A module declares its own as constants, with {@link #of}; they need no
- * registration.
+ * A reason for refusing a request, together with a suggested fix. REST, the Local UI and the shell all report it in the
+ * same form. The built-in types are in {@link Refusal}. A module declares its own types as constants, using
+ * {@link #of}; they do not need to be registered.
  *
- * <p>Clients rely on the code, so never reuse one or change its meaning.
+ * <p>Clients rely on the code, so never reuse a code or change its meaning.
  */
 public interface RefusalType {
-    /** The name on the wire, such as {@code token-expired}. */
+    /** Returns the machine-readable code, such as {@code token-expired}. */
     String code();
 
-    /** The HTTP status. */
+    /** Returns the HTTP status code. */
     int status();
 
-    /** One sentence without a final period, the same each time. */
+    /** Returns a one-sentence summary without a final period. It is the same for every refusal of this type. */
     String title();
 
-    /** What the user should do. */
+    /** Returns what the user should do to resolve the problem. */
     String fix();
 
-    /** The exit code of a command: 1 internal, 2 usage, 3 auth, 4 not found, 5 precondition, 6 token, 7 peer. */
+    /**
+     * Returns the exit code of a refused command: 1 for an internal error, 2 for a usage error, 3 for an authentication
+     * or authorisation failure, 4 for not found, 5 for a failed precondition, 6 for a token error, and 7 for an
+     * unreachable peer.
+     */
     default int exitCode() {
         return switch (status()) {
             case 400, 405, 413, 415 -> 2;
@@ -33,10 +37,10 @@ public interface RefusalType {
     }
 
     /**
-     * Declares a type whose exit code follows from its status.
+     * Creates a refusal type whose exit code is derived from its HTTP status.
      *
-     * @param code lower-case words joined by dashes
-     * @param status 400 to 599
+     * @param code lower-case words separated by hyphens
+     * @param status the HTTP status code, from 400 to 599
      */
     static RefusalType of(String code, int status, String title, String fix) {
         record Declared(String code, int status, String title, String fix) implements RefusalType {}

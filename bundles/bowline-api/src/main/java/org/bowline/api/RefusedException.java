@@ -3,15 +3,17 @@ package org.bowline.api;
 import java.io.IOException;
 import java.util.Optional;
 
-/** Something was refused for a named reason, and nothing was changed. */
+/** Thrown when a request is refused for a known reason. Unless the refusal states otherwise, nothing was changed. */
 public class RefusedException extends IOException {
     private static final long serialVersionUID = 1L;
 
     private final RefusalType refusal;
 
     /**
-     * @param refusal the named cause
-     * @param detail what exactly stood in the way, a sentence for people, without any secret
+     * Creates an exception for the given refusal.
+     *
+     * @param refusal the type of refusal
+     * @param detail a human-readable sentence that describes this particular case; must not contain secrets
      */
     public RefusedException(RefusalType refusal, String detail) {
         super(detail);
@@ -27,24 +29,24 @@ public class RefusedException extends IOException {
         this(reason.refusal(), reason.detail());
     }
 
-    /** Refuses for that reason, if there is one. */
+    /** Throws a {@code RefusedException} if a reason is present. */
     public static void throwIf(Optional<Reason> reason) throws RefusedException {
         if (reason.isPresent()) {
             throw new RefusedException(reason.get());
         }
     }
 
-    /** The cause and what stood in the way. */
+    /** Returns the refusal type and the detail message as a {@link Reason}. */
     public Reason reason() {
         return new Reason(refusal, detail());
     }
 
-    /** The named cause, with its fix. */
+    /** Returns the type of refusal, which includes a suggested fix. */
     public RefusalType refusal() {
         return refusal;
     }
 
-    /** What exactly stood in the way; never null. */
+    /** Returns the detail message, which is never null. */
     public String detail() {
         return String.valueOf(getMessage());
     }

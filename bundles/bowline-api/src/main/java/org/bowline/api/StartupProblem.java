@@ -5,36 +5,40 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Why a part of the agent is not there. The installer knows, and tells it by a service without a type of Bowline's,
- * since it has to live when this api does not.
+ * Explains why a module is unavailable. The installer publishes this information as a service that uses only JDK types,
+ * because the installer must keep working while this API is being replaced.
  */
 public final class StartupProblem {
-    /** Selects the installer's service, a {@link Supplier}. */
+    /** The service filter that selects the installer's status service, which is a {@link Supplier}. */
     public static final String INSTALLER = "(bowline.installer=hindrance)";
 
     /**
-     * The property of a {@link Supplier} of text by which a module that starts on a thread of its own tells the
-     * installer what is in its way; the text is empty while nothing is.
+     * The service property that marks a {@link Supplier} of a module's startup problem. A module that starts on its own
+     * thread registers such a supplier for the installer. It supplies an empty string while there is no problem.
      */
     public static final String OF_MODULE = "bowline.hindrance";
 
     private StartupProblem() {}
 
     /**
-     * What has to be mended before the agent is whole, for people; empty if nothing has.
+     * Returns a description of the problem that prevents a module from starting, or an empty string if there is none.
      *
-     * @param installer its service; null while that is away
+     * @param installer the installer's status service, or null if it is unavailable
      */
     public static String trouble(@Nullable Supplier<?> installer) {
-        return told(installer, "trouble");
+        return statusValue(installer, "trouble");
     }
 
-    /** Whether parts of the agent are being exchanged. */
+    /** Returns whether modules are currently being replaced. */
     public static boolean isUpdate(@Nullable Supplier<?> installer) {
-        return Boolean.parseBoolean(told(installer, "updating"));
+        return Boolean.parseBoolean(statusValue(installer, "updating"));
     }
 
-    /** What somebody is told who asks for a part that is not there. */
+    /**
+     * Returns the refusal for a request that needs an unavailable module.
+     *
+     * @param part describes the module or service; becomes the subject of the message
+     */
     public static RefusedException refusal(@Nullable Supplier<?> installer, String part) {
         if (isUpdate(installer)) {
             return new RefusedException(Refusal.BEING_UPDATED, part + " is being updated");
@@ -45,7 +49,7 @@ public final class StartupProblem {
                 : new RefusedException(Refusal.CANNOT_START, trouble);
     }
 
-    private static String told(@Nullable Supplier<?> installer, String key) {
-        return installer != null && installer.get() instanceof Map<?, ?> told ? String.valueOf(told.get(key)) : "";
+    private static String statusValue(@Nullable Supplier<?> installer, String key) {
+        return installer != null && installer.get() instanceof Map<?, ?> status ? String.valueOf(status.get(key)) : "";
     }
 }

@@ -1,6 +1,9 @@
 package org.bowline.api;
 
-/** A watch that goes on until it is closed. Closing twice does no harm; no call arrives after close returns. */
+/**
+ * A listener registration that stays active until it is closed. Closing is idempotent, and the listener is not called
+ * after {@link #close} returns.
+ */
 public interface Subscription extends AutoCloseable {
     @Override
     void close();

@@ -3,18 +3,18 @@ package org.bowline.api;
 import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 
-/** Text that another host says, on its way to people and scripts. */
+/** Sanitises text from other hosts before it is shown to users or passed to scripts. */
 public final class UntrustedText {
     private UntrustedText() {}
 
-    /** Whether it has no half characters. */
+    /** Returns whether the text is free of unpaired surrogates. */
     public static boolean isWellFormed(String text) {
         return text.equals(wellFormed(text));
     }
 
     /**
-     * The same text, with a question mark for each half character: such as a text has that was cut inside one, and as
-     * many readers refuse a whole JSON document for. Empty for null.
+     * Replaces each unpaired surrogate with a question mark. Truncating a string can leave such a surrogate, and many
+     * JSON parsers then reject the whole document. Returns an empty string for null.
      */
     public static String wellFormed(@Nullable String text) {
         return text == null ? "" : new String(text.getBytes(StandardCharsets.UTF_8), StandardCharsets.UTF_8);

@@ -1,4 +1,4 @@
-/** Types that every module uses: who asked, what is refused and why, how a watch ends, what may be a name. */
+/** Types that all modules use: actors, refusals, subscriptions and name validation. */
 @NullMarked
 @Version("2.0.0")
 package org.bowline.api;

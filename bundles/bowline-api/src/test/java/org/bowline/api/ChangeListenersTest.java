@@ -7,15 +7,15 @@ import org.junit.jupiter.api.Test;
 
 class ChangeListenersTest {
     @Test
-    void noCallArrivesAfterAWatchIsClosed() {
-        ChangeListeners wakes = new ChangeListeners();
+    void aListenerIsNotCalledAfterItsSubscriptionIsClosed() {
+        ChangeListeners listeners = new ChangeListeners();
         AtomicInteger calls = new AtomicInteger();
-        Subscription watch = wakes.watch(calls::incrementAndGet);
-        wakes.wake();
+        Subscription watch = listeners.watch(calls::incrementAndGet);
+        listeners.wake();
 
         watch.close();
         watch.close();
-        wakes.wake();
+        listeners.wake();
 
         assertThat(calls).hasValue(1);
     }

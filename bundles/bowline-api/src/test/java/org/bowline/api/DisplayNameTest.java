@@ -15,7 +15,7 @@ class DisplayNameTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"gate-7", "Halle 3, Tor 7", "Gerät", "東京-1", "=cmd", "🚚 1", "e\u0301"})
-    void takesWhatCanBeRead(String name) {
+    void acceptsReadableNames(String name) {
         DisplayName.require(name, 64);
 
         assertThat(DisplayName.shown(name, 64)).isEqualTo(name);
@@ -24,19 +24,19 @@ class DisplayNameTest {
     @ParameterizedTest
     @ValueSource(
             strings = {
-                "a\uD800", // half a character
+                "a\uD800", // unpaired surrogate
                 "\uDC00a",
                 "a\u0000",
                 "a\u001B[31m",
                 "a\u0085",
                 "a\u200B", // zero width
                 "a\uFEFF",
-                "a\u202Eb", // turns the direction of writing
+                "a\u202Eb", // right-to-left override
                 "a\u2066b",
                 "a\u2028b",
                 "a\u3164b"
             })
-    void refusesWhatCannotBeSeen(String name) {
+    void rejectsInvisibleCharacters(String name) {
         assertThatThrownBy(() -> DisplayName.require(name, 64))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining("U+");
@@ -44,7 +44,7 @@ class DisplayNameTest {
     }
 
     @Test
-    void refusesNothingAndTooMuch() {
+    void rejectsBlankAndOverlongNames() {
         for (String name : List.of("", "  ", "\u00A0", "a".repeat(65))) {
             assertThat(DisplayName.isValid(name, 64)).isFalse();
         }
@@ -54,18 +54,18 @@ class DisplayNameTest {
     }
 
     @Test
-    void noHostIsCalledByAnId() {
-        assertThatThrownBy(() -> HostFacts.requireName(ID)).hasMessageContaining("id");
+    void rejectsAHostNameThatLooksLikeAnId() {
+        assertThatThrownBy(() -> HostFacts.requireName(ID)).hasMessageContaining("host id");
     }
 
     @Test
-    void anotherHostMayCallItselfWhatItLikes() {
-        assertThat(called("a\uD800b\u200B").name()).isEqualTo("a?b?");
-        assertThat(called("").name()).isEqualTo("?");
-        assertThat(called(ID).name()).isEqualTo("?" + ID);
+    void namesFromOtherHostsAreSanitisedRatherThanRejected() {
+        assertThat(hostNamed("a\uD800b\u200B").name()).isEqualTo("a?b?");
+        assertThat(hostNamed("").name()).isEqualTo("?");
+        assertThat(hostNamed(ID).name()).isEqualTo("?" + ID);
     }
 
-    private static HostFacts called(String name) {
+    private static HostFacts hostNamed(String name) {
         return new HostFacts(
                 name, "0.1.0", DeploymentMode.AGENT, "debian", "12", true, HostFacts.AIRGAP, List.of(), 5080, "");
     }

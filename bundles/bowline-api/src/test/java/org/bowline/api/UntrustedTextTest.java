@@ -6,7 +6,7 @@ import org.junit.jupiter.api.Test;
 
 class UntrustedTextTest {
     @Test
-    void halfACharacterIsAQuestionMarkAndAWholeOneStays() {
+    void replacesUnpairedSurrogatesAndKeepsPairs() {
         String bow = "\ud83c\udf80";
 
         assertThat(UntrustedText.wellFormed("tie " + bow)).isEqualTo("tie " + bow);

@@ -9,32 +9,32 @@ import org.bowline.api.identity.HostId;
 import org.osgi.annotation.versioning.ProviderType;
 
 /**
- * The audit log of this host: append-only lines, each naming the hash of the one before. Hosts of a group tell each
- * other their newest hash, so that a log that was cut or rewritten is found out by the others.
+ * This host's append-only audit log. Each line contains the hash of the previous line. The hosts of a group exchange
+ * their latest hashes, so that they can detect a log that was truncated or rewritten.
  *
- * <p>Safe for use by any thread. What reads this host's own log waits for the disk; what reads others' also for them:
- * pages at most 5 s, a whole log at most 2 minutes.
+ * <p>Thread-safe. Reading the local log blocks on disk I/O. Reading the logs of other hosts also blocks on the network,
+ * for up to 5 s for a page and up to 2 minutes for a whole log.
  */
 @ProviderType
 public interface Audit {
     /**
-     * Writes a line; on the disk when this returns. If it cannot be written, the work goes on all the same: the fault
-     * is logged, this host's health shows it, and the gap is named in the next line that can be written.
+     * Appends an event to the log and syncs it to disk. A write failure does not fail the caller. Instead, the error is
+     * logged and reported in this host's health, and the gap is recorded once the log is writable again.
      */
     void record(AuditEvent event);
 
-    /** Something that a person or a host asked for. */
+    /** An audited action that returns a result. */
     @FunctionalInterface
     interface Action<T> {
         T run() throws IOException;
     }
 
     /**
-     * Does something that was asked for, and writes one line about how it ended: done, refused or failed.
+     * Runs an action and records its outcome: done, refused or failed.
      *
-     * @param action what, as module and verb: {@code link.join}
-     * @param subject on what: a host id, a digest, a name; empty if on this host itself
-     * @param detail one sentence for people about what was done
+     * @param action the action name in the form {@code module.verb}, such as {@code link.join}
+     * @param subject the target, such as a host id, a digest or a name; empty for this host
+     * @param detail builds a one-sentence description from the result
      */
     default <T> T during(Actor actor, String action, String subject, Action<T> work, Function<? super T, String> detail)
             throws IOException {
@@ -50,24 +50,24 @@ public interface Audit {
     }
 
     /**
-     * Newest lines of this host.
+     * Returns the most recent lines of this host's log.
      *
-     * @param most lines, 1 to 1000
-     * @param before only lines older than this; empty for the newest
+     * @param limit the maximum number of lines, from 1 to 1000
+     * @param before return only lines older than this time; empty to start with the newest line
      */
-    AuditPage own(int most, Optional<Instant> before) throws IOException;
+    AuditPage own(int limit, Optional<Instant> before) throws IOException;
 
-    /** Newest lines of all hosts of the group that can be reached, in the order of their times. */
-    AuditPage merged(int most, Optional<Instant> before) throws IOException;
+    /** Returns the most recent lines from all reachable hosts in the group, sorted by time. */
+    AuditPage merged(int limit, Optional<Instant> before) throws IOException;
 
     /**
-     * Reads a host's whole log and checks it.
+     * Reads a host's entire log and verifies its hash chain.
      *
-     * @throws IOException if it cannot be read, or the other host cannot be reached
+     * @throws IOException if the log cannot be read or the host is unreachable
      */
     AuditVerdict verify(HostId host) throws IOException;
 
-    /** As {@link #during}, for work that has no result. */
+    /** Like {@link #during}, but for an action that returns no result. */
     default void run(Actor actor, String action, String subject, String detail, Work work) throws IOException {
         Action<String> withResult = () -> {
             work.run();
@@ -76,7 +76,7 @@ public interface Audit {
         during(actor, action, subject, withResult, Function.identity());
     }
 
-    /** Work without a result. */
+    /** An audited action that returns no result. */
     @FunctionalInterface
     interface Work {
         void run() throws IOException;

@@ -6,18 +6,18 @@ import org.bowline.api.Actor;
 import org.bowline.api.RefusedException;
 
 /**
- * Something that was done, or was asked for and refused. Never holds a secret: no token, password, key or setup code,
- * not even in part.
+ * An action that was performed, was refused or failed. An event must never contain any part of a secret, such as a
+ * token, password, key or setup code.
  *
- * @param actor who asked for it
- * @param action what, as module and verb: {@code link.join}, {@code leader.start}, {@code session.open}
- * @param subject on what: a host id, a digest, a user's name; empty if on this host itself
- * @param outcome how it ended
- * @param cause the refusal's code, such as {@code token-expired}; empty if it was done
- * @param detail one sentence for people
+ * @param actor who requested the action
+ * @param action the action name in the form {@code module.verb}, such as {@code link.join} or {@code session.open}
+ * @param subject the target, such as a host id, a digest or a user name; empty for this host
+ * @param outcome the outcome of the action
+ * @param cause the refusal code, such as {@code token-expired}; empty unless the action was refused
+ * @param detail a one-sentence, human-readable description
  */
 public record AuditEvent(Actor actor, String action, String subject, Outcome outcome, String cause, String detail) {
-    /** Characters that a detail may have; what is longer is cut. */
+    /** The maximum length of the detail in characters. A longer detail is truncated. */
     public static final int MOST_DETAIL = 500;
 
     public AuditEvent {
@@ -27,32 +27,32 @@ public record AuditEvent(Actor actor, String action, String subject, Outcome out
         detail = detail.length() > MOST_DETAIL ? detail.substring(0, MOST_DETAIL) : detail;
     }
 
-    /** How it ended. */
+    /** The outcome of an action. */
     public enum Outcome {
-        /** It was done. */
+        /** The action succeeded. */
         @JsonProperty("done")
         DONE,
-        /** It was refused by a rule, and nothing was changed. */
+        /** The action was refused by a rule, and nothing was changed. */
         @JsonProperty("refused")
         REFUSED,
-        /** It failed, for a reason that is no rule. */
+        /** The action failed with an unexpected error. */
         @JsonProperty("failed")
         FAILED
     }
 
-    /** Something that was done. */
+    /** Creates an event for a successful action. */
     public static AuditEvent done(Actor actor, String action, String subject, String detail) {
         return new AuditEvent(actor, action, subject, Outcome.DONE, "", detail);
     }
 
-    /** Something that was refused or failed, by what it threw. */
-    public static AuditEvent failed(Actor actor, String action, String subject, IOException why) {
-        return why instanceof RefusedException refused
+    /** Creates an event for an action that was refused or failed, depending on the type of the exception. */
+    public static AuditEvent failed(Actor actor, String action, String subject, IOException failure) {
+        return failure instanceof RefusedException refused
                 ? refused(actor, action, subject, refused.refusal().code(), refused.detail())
-                : new AuditEvent(actor, action, subject, Outcome.FAILED, "", why.toString());
+                : new AuditEvent(actor, action, subject, Outcome.FAILED, "", failure.toString());
     }
 
-    /** Something that was refused. */
+    /** Creates an event for a refused action. */
     public static AuditEvent refused(Actor actor, String action, String subject, String cause, String detail) {
         return new AuditEvent(actor, action, subject, Outcome.REFUSED, cause, detail);
     }

@@ -6,10 +6,10 @@ import org.bowline.api.identity.HostId;
 /**
  * One line of a host's audit log.
  *
- * @param host whose log it is
- * @param number counts the lines of that host, from 1, without a gap
- * @param time by that host's clock, which may be years off
- * @param event what was done or refused
- * @param hash SHA-256 of the line as it is in the file, as hex; the next line names it
+ * @param host the host that wrote the line
+ * @param number the line number in that host's log; starts at 1 and has no gaps
+ * @param time the time according to that host's clock, which may be years off
+ * @param event the recorded event
+ * @param hash the hex-encoded SHA-256 hash of the line as stored; the next line includes this hash
  */
 public record AuditLine(HostId host, long number, Instant time, AuditEvent event, String hash) {}

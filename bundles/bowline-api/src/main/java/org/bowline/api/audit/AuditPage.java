@@ -7,11 +7,11 @@ import java.util.Optional;
 import org.bowline.api.identity.HostId;
 
 /**
- * Lines of one or of several hosts, the newest first.
+ * A page of audit lines from one or more hosts, newest first.
  *
- * @param lines at most as many as were asked for
- * @param before ask for lines before this time to go on; empty if there are no more
- * @param missing the hosts whose lines are not in it, each with the cause
+ * @param lines the lines, up to the requested limit
+ * @param before the cursor for the next page; empty if there are no more lines
+ * @param missing the hosts whose lines could not be read, each with the reason
  */
 public record AuditPage(List<AuditLine> lines, Optional<Instant> before, Map<HostId, String> missing) {
     public AuditPage {

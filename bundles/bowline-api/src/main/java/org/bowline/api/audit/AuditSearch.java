@@ -11,13 +11,13 @@ import java.util.TreeMap;
 import org.bowline.api.identity.HostId;
 
 /**
- * Which lines of the audit are wanted. An empty field stands for all.
+ * A filter for the audit log. An empty field matches every line.
  *
- * @param all whether the logs of all hosts are read, or only that of this host
- * @param host only the lines of this host, among all
- * @param action the whole action, or its module: {@code link} means every {@code link.…}
- * @param actor who asked for it
- * @param outcome how it ended
+ * @param all true to search the logs of all hosts, false to search only the local log
+ * @param host the host whose lines to return
+ * @param action a full action name or a module name; {@code link} matches all actions that start with {@code link.}
+ * @param actor the name of the actor
+ * @param outcome the outcome of the action
  */
 public record AuditSearch(
         boolean all,
@@ -25,22 +25,22 @@ public record AuditSearch(
         Optional<String> action,
         Optional<String> actor,
         Optional<AuditEvent.Outcome> outcome) {
-    /** The most lines that {@link Audit} gives at once. */
+    /** The maximum number of lines that {@link Audit} returns in one call. */
     public static final int PAGE = 1000;
 
     private static final int OWN_PAGES = 20;
-    private static final int MERGED_PAGES = 4; // fewer, since all hosts are asked for each
+    private static final int MERGED_PAGES = 4; // fewer, because each page queries every host
 
     /**
-     * What was found.
+     * The result of a search.
      *
-     * @param items the newest first
-     * @param next ask for lines before this time to go on; empty if there are no more
-     * @param missing the hosts whose lines are not in it, each with the cause
+     * @param items the matching lines, newest first
+     * @param next the cursor for the next page; empty if there are no more lines
+     * @param missing the hosts whose lines could not be read, each with the reason
      */
     public record Result(List<AuditLine> items, Optional<Instant> next, Map<HostId, String> missing) {}
 
-    /** Whether that line is wanted. */
+    /** Returns whether the line matches this filter. */
     public boolean fits(AuditLine line) {
         AuditEvent event = line.event();
         return action.stream().allMatch(word -> (event.action() + ".").startsWith(word + "."))
@@ -49,7 +49,7 @@ public record AuditSearch(
                 && outcome.stream().allMatch(event.outcome()::equals);
     }
 
-    /** Reads one page of the log, with all its lines. Of the missing hosts it names only those that are wanted. */
+    /** Reads one page without filtering its lines. Only the list of missing hosts is filtered by {@link #host}. */
     public AuditPage read(Audit audit, int count, Optional<Instant> before) throws IOException {
         AuditPage page = all ? audit.merged(count, before) : audit.own(count, before);
         Map<HostId, String> missing = new TreeMap<>(page.missing());
@@ -58,37 +58,43 @@ public record AuditSearch(
     }
 
     /**
-     * Finds at most so many lines. It reads a limited number of pages, so it may find fewer and still have a next time.
+     * Returns up to {@code limit} matching lines. The search scans a limited number of pages, so a result may have
+     * fewer lines and still have a cursor for the next page.
      */
-    public Result find(Audit audit, int most, Optional<Instant> before) throws IOException {
+    public Result find(Audit audit, int limit, Optional<Instant> before) throws IOException {
         boolean unfiltered = host.isEmpty() && action.isEmpty() && actor.isEmpty() && outcome.isEmpty();
         List<AuditLine> found = new ArrayList<>();
         Map<HostId, String> missing = new TreeMap<>();
         Optional<Instant> next = before;
         for (int left = all ? MERGED_PAGES : OWN_PAGES; left > 0; left--) {
-            AuditPage page = read(audit, unfiltered ? most : PAGE, next);
+            AuditPage page = read(audit, unfiltered ? limit : PAGE, next);
             missing.putAll(page.missing());
             page.lines().stream().filter(this::fits).forEach(found::add);
-            if (found.size() > most) {
-                int cut = cut(found, most);
+            if (found.size() > limit) {
+                int pageEnd = pageEnd(found, limit);
                 return new Result(
-                        found.subList(0, cut), Optional.of(found.get(cut - 1).time()), missing);
+                        found.subList(0, pageEnd),
+                        Optional.of(found.get(pageEnd - 1).time()),
+                        missing);
             }
             next = page.before();
-            if (found.size() == most || next.isEmpty()) {
+            if (found.size() == limit || next.isEmpty()) {
                 break;
             }
         }
         return new Result(found, next, missing);
     }
 
-    /** Where to cut, so that lines of one time stay together: the next page begins before that time. */
-    private static int cut(List<AuditLine> found, int most) {
-        Instant behind = found.get(most).time();
-        int cut = most;
-        while (cut > 0 && found.get(cut - 1).time().equals(behind)) {
-            cut--;
+    /**
+     * Returns an index at which the page can end without separating lines that have the same timestamp. The next page
+     * starts strictly before the last timestamp, so it would otherwise skip some of them.
+     */
+    private static int pageEnd(List<AuditLine> found, int limit) {
+        Instant firstExcluded = found.get(limit).time();
+        int pageEnd = limit;
+        while (pageEnd > 0 && found.get(pageEnd - 1).time().equals(firstExcluded)) {
+            pageEnd--;
         }
-        return cut > 0 ? cut : most;
+        return pageEnd > 0 ? pageEnd : limit;
     }
 }

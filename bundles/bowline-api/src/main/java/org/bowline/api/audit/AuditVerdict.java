@@ -4,15 +4,17 @@ import java.util.List;
 import org.bowline.api.identity.HostId;
 
 /**
- * Whether a host's audit log is whole: every line names the hash of the one before, and every head that this host
- * remembers is still in it. It remembers the newest that it heard and a bounded number of older ones, of members and of
- * some hosts that left; what was written and changed again after the newest of them is not found.
+ * The result of verifying a host's audit log. A log is intact if every line contains the hash of the previous line, and
+ * if it still contains every head that this host remembers.
  *
- * @param host whose log
- * @param first number of the oldest line that is kept
- * @param last number of the newest line; 0 if there is none
- * @param head hash of the newest line, as hex; empty if there is none
- * @param faults what is wrong, a sentence each; empty if all is well
+ * <p>This host remembers the latest head and a limited number of older ones, for all members and some former members.
+ * It cannot detect tampering with lines that were written after the latest remembered head.
+ *
+ * @param host the host whose log was verified
+ * @param first the number of the oldest retained line
+ * @param last the number of the newest line, or 0 if the log is empty
+ * @param head the hex-encoded hash of the newest line; empty if the log is empty
+ * @param faults one sentence for each problem found; empty if the log is intact
  */
 public record AuditVerdict(HostId host, long first, long last, String head, List<String> faults) {
     public AuditVerdict {

@@ -1,4 +1,4 @@
-/** What was done and refused on each host: one hash-chained file per host, merged on request. */
+/** The audit log. Each host keeps its own hash-chained log, and the logs are merged on request. */
 @NullMarked
 @Version("1.1.0")
 package org.bowline.api.audit;

@@ -7,17 +7,17 @@ import org.bowline.api.content.Digest;
 import org.bowline.api.identity.HostId;
 
 /**
- * What a host is to run: its own place in a cluster, and everybody else's.
+ * The desired state of one node: its role in a cluster, and the other nodes of that cluster.
  *
- * @param cluster the cluster's id: another one is another cluster, whose data must not be used
- * @param name what people call the cluster
- * @param content the content bundle that is run; empty if the driver needs none
- * @param images the digests for its image names; see {@link RoleDriver#images}
- * @param secret known to the nodes of this cluster alone: 64 hex digits; never to be logged
- * @param first whether this host is the one that begins the cluster; all others join it
+ * @param cluster the cluster id; data from a cluster with a different id must not be reused
+ * @param name the cluster name
+ * @param content the content item to run; empty if the driver does not need one
+ * @param images the image digests by image name; see {@link RoleDriver#images}
+ * @param secret 64 hex digits that only the nodes of this cluster know; must never be logged
+ * @param first whether this host bootstraps the cluster, which all other nodes then join
  * @param self this host
- * @param nodes all that have joined or whose turn it is now, this host included, in their order
- * @param planned the same with those that still wait for their turn
+ * @param nodes the nodes that have joined or are joining, including this host, in join order
+ * @param planned all nodes in join order, including those that are still waiting to join
  */
 public record Assignment(
         String cluster,
@@ -36,16 +36,16 @@ public record Assignment(
     }
 
     /**
-     * One node.
+     * A node of the cluster.
      *
-     * @param host its id
-     * @param name what people call the host; not unique
-     * @param address an IP literal at which the other nodes reach it
-     * @param role what it is
+     * @param host the host id
+     * @param name the host name, which need not be unique
+     * @param address the IP address at which the other nodes reach this node
+     * @param role the node's role
      */
     public record Peer(HostId host, String name, String address, NodeRole role) {}
 
-    /** The secret stays out of logs. */
+    /** Omits the secret, so that it cannot appear in logs. */
     @Override
     public String toString() {
         return "Assignment[" + name + ", " + self + ", first=" + first + ", " + nodes + "]";

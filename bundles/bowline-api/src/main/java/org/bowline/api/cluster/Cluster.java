@@ -15,19 +15,19 @@ import org.bowline.api.identity.HostId;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The group's one cluster, as the log has it: the value at {@link #KEY} of the slice {@link #SLICE}. It says what is
- * wanted; hosts and leaders move towards it. The module of clusters alone writes it.
+ * The desired state of the group's cluster, stored under {@link #KEY} in the slice {@link #SLICE}. Hosts and leaders
+ * reconcile towards this state. Only the cluster module writes it.
  *
- * @param id names it, random
- * @param name what people call it
- * @param provider what its roles run, or are being upgraded to
- * @param by the control-plane node on which it was created; once it is being deleted, the host on which that was asked
- *     for, or that took its place, and which alone leads from then on
- * @param phase how far it is
- * @param secretHash SHA-256 of the cluster's secret, as hex; the secret itself never enters the log
- * @param since when it was created, by the clock of {@code by}
- * @param nodes the hosts that have a role in it, in the order in which they join
- * @param upgrade which of them still run another version
+ * @param id the randomly generated cluster id
+ * @param name the cluster name
+ * @param provider the provider that the nodes run or are being upgraded to
+ * @param by the control-plane node that created the cluster. During deletion, this is the host where Delete was
+ *     requested (or its successor), which is then the only leader
+ * @param phase the lifecycle phase
+ * @param secretHash the hex-encoded SHA-256 hash of the cluster secret; the secret itself is never stored in the log
+ * @param since the creation time, according to the clock of {@code by}
+ * @param nodes the nodes in join order
+ * @param upgrade the progress of the current upgrade
  */
 public record Cluster(
         String id,
@@ -39,53 +39,53 @@ public record Cluster(
         Instant since,
         List<Node> nodes,
         UpgradeProgress upgrade) {
-    /** The slice of the module of clusters. */
+    /** The name of the cluster module's slice. */
     public static final String SLICE = "cluster";
 
-    /** The key of the one cluster; there is no value if there is none. */
+    /** The key of the cluster in the slice. The key is absent if the group has no cluster. */
     public static final String KEY = "current";
 
     public Cluster {
         nodes = List.copyOf(nodes);
-        upgrade = Objects.requireNonNullElse(upgrade, UpgradeProgress.NONE); // an older release
+        upgrade = Objects.requireNonNullElse(upgrade, UpgradeProgress.NONE); // null if written by an older release
     }
 
-    /** How far a cluster is. */
+    /** The lifecycle phase of a cluster. */
     public enum Phase {
-        /** Some of its first nodes have not come up yet. */
+        /** Some of the initial nodes have not started yet. */
         @JsonProperty("forming")
         FORMING,
-        /** All of its first nodes came up. */
+        /** All initial nodes have started. */
         @JsonProperty("running")
         RUNNING,
-        /** Its hosts go back to Ready. */
+        /** The cluster is being deleted, and its hosts are returning to Ready. */
         @JsonProperty("deleting")
         DELETING
     }
 
-    /** How far a node is. */
+    /** The lifecycle stage of a node. */
     public enum Stage {
-        /** Wanted; others join before it, or it cannot be reached. */
+        /** The node is waiting for other nodes to join first, or is unreachable. */
         @JsonProperty("waiting")
         WAITING,
-        /** Its turn has come: it starts what its role runs. */
+        /** The node is starting its role. */
         @JsonProperty("joining")
         JOINING,
-        /** It said that its role runs. */
+        /** The node has reported that its role is running. */
         @JsonProperty("joined")
         JOINED,
-        /** It is to go: the others take leave of it first. */
+        /** The node is being removed. It is first expelled by the remaining nodes. */
         @JsonProperty("leaving")
         LEAVING
     }
 
     /**
-     * What the roles of a cluster run.
+     * The software that the nodes of a cluster run.
      *
-     * @param driver name of the {@link RoleDriver}
-     * @param content the content bundle that the driver runs; null if it needs none
-     * @param title for people, such as {@code etcd 3.4}
-     * @param images the {@link RoleDriver#images} of the content when this version was chosen
+     * @param driver the name of the {@link RoleDriver}
+     * @param content the content item that the driver runs, or null if it does not need one
+     * @param title a human-readable title, such as {@code etcd 3.4}
+     * @param images the {@linkplain RoleDriver#images image digests} at the time when this version was selected
      */
     @JsonInclude(JsonInclude.Include.NON_NULL)
     public record Provider(
@@ -99,40 +99,40 @@ public record Cluster(
     }
 
     /**
-     * One host's part.
+     * A host that has a role in the cluster.
      *
-     * @param host which one
-     * @param link its link number when it was given the role
-     * @param role what it is
-     * @param first whether it began the cluster, which all others joined
-     * @param stage how far it is
-     * @param why it did not join or leave when it was tried last; empty if nothing went wrong
-     * @param restarts how often an operator has asked to restart what it runs
+     * @param host the host id
+     * @param link the host's link number at the time when the role was assigned
+     * @param role the node's role
+     * @param first whether this node bootstrapped the cluster
+     * @param stage the lifecycle stage
+     * @param why the reason why the last attempt to join or leave failed; empty if it did not fail
+     * @param restarts the number of restarts that operators have requested
      */
     public record Node(HostId host, long link, NodeRole role, boolean first, Stage stage, String why, int restarts) {
-        /** The same node, further on. */
+        /** Returns a copy with the given stage and failure reason. */
         public Node to(Stage next, String reason) {
             return new Node(host, link, role, first, next, reason, restarts);
         }
 
-        /** The same node, which is to restart once more. */
+        /** Returns a copy with one more requested restart. */
         public Node restarted() {
             return new Node(host, link, role, first, stage, why, restarts + 1);
         }
 
-        /** Whether it is a control-plane node that stays one. */
+        /** Returns whether this is a control-plane node that is not leaving. */
         @JsonIgnore
         public boolean leads() {
             return role == NodeRole.CONTROL_PLANE && stage != Stage.LEAVING;
         }
     }
 
-    /** The part of that host; empty if it has none. */
+    /** Returns the node for the given host, or empty if the host is not in the cluster. */
     public Optional<Node> node(HostId host) {
         return nodes.stream().filter(node -> node.host().equals(host)).findFirst();
     }
 
-    /** Those who lead the group, each of them as much as the others. */
+    /** Returns the hosts that should be leaders of the group. All of them have equal rights. */
     public Set<HostId> leaders() {
         return phase == Phase.DELETING
                 ? Set.of(by)
@@ -140,41 +140,41 @@ public record Cluster(
     }
 
     /**
-     * Those of them who do lead: who decides in the group. If none of them does, as after a takeover by another host,
-     * all who decide.
+     * Returns the effective leaders, which are the {@link #leaders()} that are also voters. If there are none, for
+     * example after a takeover by another host, returns all voters.
      *
-     * @param voters those who decide
+     * @param voters the group's current voters
      */
     public Set<HostId> leaders(Set<HostId> voters) {
-        Set<HostId> deciding = leaders().stream().filter(voters::contains).collect(Collectors.toUnmodifiableSet());
-        return deciding.isEmpty() ? Set.copyOf(voters) : deciding;
+        Set<HostId> effective = leaders().stream().filter(voters::contains).collect(Collectors.toUnmodifiableSet());
+        return effective.isEmpty() ? Set.copyOf(voters) : effective;
     }
 
-    /** The same cluster, whose secret has that hash. */
+    /** Returns a copy with the given secret hash. */
     public Cluster withSecret(String hash) {
         return new Cluster(id, name, provider, by, phase, hash, since, nodes, upgrade);
     }
 
-    /** The same cluster, which that host deletes. */
+    /** Returns a copy that is being deleted by the given host. */
     public Cluster deletedBy(HostId host) {
         return new Cluster(id, name, provider, host, Phase.DELETING, secretHash, since, nodes, upgrade);
     }
 
-    /** The same cluster with other nodes. */
-    public Cluster with(Phase next, List<Node> others) {
-        Set<HostId> hosts = others.stream().map(Node::host).collect(Collectors.toSet());
+    /** Returns a copy with the given phase and nodes. The upgrade steps of removed nodes are dropped. */
+    public Cluster with(Phase next, List<Node> newNodes) {
+        Set<HostId> hosts = newNodes.stream().map(Node::host).collect(Collectors.toSet());
         List<UpgradeProgress.Step> steps = upgrade.steps().stream()
                 .filter(step -> hosts.contains(step.host()))
                 .toList();
-        return new Cluster(id, name, provider, by, next, secretHash, since, others, upgrade.with(steps));
+        return new Cluster(id, name, provider, by, next, secretHash, since, newNodes, upgrade.with(steps));
     }
 
-    /** The same cluster with another version, or further on its way to it. */
+    /** Returns a copy with the given provider version and upgrade progress. */
     public Cluster with(Provider version, UpgradeProgress progress) {
         return new Cluster(id, name, version, by, phase, secretHash, since, nodes, progress);
     }
 
-    /** The version that this node is to run now. */
+    /** Returns the provider version that the given node should currently run. */
     public Provider providerOf(HostId host) {
         return upgrade.steps().stream()
                 .filter(step -> step.host().equals(host))
@@ -183,7 +183,7 @@ public record Cluster(
                 .orElse(provider);
     }
 
-    /** The node that has its turn in an upgrade; empty if none has. One that leaves is not waited for. */
+    /** Returns the node that is currently being upgraded, or empty if there is none. Leaving nodes are skipped. */
     public Optional<HostId> upgrading() {
         return upgrade.steps().stream()
                 .filter(step -> step.version().equals(provider))

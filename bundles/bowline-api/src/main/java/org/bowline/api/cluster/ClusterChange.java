@@ -5,16 +5,16 @@ import java.util.Optional;
 import org.bowline.api.content.Digest;
 import org.bowline.api.identity.HostId;
 
-/** What is to become of the group's cluster. */
+/** A requested change to the group's cluster. */
 public sealed interface ClusterChange {
     /**
-     * A cluster of linked, Ready and Synced hosts.
+     * Creates a cluster from linked hosts that are Ready and Synced.
      *
-     * @param name 1 to 63 of {@code a-z}, {@code 0-9} and dash, as a DNS label
-     * @param driver name of the {@link RoleDriver}
-     * @param content what that runs; empty if it needs none
-     * @param nodes who takes part, and as what; the host that is asked must be one of an odd number of control-plane
-     *     nodes
+     * @param name a DNS label: 1 to 63 lower-case letters, digits and hyphens
+     * @param driver the name of the {@link RoleDriver}
+     * @param content the content item that the driver runs; empty if it does not need one
+     * @param nodes the role of each host. The number of control-plane nodes must be odd, and they must include the host
+     *     that receives the request
      */
     record Create(String name, String driver, Optional<Digest> content, Map<HostId, NodeRole> nodes)
             implements ClusterChange {
@@ -23,33 +23,36 @@ public sealed interface ClusterChange {
         }
     }
 
-    /** More linked, Ready and Synced hosts take part. */
+    /** Adds linked hosts that are Ready and Synced to the cluster. */
     record Add(Map<HostId, NodeRole> nodes) implements ClusterChange {
         public Add {
             nodes = Map.copyOf(nodes);
         }
     }
 
-    /** A host goes back to Ready, also one that will not return. It stays linked. */
+    /** Removes a node, even one that is permanently offline. The host returns to Ready and stays linked. */
     record Remove(HostId node) implements ClusterChange {}
 
-    /** Another host takes the role of one that goes back to Ready. */
+    /** Moves a node's role to another host. The replaced host returns to Ready. */
     record Replace(HostId node, HostId by) implements ClusterChange {}
 
     /**
-     * The nodes change to another version, one after the other, and keep their data.
+     * Upgrades the nodes to another version, one at a time. The nodes keep their data.
      *
-     * @param content what the cluster's driver is to run
-     * @param workersFirst whether the workers go before the control-plane nodes
+     * @param content the content item with the new version
+     * @param workersFirst whether to upgrade the workers before the control-plane nodes
      */
     record Upgrade(Digest content, boolean workersFirst) implements ClusterChange {}
 
-    /** The nodes go back to the version before the last upgrade, in the same way. */
+    /** Returns the nodes to the version that they ran before the last upgrade, one at a time. */
     record Rollback() implements ClusterChange {}
 
-    /** One node ends what it runs and starts it again; its data stays. */
+    /** Restarts the role on one node. The node keeps its data. */
     record Restart(HostId node) implements ClusterChange {}
 
-    /** All hosts go back to Ready and stay linked; the host that is asked leads them from then on. */
+    /**
+     * Deletes the cluster. All hosts return to Ready and stay linked, and the host that receives the request becomes
+     * the only leader.
+     */
     record Delete() implements ClusterChange {}
 }

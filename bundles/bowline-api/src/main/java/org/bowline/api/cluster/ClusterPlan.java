@@ -7,12 +7,12 @@ import org.bowline.api.Reason;
 import org.bowline.api.pairing.ActionPlan;
 
 /**
- * What a change would do, before Confirm.
+ * The result of a dry run of a cluster change, shown before the user confirms it.
  *
- * @param changes what will change on which host
- * @param stays what stays as it is, a line each
- * @param warnings what it costs, a line each; they forbid nothing
- * @param missing all that has to be otherwise first; empty if the change can be made
+ * @param changes the changes on each host
+ * @param stays one line for each thing that remains unchanged
+ * @param warnings one line for each risk or drawback; warnings do not block the change
+ * @param missing the unmet prerequisites; empty if the change is allowed
  */
 public record ClusterPlan(
         List<ActionPlan.Change> changes, List<String> stays, List<String> warnings, List<Missing> missing) {
@@ -24,14 +24,14 @@ public record ClusterPlan(
     }
 
     /**
-     * Something that is missing.
+     * An unmet prerequisite.
      *
-     * @param host the host it is about, as people call it; empty if it is about the whole change
-     * @param reason what it is, and what to do about it
+     * @param host the name of the affected host; empty if the prerequisite applies to the whole change
+     * @param reason the problem and its fix
      */
     public record Missing(String host, Reason reason) {}
 
-    /** Why the change is refused: the first of what is missing; empty if it can be made. */
+    /** Returns the first unmet prerequisite, or empty if the change is allowed. */
     @JsonProperty
     public Optional<Reason> refused() {
         return missing.stream().findFirst().map(Missing::reason);

@@ -11,14 +11,14 @@ import org.bowline.api.content.Digest;
 import org.bowline.api.identity.HostId;
 
 /**
- * The group's cluster as this host knows it, and what can be made of its hosts.
+ * This host's view of the group's cluster, and of the hosts and providers that are available for one.
  *
- * @param cluster the one there is; empty if there is none
- * @param hosts every linked host that has no role, with why it could not get one now
- * @param providers what a new cluster could run
- * @param cannotCreate why Create cluster is disabled here; empty if it is allowed
- * @param cannotChange why nodes cannot be added or removed here; empty if they can
- * @param cannotDelete why Delete is disabled here; empty if it is allowed
+ * @param cluster the cluster; empty if the group has none
+ * @param hosts the linked hosts that are not in the cluster
+ * @param providers the providers that a new cluster could run
+ * @param cannotCreate why Create cluster is disabled on this host; empty if it is allowed
+ * @param cannotChange why nodes cannot be added or removed on this host; empty if that is allowed
+ * @param cannotDelete why Delete is disabled on this host; empty if it is allowed
  */
 public record ClusterView(
         Optional<Running> cluster,
@@ -33,23 +33,23 @@ public record ClusterView(
     }
 
     /**
-     * Whether no node comes, goes, starts or is upgraded any more. One that cannot be reached is not waited for, unless
-     * it has its turn in an upgrade.
+     * Returns whether the cluster has settled, meaning that no node is joining, leaving, starting or being upgraded. An
+     * unreachable node is ignored unless it is the one being upgraded.
      */
     public boolean rests() {
-        return cluster.stream().allMatch(Running::rests) && hosts.stream().noneMatch(Candidate::leaves);
+        return cluster.stream().allMatch(Running::rests) && hosts.stream().noneMatch(Candidate::isLeaving);
     }
 
     /**
-     * A cluster.
+     * An existing cluster.
      *
-     * @param state how far it is
-     * @param provider title of what its roles run
-     * @param driver name of what runs it
-     * @param content the content bundle that it runs; empty if it needs none
-     * @param previous title of the version to which a rollback goes; empty if there is none
-     * @param by the host that created it, or that deletes it
-     * @param warning what its number of control-plane nodes costs; empty if that is odd
+     * @param state the state of the cluster
+     * @param provider the title of the provider that the nodes run
+     * @param driver the name of the {@link RoleDriver}
+     * @param content the content item that the driver runs; empty if it does not need one
+     * @param previous the title of the version that a rollback would restore; empty if there is none
+     * @param by the host that created the cluster or is deleting it
+     * @param warning a warning about an even number of control-plane nodes; empty if the number is odd
      */
     public record Running(
             String id,
@@ -73,24 +73,27 @@ public record ClusterView(
         }
     }
 
-    /** How far a cluster is. */
+    /** The state of a cluster. */
     public enum State {
-        /** Its first nodes come up. */
+        /** The initial nodes are starting. */
         @JsonProperty("forming")
         FORMING,
         /** All nodes have joined. */
         @JsonProperty("running")
         RUNNING,
-        /** Nodes come or go. */
+        /** Nodes are being added or removed. */
         @JsonProperty("scaling")
         SCALING,
-        /** Its nodes change to another version. */
+        /** The nodes are being upgraded to another version. */
         @JsonProperty("upgrading")
         UPGRADING,
-        /** The new version does not run on one node; the others wait until it does, or for another version. */
+        /**
+         * The new version failed on one node. The upgrade waits until that node recovers or another version is
+         * selected.
+         */
         @JsonProperty("upgrade-stopped")
         UPGRADE_STOPPED,
-        /** Its hosts go back to Ready. */
+        /** The cluster is being deleted, and its hosts are returning to Ready. */
         @JsonProperty("deleting")
         DELETING
     }
@@ -98,17 +101,17 @@ public record ClusterView(
     /**
      * A node of the cluster.
      *
-     * @param host its id
-     * @param name what people call the host
-     * @param address at which the others reach it
-     * @param role what it is
-     * @param state how it is
-     * @param reason why it does not run; empty if it does
-     * @param fix what to do about it; empty if nothing has to be done
-     * @param facts what its role publishes
-     * @param outdated title of the version that it runs until its turn in an upgrade; empty if it has the cluster's
-     * @param deciding whether it takes part in decisions already: control-plane nodes do
-     * @param cannotRemove why it cannot be scaled down here; empty if it can
+     * @param host the host id
+     * @param name the host name
+     * @param address the IP address at which the other nodes reach this node
+     * @param role the node's role
+     * @param state the node's state
+     * @param reason why the role is not running; empty if it is running
+     * @param fix the suggested fix; empty if no action is needed
+     * @param facts the information that the role publishes; see {@link RoleState#facts}
+     * @param outdated the title of the version that the node runs until it is upgraded; empty if it is up to date
+     * @param deciding whether the node is already a voter, which every control-plane node becomes
+     * @param cannotRemove why the node cannot be removed from this host; empty if that is allowed
      */
     public record Node(
             HostId host,
@@ -127,57 +130,57 @@ public record ClusterView(
         }
     }
 
-    /** How a node is. */
+    /** The state of a node. */
     public enum NodeState {
-        /** Others join before it. */
+        /** The node is waiting for other nodes to join first. */
         @JsonProperty("waiting")
         WAITING,
-        /** It starts what its role runs. */
+        /** The node is starting its role for the first time. */
         @JsonProperty("joining")
         JOINING,
-        /** It has joined before, and starts what its role runs again. */
+        /** The node has already joined and is restarting its role. */
         @JsonProperty("starting")
         STARTING,
-        /** It changes to the cluster's version. */
+        /** The node is being upgraded to the cluster's version. */
         @JsonProperty("upgrading")
         UPGRADING,
-        /** Its role runs. */
+        /** The node's role is running. */
         @JsonProperty("running")
         RUNNING,
-        /** Its role does not run. */
+        /** The node's role has failed. */
         @JsonProperty("failed")
         FAILED,
-        /** It cannot be reached. */
+        /** The node is unreachable. */
         @JsonProperty("away")
         AWAY,
-        /** It goes back to Ready. */
+        /** The node is leaving the cluster and returning to Ready. */
         @JsonProperty("leaving")
         LEAVING
     }
 
     /**
-     * A host that could get a role.
+     * A linked host that is not in the cluster.
      *
-     * @param host its id
-     * @param name what people call it
-     * @param address at which the others reach it
-     * @param self whether it is this host, which has to be a control-plane node of a new cluster
-     * @param unfit why it cannot get one now; empty if it can
+     * @param host the host id
+     * @param name the host name
+     * @param address the IP address at which other hosts reach this host
+     * @param self whether this is the local host, which must be a control-plane node of a new cluster
+     * @param unfit why the host cannot be given a role now; empty if it can
      */
     public record Candidate(HostId host, String name, String address, boolean self, Optional<Reason> unfit) {
-        /** Whether it still ends its part of a cluster. */
-        boolean leaves() {
+        /** Returns whether the host is still shutting down a previous role. */
+        boolean isLeaving() {
             return unfit.filter(reason -> reason.refusal() == Refusal.IN_USE).isPresent();
         }
     }
 
     /**
-     * Something that roles can run.
+     * A provider that can be selected for a cluster.
      *
-     * @param driver name of its {@link RoleDriver}
-     * @param content the content bundle; empty if the driver needs none
-     * @param title for people
-     * @param unfit why it cannot be run; empty if it can
+     * @param driver the name of its {@link RoleDriver}
+     * @param content the content item; empty if the driver does not need one
+     * @param title a human-readable title
+     * @param unfit why the provider cannot be run; empty if it can
      */
     public record Choice(String driver, Optional<Digest> content, String title, Optional<Reason> unfit) {}
 }

@@ -9,36 +9,37 @@ import org.bowline.api.identity.HostId;
 import org.osgi.annotation.versioning.ProviderType;
 
 /**
- * The group's cluster: linked hosts get a role, what the role runs is started there, and every control-plane node leads
- * the group as much as the others. A change is one entry of the log; whatever it takes after that is done by whoever
- * leads then, also after a crash.
+ * Manages the group's cluster. Each node runs the software for its role, and every control-plane node acts as a leader
+ * of the group. A change is committed as a single log entry. The current leader then carries out the remaining steps,
+ * and resumes them after a crash.
  *
- * <p>Safe for use by any thread. {@link #view} does not wait; {@link #plan} may read content and ask other hosts;
- * {@link #change} also waits for the group's commit, never for what the hosts make of it.
+ * <p>Thread-safe. {@link #view} does not block. {@link #plan} may read content and query other hosts. {@link #change}
+ * also waits for the commit, but not for the hosts to apply it.
  */
 @ProviderType
 public interface Clusters {
-    /** The cluster, its nodes, and what can be done on this host. */
+    /** Returns the cluster, its nodes, and the actions that are available on this host. */
     ClusterView view();
 
-    /** What that change would do, and what is missing for it. Changes nothing. */
+    /** Returns the effects and the unmet prerequisites of a change, without applying it. */
     ClusterPlan plan(ClusterChange change) throws IOException;
 
     /**
-     * Makes that change.
+     * Commits a change.
      *
-     * <p>Preconditions of its entry: the cluster as it was read, and the link number of each host that is named, so
-     * that no host gets a role and is unlinked at the same time.
+     * <p>The commit requires that the cluster and the link number of each affected host are unchanged, so a host cannot
+     * be given a role and be unlinked concurrently.
      *
-     * @throws org.bowline.api.RefusedException the first of what {@link #plan} misses, or as the group's commit
+     * @throws org.bowline.api.RefusedException for the first unmet prerequisite in the {@link #plan}, or if the group
+     *     refuses the commit
      */
     default void change(ClusterChange change, Actor actor) throws IOException {
         change(change, actor, view -> {});
     }
 
     /**
-     * Makes the change only if the guard accepts the cluster to which it is applied. If another change commits first,
-     * the guard is called again.
+     * Commits a change only if the guard accepts the current cluster. If another change commits first, the guard is
+     * called again.
      *
      * @since 2.1
      */
@@ -56,21 +57,22 @@ public interface Clusters {
     }
 
     /**
-     * What the programs of a node have written; waits for that node, ten seconds at most. A control-plane node may ask
-     * for any node, a worker only for itself.
+     * Returns the log output of a node's programs, waiting up to 10 s for that node. A control-plane node can read the
+     * logs of any node, but a worker can read only its own.
      *
-     * @param lines how many at most, up to {@link LogPage#MAX_LINES}: the last ones
-     * @param after the cursor of an earlier page, to get only what came since; else empty
-     * @throws org.bowline.api.RefusedException {@code NO_CLUSTER}, {@code HOST_UNKNOWN}, {@code USE_THE_LEADER},
+     * @param lines the maximum number of most recent lines, up to {@link LogPage#MAX_LINES}
+     * @param after the cursor of an earlier page, to return only newer lines; otherwise empty
+     * @throws org.bowline.api.RefusedException {@code NO_CLUSTER}, {@code HOST_UNKNOWN}, {@code USE_THE_LEADER} or
      *     {@code PEER_UNREACHABLE}
      */
     LogPage logs(HostId node, int lines, String after) throws IOException;
 
     /**
-     * The {@link RoleDriver#credentials} of a node; the audit notes who read them. Waits and fails as {@link #logs}.
+     * Returns a node's {@linkplain RoleDriver#credentials credentials}, and records the access in the audit log. Blocks
+     * and fails like {@link #logs}.
      */
     Map<String, String> credentials(HostId node, Actor actor) throws IOException;
 
-    /** Calls back after something changed; folded, and must not block. */
+    /** Registers a change listener, which must not block. Notifications may be coalesced. */
     Subscription watch(Runnable changed);
 }

@@ -5,21 +5,21 @@ import java.util.regex.Pattern;
 import org.bowline.api.UntrustedText;
 
 /**
- * Lines that the programs of one node have written.
+ * A page of log output from the programs on one node.
  *
- * @param lines the oldest first, without colours and other control characters, and cut to {@link #MAX_LINE}
- * @param cursor asks for the lines that follow these; only the driver knows what it means
+ * @param lines the lines, oldest first, stripped of colours and control characters and truncated to {@link #MAX_LINE}
+ * @param cursor an opaque, driver-specific value for requesting the lines that follow
  */
 public record LogPage(List<String> lines, String cursor) {
-    /** Lines that one page may have. */
+    /** The maximum number of lines in a page. */
     public static final int MAX_LINES = 1000;
 
-    /** Characters that one line may have. */
+    /** The maximum length of a line in characters. */
     public static final int MAX_LINE = 1000;
 
     private static final Pattern CONTROLS = Pattern.compile("\\e\\[[0-9;]{0,20}m|[\\p{Cc}&&[^\\t]]");
 
-    /** Nothing was written. */
+    /** A page with no output. */
     public static final LogPage EMPTY = new LogPage(List.of(), "");
 
     public LogPage {

@@ -2,12 +2,12 @@ package org.bowline.api.cluster;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 
-/** What a host is in a cluster. */
+/** The role of a host in a cluster. */
 public enum NodeRole {
-    /** Decides with the others of its kind, and leads the group. */
+    /** A node that votes together with the other control-plane nodes and acts as a leader of the group. */
     @JsonProperty("control-plane")
     CONTROL_PLANE("control-plane"),
-    /** Runs what the cluster runs, and decides nothing. */
+    /** A node that runs workloads but does not vote. */
     @JsonProperty("worker")
     WORKER("worker");
 
@@ -17,7 +17,7 @@ public enum NodeRole {
         this.word = word;
     }
 
-    /** The role as it is written in JSON and is typed in the shell. */
+    /** Returns the role name as used in JSON and in the shell. */
     public String word() {
         return word;
     }

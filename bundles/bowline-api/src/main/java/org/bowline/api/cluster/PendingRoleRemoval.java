@@ -3,14 +3,14 @@ package org.bowline.api.cluster;
 import org.bowline.api.identity.HostId;
 
 /**
- * A host that has lost its role and has not yet reported that all of it has ended. It is stored under the id of the
- * host in the slice {@link #SLICE}, and the host is shown as {@code In-Use (deleting)}.
+ * A host that was removed from a cluster but has not yet reported that its role has stopped. The record is stored under
+ * the host id in the slice {@link #SLICE}, and the host is shown as {@code In-Use (deleting)}.
  *
- * @param host which one
- * @param cluster the id of the cluster that it was in
- * @param name of that cluster
+ * @param host the host id
+ * @param cluster the id of the cluster that the host was in
+ * @param name the name of that cluster
  */
 public record PendingRoleRemoval(HostId host, String cluster, String name) {
-    /** The slice, which the module of clusters alone writes. */
+    /** The name of the slice. Only the cluster module writes it. */
     public static final String SLICE = "departures";
 }

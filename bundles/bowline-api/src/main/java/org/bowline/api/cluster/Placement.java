@@ -6,13 +6,13 @@ import java.util.Optional;
 import org.bowline.api.content.Digest;
 
 /**
- * What a plan would have this host run.
+ * The role that this host would have if a planned change were applied.
  *
- * @param content the content bundle
- * @param images the digests for its image names; see {@link RoleDriver#images}
- * @param replaces the one that this host runs now, if the plan is an upgrade
+ * @param content the content item to run
+ * @param images the image digests by image name; see {@link RoleDriver#images}
+ * @param replaces the content item that this host currently runs, if the change is an upgrade
  * @param self this host
- * @param nodes all nodes that the cluster would have, in their order
+ * @param nodes all nodes that the cluster would have, in join order
  */
 public record Placement(
         Digest content,

@@ -4,14 +4,14 @@ import java.util.List;
 import org.bowline.api.Reason;
 
 /**
- * What a driver finds on one host before a cluster starts anything there. The plan shows it.
+ * The result of a driver's pre-flight checks on one host. It is shown in the plan, before anything is started.
  *
- * @param runs what this host would run, such as {@code Pods: web, db}; empty if the title says it all
- * @param missing all that keeps it from running here, such as an image or a free port
- * @param warnings what the operator should know, a sentence each; they forbid nothing
+ * @param runs what this host would run, such as {@code Pods: web, db}; empty if the provider's title is sufficient
+ * @param missing the unmet prerequisites, such as a missing image or a port that is in use
+ * @param warnings one sentence for each warning; warnings do not block the change
  */
 public record Preflight(String runs, List<Reason> missing, List<String> warnings) {
-    /** Nothing is in the way. */
+    /** A result with no problems and no warnings. */
     public static final Preflight PASSED = new Preflight("", List.of(), List.of());
 
     public Preflight {

@@ -9,21 +9,21 @@ import org.bowline.api.peers.HealthCheck;
 import org.osgi.annotation.versioning.ConsumerType;
 
 /**
- * Decides what a role in a cluster runs. The module of clusters finds drivers by whiteboard; a cluster names its driver
- * for all its life.
+ * Runs a node's role in a cluster. Register a driver as a service; the cluster module discovers it by the whiteboard
+ * pattern. A cluster keeps the same driver for its entire lifetime.
  *
- * <p>{@link #reconcile} and {@link #stop} are called by one thread of that module, one after the other; all other calls
- * may come beside them. Each may take a minute; while it does, this host's role waits and nothing else. Whatever a
- * driver starts must outlive its own module: after an update the new one is asked to reconcile, and goes on with what
- * runs.
+ * <p>{@link #reconcile} and {@link #stop} are called sequentially on a single thread. All other methods may be called
+ * concurrently with them. A call may take up to a minute, and delays only this host's role. Processes that a driver
+ * starts must outlive the driver's module: after an update, the new driver is asked to reconcile, and adopts the
+ * running processes.
  */
 @ConsumerType
 public interface RoleDriver {
-    /** Its name, for ever: 1 to 32 of {@code a-z} and dash. */
+    /** Returns the driver name, which must never change: 1 to 32 lower-case letters and hyphens. */
     String name();
 
     /**
-     * The kind of content that it is offered to run.
+     * Returns the kind of content that this driver can run.
      *
      * @since 2.0
      */
@@ -32,20 +32,20 @@ public interface RoleDriver {
     }
 
     /**
-     * Checks what a cluster should run, before it is created. The content is untrusted: parse it inside
+     * Validates the content before a cluster is created. The content is untrusted, so parse it inside
      * {@link org.bowline.api.content.ContentStore#parse}, with limits on memory and time.
      *
-     * @param content the content bundle; empty if none was named
-     * @return a title for people
-     * @throws org.bowline.api.RefusedException {@code PROVIDER_INVALID} with what is wrong and where;
+     * @param content the content item; empty if none was specified
+     * @return a human-readable title
+     * @throws org.bowline.api.RefusedException {@code PROVIDER_INVALID} with the error and its location, or
      *     {@code CONTENT_NOT_HERE}
      */
     String inspect(Optional<Digest> content) throws IOException;
 
     /**
-     * The digests for which the image names in that content stand now; names without an image are left out. They become
-     * part of the cluster's version, so a later upload under the same tag changes nothing until an upgrade. The
-     * archives with these images cannot be removed while the cluster needs that version.
+     * Resolves the image names in the content to their current digests, omitting names that cannot be resolved. The
+     * digests become part of the cluster's version, so a later upload with the same tag has no effect until an upgrade.
+     * Archives that contain these images cannot be removed while the cluster needs that version.
      *
      * @since 2.0
      */
@@ -54,8 +54,9 @@ public interface RoleDriver {
     }
 
     /**
-     * Whether a node joins only after a control-plane node runs and has {@linkplain #admit admitted} it, as the members
-     * of a database do. Such a node is expelled and erased if it does not come up in time. If not, all start at once.
+     * Returns whether a node may join only after a running control-plane node has {@linkplain #admit admitted} it, as
+     * in a replicated database. If such a node does not start in time, it is expelled and its data is erased. If this
+     * returns false, all nodes start at once.
      *
      * @since 2.0
      */
@@ -64,10 +65,11 @@ public interface RoleDriver {
     }
 
     /**
-     * Looks whether this host could run content that {@link #inspect} has accepted. Called for a plan, on each host
-     * that it concerns, so it changes nothing, runs no code of the content, and takes a few seconds at most.
+     * Checks whether this host could run content that {@link #inspect} has accepted. It is called on each affected host
+     * to build a plan, so it must not change anything, must not run code from the content, and must finish within a few
+     * seconds.
      *
-     * @throws org.bowline.api.RefusedException is shown as something that is missing
+     * @throws org.bowline.api.RefusedException to report an unmet prerequisite
      * @since 2.0
      */
     default Preflight check(Placement planned) throws IOException {
@@ -75,24 +77,24 @@ public interface RoleDriver {
     }
 
     /**
-     * Makes this host match. Called again and again, also when nothing has changed: it starts what is missing, ends
-     * what is too much, and leaves alone what is right. In an upgrade the content changes: the driver keeps the data,
-     * and answers that it runs only once the new version does.
+     * Brings this host to the desired state by starting what is missing and stopping what is no longer needed. It is
+     * called repeatedly, even if nothing has changed, so it must be idempotent. During an upgrade the content changes;
+     * the driver must keep the data, and must report the role as running only once the new version is running.
      *
-     * @return how far it is
-     * @throws IOException if it cannot be made to match now; it is called again
+     * @return the current state of the role
+     * @throws IOException if the desired state cannot be reached now; the call is retried
      */
-    RoleState reconcile(Assignment wanted) throws IOException;
+    RoleState reconcile(Assignment desired) throws IOException;
 
-    /** What is wrong with what runs here; empty if all is well. Does not wait. */
+    /** Returns the role's current health problem, or empty if it is healthy. Must not block. */
     Optional<HealthCheck.Complaint> health();
 
     /**
-     * Reads what the programs on this host have written; does not wait for more.
+     * Returns the log output of the role's programs on this host, without waiting for new output.
      *
-     * @param lines how many at most: the last ones
-     * @param after the cursor of an earlier page, to get only what came since. It comes from a client; one that is
-     *     empty or makes no sense asks for the last lines
+     * @param lines the maximum number of most recent lines
+     * @param after the cursor of an earlier page, to return only newer lines. The cursor is untrusted; if it is empty
+     *     or invalid, return the most recent lines
      * @since 2.0
      */
     default LogPage logs(int lines, String after) throws IOException {
@@ -100,8 +102,8 @@ public interface RoleDriver {
     }
 
     /**
-     * Secrets by which a deployer reaches what runs on this host, such as a kubeconfig: texts by their names, 64 KiB in
-     * all.
+     * Returns the credentials, such as a kubeconfig, that a deployer needs to access the workload on this host. They
+     * are keyed by name and limited to 64 KiB in total.
      *
      * @since 2.0
      */
@@ -110,28 +112,28 @@ public interface RoleDriver {
     }
 
     /**
-     * Ends all that this driver runs here, and returns once it has ended; nothing to end is no error. Without
-     * {@code erase}, a provider may ask to leave the children of its process running.
+     * Stops everything that this driver runs on this host, and waits until it has stopped. Does nothing if nothing is
+     * running. Unless {@code erase} is set, a provider may ask to leave its child processes running.
      *
-     * @param erase whether what it kept on the disk goes too, as when the host has left the cluster
+     * @param erase whether to also delete the role's data, for example because the host has left the cluster
      */
     void stop(boolean erase) throws IOException;
 
     /**
-     * Called on one control-plane node before another host starts its role, never for the first one: tells what runs
-     * here that the other comes. Called again if the other did not come up.
+     * Prepares the cluster for a new node. It is called on one control-plane node before the new node starts its role,
+     * and again if that node fails to start. It is not called for the first node.
      *
-     * @param own what runs here
-     * @param node who comes
+     * @param own this host's assignment
+     * @param node the joining node
      */
     default void admit(Assignment own, Assignment.Peer node) throws IOException {}
 
     /**
-     * Called on one control-plane node when a host is to leave, before it ends its role if it can be reached at all:
-     * tells what runs here that the other goes.
+     * Removes a node from the running cluster software. It is called on one control-plane node, before the leaving node
+     * stops its role. The leaving node may be unreachable.
      *
-     * @param own what this host is to run; it may be down, or not reconciled yet
-     * @param node who goes
+     * @param own this host's assignment; its role may be down or not yet reconciled
+     * @param node the leaving node
      */
     default void expel(Assignment own, Assignment.Peer node) throws IOException {}
 }

@@ -7,53 +7,52 @@ import java.util.TreeMap;
 import org.bowline.api.UntrustedText;
 
 /**
- * How far a host's role is.
+ * The state of the role on one host, as reported by its driver.
  *
  * @param state starting, running or failed
- * @param reason why it does not run, or what is wrong with it though it does; empty if all is well
- * @param fix what to do about it; empty if nothing has to be done
- * @param facts what it publishes to people and scripts, such as the address of a service; a few hundred characters in
- *     all
+ * @param reason why the role is not running, or a problem with the running role; empty if it is healthy
+ * @param fix the suggested fix; empty if no action is needed
+ * @param facts information for users and scripts, such as the address of a service; a few hundred characters in total
  */
 public record RoleState(State state, String reason, String fix, Map<String, String> facts) {
     public RoleState {
         Objects.requireNonNull(state, "state");
         reason = UntrustedText.wellFormed(reason);
         fix = UntrustedText.wellFormed(fix);
-        Map<String, String> whole = new TreeMap<>();
-        facts.forEach((name, value) -> whole.put(UntrustedText.wellFormed(name), UntrustedText.wellFormed(value)));
-        facts = Map.copyOf(whole);
+        Map<String, String> sanitised = new TreeMap<>();
+        facts.forEach((name, value) -> sanitised.put(UntrustedText.wellFormed(name), UntrustedText.wellFormed(value)));
+        facts = Map.copyOf(sanitised);
     }
 
-    /** How far a role is. */
+    /** The lifecycle state of a role. */
     public enum State {
-        /** On its way; nothing is wrong. */
+        /** The role is starting, and no error has occurred. */
         @JsonProperty("starting")
         STARTING,
-        /** All of it runs. */
+        /** The role is fully running. */
         @JsonProperty("running")
         RUNNING,
-        /** It does not run, for a reason; it is tried again. */
+        /** The role has failed and will be retried. */
         @JsonProperty("failed")
         FAILED
     }
 
-    /** The same, with something that is wrong all the same. */
-    public RoleState with(String wrong, String what) {
-        return new RoleState(state, wrong, what, facts);
+    /** Returns a copy with the given problem and fix. The state is unchanged. */
+    public RoleState with(String problem, String suggestedFix) {
+        return new RoleState(state, problem, suggestedFix, facts);
     }
 
-    /** All of it runs. */
+    /** Returns the state of a role that is fully running. */
     public static RoleState running(Map<String, String> facts) {
         return new RoleState(State.RUNNING, "", "", facts);
     }
 
-    /** On its way. */
+    /** Returns the state of a role that is starting. */
     public static RoleState starting(String reason) {
         return new RoleState(State.STARTING, reason, "", Map.of());
     }
 
-    /** It does not run. */
+    /** Returns the state of a role that has failed. */
     public static RoleState failed(String reason, String fix) {
         return new RoleState(State.FAILED, reason, fix, Map.of());
     }

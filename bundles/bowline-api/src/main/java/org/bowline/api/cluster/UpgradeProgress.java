@@ -6,19 +6,19 @@ import org.bowline.api.identity.HostId;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How far the nodes of a cluster are on their way to its version. One node at a time has its turn: it changes to the
- * new version, and the next one follows when it runs.
+ * The progress of a rolling upgrade. Nodes are upgraded one at a time, and each node starts only after the previous one
+ * is running the new version.
  *
- * @param previous the version to which a rollback goes; null if there is none
- * @param steps the nodes that have not run the cluster's version yet, in the order in which they get it
- * @param done the nodes that have; empty once all have
- * @param undoing whether this takes back an upgrade that had not ended. Then a node that fails holds up no other: it
- *     may need one that has not gone back yet
+ * @param previous the version that a rollback would restore, or null if there is none
+ * @param steps the nodes that have not yet run the cluster's version, in upgrade order
+ * @param done the nodes that have been upgraded; empty once the upgrade is complete
+ * @param undoing whether an unfinished upgrade is being rolled back. In that case a failed node does not block the
+ *     others, because it may depend on a node that has not been rolled back yet
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record UpgradeProgress(
         Cluster.@Nullable Provider previous, List<Step> steps, List<HostId> done, boolean undoing) {
-    /** The cluster was never upgraded. */
+    /** The progress of a cluster that has never been upgraded. */
     public static final UpgradeProgress NONE = new UpgradeProgress(null, List.of(), List.of(), false);
 
     public UpgradeProgress {
@@ -26,11 +26,15 @@ public record UpgradeProgress(
         done = steps.isEmpty() ? List.of() : List.copyOf(done);
     }
 
-    /** @param version what that node is to run now: an older version, or in its turn that of the cluster */
+    /**
+     * A node that has not finished upgrading.
+     *
+     * @param version the version that the node should run now: an older one until its turn comes, then the cluster's
+     */
     public record Step(HostId host, Cluster.Provider version) {}
 
-    /** The same with other steps. */
-    public UpgradeProgress with(List<Step> others) {
-        return new UpgradeProgress(previous, others, done, undoing);
+    /** Returns a copy with the given steps. */
+    public UpgradeProgress with(List<Step> newSteps) {
+        return new UpgradeProgress(previous, newSteps, done, undoing);
     }
 }

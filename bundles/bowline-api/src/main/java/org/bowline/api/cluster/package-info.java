@@ -1,6 +1,6 @@
 /**
- * The cluster of a group: which hosts have a role in it, what a role runs, and the way in for whoever brings something
- * else to run. What Jackson makes of the views is what REST and the shell answer.
+ * The group's cluster: its nodes, their roles, and the extension point for drivers. REST and the shell return the view
+ * records serialised as JSON.
  */
 @NullMarked
 @Version("2.1.0")

@@ -10,55 +10,61 @@ import org.bowline.api.identity.HostId;
 import org.osgi.annotation.versioning.ProviderType;
 
 /**
- * What content the group wants on every host, and how far each host is.
+ * The list of content that every host in the group should have, and the sync status of each host.
  *
- * <p>Safe for use by any thread. Reads never wait; retiring waits for the group's commit.
+ * <p>Thread-safe. Reads never block. Removing an item blocks until the group has committed the change.
  */
 @ProviderType
 public interface Catalog {
-    /** All items, by name and revision; one that has several names once. Nothing half-received is ever listed. */
+    /**
+     * Returns all items, sorted by name and revision. An item with several names appears once. Partial uploads are
+     * never included.
+     */
     List<CatalogItem> items();
 
     /**
-     * The item of that digest; also one that is not among the {@link #items}, but was set aside on this host when it
-     * followed a takeover ({@link org.bowline.api.group.Group#aside}): its bytes stay until that is dropped.
+     * Returns the item with the given digest. This also finds an item that is not in {@link #items} because it was
+     * {@linkplain org.bowline.api.group.Group#aside set aside} after a takeover. The data of such an item is kept until
+     * the set-aside changes are deleted.
      */
     Optional<CatalogItem> item(Digest digest);
 
-    /** The state of every item on every host; hosts that have never reported are left out. */
+    /** Returns the sync status of every item on every host. Hosts that have never reported a status are omitted. */
     Map<HostId, Map<Digest, HostContentStatus>> holdings();
 
     /**
-     * Takes a name of an item out of the group's content. With the last one the item goes, and its bytes come free on
+     * Removes one name of an item from the catalog. Removing the last name removes the item and frees its storage on
      * every host.
      *
-     * @param name which one; if empty, the only one
-     * @throws org.bowline.api.RefusedException {@code CONTENT_UNKNOWN}, {@code CONTENT_HAS_NAMES} if it is not said
-     *     which, {@code CONTENT_IN_USE}, {@code USE_THE_LEADER}, {@code SUPERSEDED}, or as the group's commit
+     * @param name the name to remove; may be empty if the item has only one name
+     * @throws org.bowline.api.RefusedException {@code CONTENT_UNKNOWN}, {@code CONTENT_HAS_NAMES} if a name is
+     *     required, {@code CONTENT_IN_USE}, {@code USE_THE_LEADER} or {@code SUPERSEDED}, or if the group refuses the
+     *     commit
      */
     void retire(Digest digest, Optional<String> name, Actor actor) throws IOException;
 
     /**
-     * Takes a folder out of the group's content, as one act: each name that begins with the folder's name and a slash,
-     * in all its revisions. If a part of it is in use, all of it stays.
+     * Removes a folder from the catalog in a single operation. This removes all revisions of every name that starts
+     * with the folder name and a slash. If any item in the folder is in use, nothing is removed.
      *
-     * @param folder such as {@code maps/north}; a slash at its end makes no difference
-     * @throws org.bowline.api.RefusedException {@code CONTENT_UNKNOWN} if nothing is in it, else as {@link #retire}
+     * @param folder the folder name, such as {@code maps/north}; a trailing slash is ignored
+     * @throws org.bowline.api.RefusedException {@code CONTENT_UNKNOWN} if the folder is empty, or for the same reasons
+     *     as {@link #retire}
      */
     void retireFolder(String folder, Actor actor) throws IOException;
 
-    /** Hosts that have reported less free space than that many bytes, by name. */
+    /** Returns the hosts that report less free space than the given number of bytes, sorted by name. */
     List<Shortage> shortages(long bytes);
 
     /** Retries failed transfers on this host immediately, and releases its quarantined content. */
     void retryNow();
 
-    /** Calls back after something changed, at most 20 times a second; the callback must not block. */
+    /** Registers a change listener, which must not block. It is called at most 20 times per second. */
     Subscription watch(Runnable changed);
 
     /**
-     * As {@link #watch}, but only if the {@link #items} may have changed, or which of them this host holds. The
-     * progress of a sync calls nobody back.
+     * Like {@link #watch}, but the listener is called only if the {@link #items}, or the set of items stored on this
+     * host, may have changed. It is not called for sync progress.
      *
      * @since 3.2
      */
@@ -67,11 +73,11 @@ public interface Catalog {
     }
 
     /**
-     * A host on which something does not fit.
+     * A host that does not have enough free space.
      *
-     * @param name what people call it
-     * @param needed bytes that would have to be free
-     * @param free bytes that can still be stored there
+     * @param name the host name
+     * @param needed the required space in bytes
+     * @param free the available space in bytes
      */
     record Shortage(HostId host, String name, long needed, long free) {}
 }

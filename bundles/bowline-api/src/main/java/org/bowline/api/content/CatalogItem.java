@@ -9,21 +9,21 @@ import org.bowline.api.Actor;
 import org.bowline.api.identity.HostId;
 
 /**
- * One content bundle that the group wants on every host.
+ * A content item in the group's catalog.
  *
- * @param digest of the whole content: its identity
- * @param name what people call it, not unique
- * @param revision 1 for the first content of that name, one more for each further one, in the group's order
- * @param size in bytes
- * @param kind what it is
- * @param manifest digest of the chunk list
- * @param addedBy who uploaded it
- * @param addedOn on which host
- * @param addedAt by that host's clock
- * @param otherNames under which the same bytes are listed too, in the order in which they came
- * @param images what is inside, if it is an archive of images
- * @param precedence among archives of images: where two have the same tag, the one with the higher number is served
- * @param note why it is only a file although it looks like images or a provider; usually empty
+ * @param digest the digest of the whole content, which identifies the item
+ * @param name the item name, which need not be unique
+ * @param revision starts at 1 and increases with each new item of the same name, in commit order
+ * @param size the size in bytes
+ * @param kind the kind of content
+ * @param manifest the digest of the chunk list
+ * @param addedBy who uploaded the item
+ * @param addedOn the host that received the upload
+ * @param addedAt the upload time, according to that host's clock
+ * @param otherNames additional names for the same content, in upload order
+ * @param images the images in the item, if it is an image archive
+ * @param precedence if two image archives contain the same tag, the one with the higher precedence is served
+ * @param note why the item is treated as a plain file although it looks like images or a provider; usually empty
  */
 public record CatalogItem(
         Digest digest,
@@ -39,33 +39,33 @@ public record CatalogItem(
         List<Image> images,
         @JsonInclude(JsonInclude.Include.NON_DEFAULT) long precedence,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) String note) {
-    /** The slice of the catalog; the keys are the digests. */
+    /** The name of the catalog's slice, whose keys are the digests. */
     public static final String SLICE = "content";
 
     public CatalogItem {
         note = Objects.requireNonNullElse(note, "");
-        otherNames = List.copyOf(Objects.requireNonNullElse(otherNames, List.of())); // an older release
+        otherNames = List.copyOf(Objects.requireNonNullElse(otherNames, List.of())); // null in older releases
         images = List.copyOf(Objects.requireNonNullElse(images, List.of()));
     }
 
     /**
-     * Another name of the same bytes.
+     * An additional name for the same content.
      *
-     * @param revision as that of the item, but of this name
-     * @param addedBy who uploaded them under this name
-     * @param addedOn on which host
-     * @param addedAt by that host's clock
+     * @param revision the item's revision under this name
+     * @param addedBy who uploaded the content under this name
+     * @param addedOn the host that received the upload
+     * @param addedAt the upload time, according to that host's clock
      */
     public record OtherName(String name, int revision, Actor addedBy, HostId addedOn, Instant addedAt) {}
 
-    /** The item once for each of its names, as people see it listed. */
+    /** Returns one copy of this item for each of its names, as shown in listings. */
     public List<CatalogItem> named() {
         return Stream.concat(Stream.of(firstName()), otherNames.stream())
                 .map(one -> with(one, manifest, List.of()))
                 .toList();
     }
 
-    /** One item made of these, which all have the same bytes: the reverse of {@link #named}. */
+    /** Merges items that have the same digest into one item. This is the inverse of {@link #named}. */
     public static CatalogItem joined(List<CatalogItem> named) {
         CatalogItem first = named.get(0);
         List<OtherName> others =
@@ -73,17 +73,17 @@ public record CatalogItem(
         return first.with(first.firstName(), first.manifest, others);
     }
 
-    /** A copy with another revision. */
+    /** Returns a copy with the given revision. */
     public CatalogItem withRevision(int other) {
         return with(new OtherName(name, other, addedBy, addedOn, addedAt), manifest, otherNames);
     }
 
-    /** A copy with another manifest. */
+    /** Returns a copy with the given manifest. */
     public CatalogItem withManifest(Digest other) {
         return with(firstName(), other, otherNames);
     }
 
-    /** A copy with another precedence. An item without images needs none, and stays as it is. */
+    /** Returns a copy with the given precedence, or this item if it contains no images. */
     public CatalogItem withPrecedence(long other) {
         return images.isEmpty()
                 ? this

@@ -7,9 +7,9 @@ import java.util.List;
 import org.bowline.api.identity.HostId;
 
 /**
- * One name of a content bundle, as REST and the shell show it.
+ * A content item under one of its names, as shown by REST and the shell.
  *
- * @param note as {@link CatalogItem#note}; omitted from JSON if empty
+ * @param note see {@link CatalogItem#note}; omitted from JSON if empty
  */
 public record ContentItem(
         Digest digest,
@@ -22,7 +22,7 @@ public record ContentItem(
         Instant addedAt,
         List<Image> images,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) String note) {
-    /** The first name of that item. */
+    /** Returns the given item under its first name. */
     public static ContentItem of(CatalogItem item) {
         return new ContentItem(
                 item.digest(),
@@ -37,7 +37,7 @@ public record ContentItem(
                 item.note());
     }
 
-    /** All content by name and revision. Content with several names is listed under each. */
+    /** Returns all content, sorted by name and revision. An item with several names appears once for each name. */
     public static List<ContentItem> all(Catalog catalog) {
         return catalog.items().stream()
                 .flatMap(item -> item.named().stream())

@@ -5,18 +5,18 @@ import java.util.Objects;
 import org.bowline.api.UntrustedText;
 
 /**
- * What a host reports about its content in presence, under the key {@link #KEY}, as JSON. Presence has little space, so
- * the report names only content that is not Synced, and only as much of it as fits.
+ * A host's content sync status, published in presence as JSON under {@link #KEY}. Presence values are small, so the
+ * report lists only items that are not Synced, and only as many as fit.
  *
- * @param revision the group's revision up to which the host has everything except what {@code missing} names
- * @param state of all content together
- * @param percent of the bytes, 0 to 100
- * @param reason why it is not Synced; empty if it is
- * @param fix what to do about it
- * @param missing the first few bundles that are not Synced, by digest
- * @param upTo the group's revision up to which the host has everything except what {@code missing} and {@code others}
- *     name; 0 if there are too many others to name them
- * @param others the {@link #prefix} of each other missing bundle, separated by spaces
+ * @param revision the group revision up to which the host has every item except those in {@code missing}
+ * @param state the overall sync state
+ * @param percent the percentage of bytes synced, from 0 to 100
+ * @param reason why the host is not Synced; empty if it is
+ * @param fix the suggested fix
+ * @param missing the status of the first few items that are not Synced, by digest
+ * @param upTo the group revision up to which the host has every item except those in {@code missing} and
+ *     {@code others}; 0 if there are too many missing items to list
+ * @param others the space-separated {@linkplain #prefix prefixes} of the remaining missing items
  */
 public record ContentReport(
         long revision,
@@ -27,7 +27,7 @@ public record ContentReport(
         Map<String, HostContentStatus> missing,
         long upTo,
         String others) {
-    /** The key in presence. */
+    /** The presence key of the report. */
     public static final String KEY = "content";
 
     private static final int PREFIX = 6; // hex digits
@@ -43,12 +43,16 @@ public record ContentReport(
         others = UntrustedText.wellFormed(others);
     }
 
-    /** The start of a digest. If two digests start alike, one bundle too many counts as missing. */
+    /** Returns the first digits of a digest. A prefix collision can only make a synced item appear to be missing. */
     public static String prefix(Digest digest) {
         return digest.hex().substring(0, PREFIX);
     }
 
-    /** The state of one item on that host. {@code listed} is the revision of the item's entry in the catalog. */
+    /**
+     * Returns the status of an item on the reporting host.
+     *
+     * @param listed the revision of the item's entry in the catalog
+     */
     public HostContentStatus status(CatalogItem item, long listed) {
         HostContentStatus named = missing.get(item.digest().value());
         if (named != null) {
@@ -57,7 +61,11 @@ public record ContentReport(
         return holds(item.digest(), listed) ? HostContentStatus.SYNCED : HostContentStatus.notStarted(item.size());
     }
 
-    /** Whether the host has that content; {@code listed} as for {@link #status}. */
+    /**
+     * Returns whether the reporting host has the given content.
+     *
+     * @param listed the revision of the item's entry in the catalog
+     */
     public boolean holds(Digest digest, long listed) {
         return !missing.containsKey(digest.value())
                 && (listed <= revision || listed <= upTo && !others.contains(prefix(digest)));

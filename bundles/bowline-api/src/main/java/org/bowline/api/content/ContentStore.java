@@ -7,22 +7,24 @@ import java.util.Set;
 import org.osgi.annotation.versioning.ProviderType;
 
 /**
- * The content this host's disk holds. What a digest names never changes; it only comes and goes.
+ * The content stored on this host. Content is immutable and identified by its digest.
  *
- * <p>Safe for use by any thread. Calls wait for the disk, never for another host.
+ * <p>Thread-safe. Calls block on disk I/O, never on another host.
  */
 @ProviderType
 public interface ContentStore {
-    /** Digests of all content that is whole and verified here. */
+    /** Returns the digests of all content that is complete and verified on this host. */
     Set<Digest> held();
 
-    /** Bytes of that content; empty if it is not held whole. */
+    /** Returns the size of the content in bytes, or empty if it is not completely stored on this host. */
     Optional<Long> size(Digest content);
 
     /**
-     * Opens content for reading from an offset; the caller closes it. Skipped bytes are not read from the disk.
+     * Opens content for reading, starting at the given offset. Skipped bytes are not read from disk. The caller closes
+     * the stream.
      *
-     * @throws org.bowline.api.RefusedException {@code CONTENT_NOT_HERE} if it is not held whole
+     * @throws org.bowline.api.RefusedException {@code CONTENT_NOT_HERE} if the content is not completely stored on this
+     *     host
      */
     InputStream open(Digest content, long offset) throws IOException;
 
@@ -45,15 +47,15 @@ public interface ContentStore {
         T parse() throws IOException;
     }
 
-    /** How full the store is. */
+    /** Returns the store's disk usage. */
     Space space();
 
     /**
-     * How full the store is.
+     * The disk usage of the store.
      *
-     * @param used bytes that chunks and uploads take
-     * @param quota bytes they may take; {@link Long#MAX_VALUE} if only the disk decides
-     * @param free bytes that can still be stored: quota and disk with its reserve
+     * @param used the bytes used by chunks and uploads
+     * @param quota the configured limit in bytes, or {@link Long#MAX_VALUE} if there is no quota
+     * @param free the bytes that can still be stored, given the quota and the reserved disk space
      */
     record Space(long used, long quota, long free) {}
 }

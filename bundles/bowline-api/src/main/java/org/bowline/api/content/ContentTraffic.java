@@ -3,16 +3,18 @@ package org.bowline.api.content;
 import org.osgi.annotation.versioning.ProviderType;
 
 /**
- * How many bytes of content this host has exchanged with other hosts, as they travelled: compressed, or as differences.
- * Both numbers begin at zero when the content module starts. Safe for use by any thread; no call waits.
+ * Counts the content bytes that this host has exchanged with other hosts, after compression and delta encoding. Both
+ * counters start at zero when the content module starts.
+ *
+ * <p>Thread-safe and non-blocking.
  *
  * @since 3.1
  */
 @ProviderType
 public interface ContentTraffic {
-    /** Bytes that came from other hosts. */
+    /** Returns the number of bytes received from other hosts. */
     long received();
 
-    /** Bytes that went to other hosts. */
+    /** Returns the number of bytes sent to other hosts. */
     long sent();
 }

@@ -4,29 +4,29 @@ import com.fasterxml.jackson.annotation.JsonCreator;
 import com.fasterxml.jackson.annotation.JsonValue;
 
 /**
- * Names bytes by their SHA-256, as OCI does: {@code sha256:} and 64 lower-case hex digits.
+ * A SHA-256 content digest in OCI format: {@code sha256:} followed by 64 lower-case hex digits.
  *
- * @param value the whole text
+ * @param value the digest, including the prefix
  */
 public record Digest(@JsonValue String value) implements Comparable<Digest> {
-    /** What every digest begins with. */
+    /** The prefix of every digest. */
     public static final String PREFIX = "sha256:";
 
     @JsonCreator(mode = JsonCreator.Mode.DELEGATING)
     public Digest {
         if (value.length() != PREFIX.length() + 64
                 || !value.startsWith(PREFIX)
-                || !value.chars().skip(PREFIX.length()).allMatch(Digest::hexDigit)) {
+                || !value.chars().skip(PREFIX.length()).allMatch(Digest::isHexDigit)) {
             throw new IllegalArgumentException("invalid digest: " + value);
         }
     }
 
-    /** The 64 hex digits. */
+    /** Returns the 64 hex digits without the prefix. */
     public String hex() {
         return value.substring(PREFIX.length());
     }
 
-    private static boolean hexDigit(int c) {
+    private static boolean isHexDigit(int c) {
         return c >= '0' && c <= '9' || c >= 'a' && c <= 'f';
     }
 

@@ -5,18 +5,18 @@ import java.util.Objects;
 import org.bowline.api.UntrustedText;
 
 /**
- * The state of one content bundle on one host.
+ * The sync status of one content item on one host.
  *
- * @param state how far it is
- * @param bytesLeft not yet held here
- * @param source name of the host it comes from now; empty if none
- * @param bytesPerSecond at which it comes now; 0 if it does not
- * @param reason why it is not there; empty if it is
- * @param fix what to do about it; empty if nothing is needed
+ * @param state the sync state
+ * @param bytesLeft the number of bytes that the host still lacks
+ * @param source the name of the host that the item is being fetched from; empty if there is none
+ * @param bytesPerSecond the current transfer rate, or 0 if there is no transfer
+ * @param reason why the item is not synced; empty if it is
+ * @param fix the suggested fix; empty if no action is needed
  */
 public record HostContentStatus(
         State state, int percent, long bytesLeft, String source, long bytesPerSecond, String reason, String fix) {
-    /** All of it is here and verified. */
+    /** The status of an item that is complete and verified. */
     public static final HostContentStatus SYNCED = new HostContentStatus(State.SYNCED, 100, 0, "", 0, "", "");
 
     public HostContentStatus {
@@ -30,20 +30,20 @@ public record HostContentStatus(
         fix = UntrustedText.wellFormed(fix);
     }
 
-    /** Nothing of it is here yet, and nothing has gone wrong. */
+    /** Returns the status of an item whose transfer has not started yet. */
     public static HostContentStatus notStarted(long size) {
         return new HostContentStatus(State.SYNCING, 0, size, "", 0, "", "");
     }
 
-    /** How far a content bundle is on a host. */
+    /** The sync state of a content item on a host. */
     public enum State {
-        /** All here and verified. */
+        /** The item is complete and verified. */
         @JsonProperty("synced")
         SYNCED,
-        /** On its way. */
+        /** The item is being transferred, or is queued for transfer. */
         @JsonProperty("syncing")
         SYNCING,
-        /** Not here, for a reason. */
+        /** The item could not be synced; the reason explains why. */
         @JsonProperty("not-synced")
         NOT_SYNCED
     }

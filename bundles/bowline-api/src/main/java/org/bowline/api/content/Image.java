@@ -8,21 +8,21 @@ import java.util.regex.Pattern;
 import org.bowline.api.DisplayName;
 
 /**
- * A container image, or another OCI artifact, in an archive.
+ * A container image or other OCI artifact in an archive.
  *
- * @param names such as {@code docker.io/library/nginx:1.27}: always with the registry, and with a tag if it has one
- * @param digest of its manifest, or of its index if it has one
- * @param platforms such as {@code linux/amd64}: those whose layers are in the archive; none for an artifact
- * @param size bytes of its manifests, configurations and layers
- * @param converted whether Bowline has written the manifest, because an archive of {@code docker save} has none. The
- *     digest then differs from the one in the registry that the image came from
+ * @param names the fully qualified names, such as {@code docker.io/library/nginx:1.27}; the tag is optional
+ * @param digest the digest of the image index, or of the image manifest if there is no index
+ * @param platforms the platforms whose layers are in the archive, such as {@code linux/amd64}; empty for an artifact
+ * @param size the total size of the manifests, configurations and layers in bytes
+ * @param converted whether Bowline generated the image manifest because a {@code docker save} archive has none. If so,
+ *     the digest differs from the one in the original registry
  */
 public record Image(List<String> names, Digest digest, List<String> platforms, long size, boolean converted) {
 
-    /** Images that one archive may have. Together with their names they are one value in the group's log. */
+    /** The maximum number of images in an archive. All of them are stored in a single value in the replicated log. */
     public static final int MAX_PER_ARCHIVE = 200;
 
-    /** Characters that a name may have. */
+    /** The maximum length of an image name in characters. */
     public static final int MAX_NAME = 255;
 
     private static final Pattern NAME =
@@ -44,18 +44,22 @@ public record Image(List<String> names, Digest digest, List<String> platforms, l
         }
     }
 
-    /** The platform of this host, such as {@code linux/amd64}. */
+    /** Returns the platform of this host, such as {@code linux/amd64}. */
     public static String hostPlatform() {
         String architecture = System.getProperty("os.arch");
         return "linux/" + (architecture.equals("aarch64") ? "arm64" : architecture);
     }
 
-    /** Whether it has layers for that platform, in any variant. */
+    /** Returns whether the image has layers for any variant of the given platform. */
     public boolean supports(String platform) {
-        return platforms.stream().anyMatch(one -> one.equals(platform) || one.startsWith(platform + "/"));
+        return platforms.stream()
+                .anyMatch(candidate -> candidate.equals(platform) || candidate.startsWith(platform + "/"));
     }
 
-    /** Completes a name as Docker and Kubernetes do: {@code nginx:1.27} is {@code docker.io/library/nginx:1.27}. */
+    /**
+     * Expands a short name as Docker and Kubernetes do. For example, {@code nginx:1.27} becomes
+     * {@code docker.io/library/nginx:1.27}.
+     */
     public static String fullName(String name) {
         int slash = name.indexOf('/');
         String first = slash < 0 ? "" : name.substring(0, slash);
@@ -69,20 +73,21 @@ public record Image(List<String> names, Digest digest, List<String> platforms, l
     }
 
     /**
-     * A full name with its registry in lower case, for comparisons: host names are not case-sensitive, but tags are.
+     * Normalises a full name for comparison. Only the registry is converted to lower case, because host names are
+     * case-insensitive but tags are not.
      */
     public static String canonical(String name) {
         int slash = name.indexOf('/') + 1;
         return name.substring(0, slash).toLowerCase(Locale.ROOT) + name.substring(slash);
     }
 
-    /** A name without its tag. */
+    /** Returns the name without its tag. */
     public static String repository(String name) {
         int colon = name.lastIndexOf(':');
         return colon > name.lastIndexOf('/') ? name.substring(0, colon) : name;
     }
 
-    /** The tag of a name; empty if it has none. */
+    /** Returns the tag of a name, or empty if it has none. */
     public static Optional<String> tag(String name) {
         int length = repository(name).length();
         return length == name.length() ? Optional.empty() : Optional.of(name.substring(length + 1));

@@ -10,22 +10,23 @@ import org.bowline.api.Refusal;
 import org.osgi.annotation.versioning.ProviderType;
 
 /**
- * Reads the container images in the group's content, without unpacking their archives.
+ * Reads the container images in the group's content without unpacking their archives.
  *
- * <p>Safe for use by any thread. Calls wait for the disk, never for another host.
+ * <p>Thread-safe. Calls block on disk I/O, never on another host.
  */
 @ProviderType
 public interface Images {
 
     /**
-     * The listed content that has images, by falling {@link CatalogItem#precedence}. Some of it may not be here yet.
+     * Returns the catalog items that contain images, highest {@link CatalogItem#precedence} first. Some of them may not
+     * be synced to this host yet.
      */
     List<CatalogItem> archives();
 
     /**
-     * The image that the registry serves under a name, as a manifest has it: {@code nginx},
-     * {@code quay.io/team/app:1.0} or {@code app@sha256:…}. For the digest of one platform's manifest it is the image
-     * of which that is a part.
+     * Returns the image that the registry serves for a reference such as {@code nginx}, {@code quay.io/team/app:1.0} or
+     * {@code app@sha256:…}. The digest of a platform-specific manifest resolves to the multi-platform image that
+     * contains it.
      *
      * @since 3.1
      */
@@ -34,7 +35,7 @@ public interface Images {
         String full = Image.canonical(Image.fullName(parts[0]));
         String repository = Image.repository(full);
         String tagged = repository + ":" + Image.tag(full).orElse("latest");
-        Optional<Image> withPart = Optional.empty();
+        Optional<Image> containingImage = Optional.empty();
         for (CatalogItem archive : archives()) {
             for (Image image : archive.images()) {
                 List<String> names =
@@ -46,20 +47,20 @@ public interface Images {
                     if (image.digest().value().equals(parts[1])) {
                         return Optional.of(image);
                     }
-                    if (withPart.isEmpty()
+                    if (containingImage.isEmpty()
                             && blobs(archive).keySet().stream()
                                     .map(Digest::value)
                                     .anyMatch(parts[1]::equals)) {
-                        withPart = Optional.of(image);
+                        containingImage = Optional.of(image);
                     }
                 }
             }
         }
-        return withPart;
+        return containingImage;
     }
 
     /**
-     * Why this host cannot run the image of that name; empty if it can.
+     * Returns the reason why this host cannot run the named image, or empty if it can.
      *
      * @since 3.1
      */
@@ -79,22 +80,22 @@ public interface Images {
     }
 
     /**
-     * The manifests, configurations and layers of all images in an archive. The map can take megabytes, so do not keep
-     * it.
+     * Returns the manifests, configurations and layers of all images in an archive. The map can take megabytes of
+     * memory, so do not retain it.
      *
      * @throws org.bowline.api.RefusedException {@code CONTENT_NOT_HERE}
      */
     Map<Digest, Blob> blobs(CatalogItem archive) throws IOException;
 
     /**
-     * Opens one of the {@link #blobs} from an offset to its end; the caller closes it.
+     * Opens one of the {@link #blobs} for reading, starting at the given offset. The caller closes the stream.
      *
      * @throws org.bowline.api.RefusedException {@code CONTENT_NOT_HERE}
      */
     InputStream open(CatalogItem archive, Blob blob, long offset) throws IOException;
 
     /**
-     * The images of an archive, and what they share with the other images on this host.
+     * Returns the images in an archive, each with the amount of data that it shares with other images on this host.
      *
      * @throws org.bowline.api.RefusedException {@code CONTENT_NOT_HERE}
      */
@@ -116,15 +117,19 @@ public interface Images {
     }
 
     /**
-     * What the referrers API reports about a manifest with a subject. Annotations can be megabytes long, so only their
-     * location is kept.
+     * The data that the referrers API reports for a manifest that has a subject. Annotations can be megabytes long, so
+     * only their location is stored.
      *
-     * @param artifactType a media type, or empty text
-     * @param annotationsOffset the byte offset of the JSON object {@code annotations} in the manifest
-     * @param annotationsLength its length in bytes; 0 if the manifest has no annotations
+     * @param artifactType a media type, or an empty string
+     * @param annotationsOffset the byte offset of the {@code annotations} object in the manifest
+     * @param annotationsLength the length of that object in bytes, or 0 if the manifest has no annotations
      */
     record Referrer(Digest subject, String artifactType, long annotationsOffset, long annotationsLength) {}
 
-    /** @param shared bytes of the image that another image has too */
+    /**
+     * An image and its overlap with other images.
+     *
+     * @param shared the number of bytes that are also part of another image
+     */
     record ImageSharing(Image image, long shared) {}
 }

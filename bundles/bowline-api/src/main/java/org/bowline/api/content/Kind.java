@@ -3,12 +3,12 @@ package org.bowline.api.content;
 import com.fasterxml.jackson.annotation.JsonEnumDefaultValue;
 import com.fasterxml.jackson.annotation.JsonProperty;
 
-/** What a content bundle is. */
+/** The kind of a content item. */
 public enum Kind {
     /** A release of the agent itself. */
     @JsonProperty("agent")
     AGENT,
-    /** What a role in a cluster runs. */
+    /** A provider, which describes what a cluster runs. */
     @JsonProperty("provider")
     PROVIDER,
     /** Container images. */

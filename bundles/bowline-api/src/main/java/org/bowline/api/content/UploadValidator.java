@@ -5,16 +5,17 @@ import java.io.InputStream;
 import org.osgi.annotation.versioning.ConsumerType;
 
 /**
- * Checks uploads of one kind before they are listed. The module that understands the kind registers this as a service.
+ * Validates uploads of one kind before they are added to the catalog. The module that understands the kind registers
+ * this as a service.
  *
- * <p>Called on the thread of the upload, for several uploads at once, inside {@link ContentStore#parse}. Content that a
- * joining host brings, or that is uploaded while the service is unavailable, is listed without this check.
+ * <p>It is called on the upload's thread, inside {@link ContentStore#parse}, and may be called concurrently. Content is
+ * not validated if a joining host brings it, or if it is uploaded while the service is unavailable.
  *
  * @since 3.3
  */
 @ConsumerType
 public interface UploadValidator {
-    /** The kind of content that this validator checks. */
+    /** Returns the kind of content that this validator checks. */
     Kind kind();
 
     /**

@@ -9,107 +9,111 @@ import org.bowline.api.Actor;
 import org.osgi.annotation.versioning.ProviderType;
 
 /**
- * Takes new content in on a leader: cut into chunks, hashed and stored while it arrives; listed only once it is whole.
- * An upload survives a restart of the agent with the bytes it had; one that nobody touches for 7 days, in which the
- * agent runs, is dropped.
+ * Receives new content on a leader. The data is split into chunks, hashed and stored as it arrives, and is added to the
+ * catalog only when it is complete. An unfinished upload survives a restart of the agent, and is discarded after it has
+ * been idle for 7 days of agent uptime.
  *
- * <p>Safe for use by any thread; one upload takes bytes from one caller at a time. Calls wait for the stream and the
- * disk, the last append also for the group's commit.
+ * <p>Thread-safe, but only one caller at a time can append to an upload. Calls block on the stream and on disk I/O. The
+ * call that completes an upload also waits for the group's commit.
  */
 @ProviderType
 public interface Uploads {
-    /** Files that {@link #unpack} takes at once. */
+    /** The maximum number of files in an archive passed to {@link #unpack}. */
     int MAX_FILES = 2000;
 
     /**
-     * Begins an upload.
+     * Starts an upload.
      *
-     * @param name what people call it: 1 to 200 printable characters; it may be a relative path without {@code .} and
-     *     {@code ..}
-     * @param length its bytes, if known
+     * @param name the item name: 1 to 200 printable characters; may be a relative path without {@code .} or {@code ..}
+     *     segments
+     * @param length the size in bytes, if known
      * @throws org.bowline.api.RefusedException {@code USE_THE_LEADER}, {@code SUPERSEDED},
-     *     {@code CONTENT_NAME_INVALID}, {@code STORE_FULL}, {@code UPLOADS_TOO_MANY} beyond 64 open ones, or 32 of one
-     *     user
+     *     {@code CONTENT_NAME_INVALID}, {@code STORE_FULL}, or {@code UPLOADS_TOO_MANY} if 64 uploads are open in total
+     *     or 32 for this user
      */
     Upload create(String name, OptionalLong length, Actor actor) throws IOException;
 
     /**
-     * Appends bytes until the stream ends. What arrived before a failure is kept, and {@link Upload#offset} tells it.
+     * Appends the contents of a stream to an upload. Data received before a failure is kept, and {@link Upload#offset}
+     * shows where to resume.
      *
-     * @param offset must be the upload's offset
-     * @param bytes read to its end; the caller closes it
+     * @param offset must equal the upload's current offset
+     * @param bytes read to the end; the caller closes it
      * @throws org.bowline.api.RefusedException {@code UPLOAD_UNKNOWN}, {@code UPLOAD_OFFSET}, {@code UPLOAD_TOO_LONG}
-     *     (dropped), {@code STORE_FULL}, {@code UPLOADS_TOO_MANY} while 4 others take bytes and none of them ends or
-     *     gives way within 10 s, or if this one gave way
+     *     (the upload is discarded), {@code STORE_FULL}, or {@code UPLOADS_TOO_MANY} if none of the 4 transfer slots
+     *     becomes free within 10 s or this transfer is evicted from its slot
      */
     Upload append(String id, long offset, InputStream bytes) throws IOException;
 
     /**
-     * Ends an upload: verified, fsynced, committed to the group.
+     * Completes an upload: verifies it, syncs it to disk and commits it to the catalog.
      *
-     * @param expected what the sender says the digest is, if it does
-     * @return the item; content of the same digest and name that is there already is answered as it is. A compressed
-     *     archive of images is listed decompressed, so with another name, size and digest
-     * @throws org.bowline.api.RefusedException {@code UPLOAD_TRUNCATED} (kept, goes on), {@code CHECKSUM_MISMATCH} and
-     *     {@code IMAGE_INVALID} (dropped), or as the group's commit
+     * @param expected the digest that the sender expects, if any
+     * @return the new item, or the existing item if one has the same digest and name. A compressed image archive is
+     *     stored decompressed, so its name, size and digest differ from those of the upload
+     * @throws org.bowline.api.RefusedException {@code UPLOAD_TRUNCATED} (the upload can be resumed),
+     *     {@code CHECKSUM_MISMATCH} or {@code IMAGE_INVALID} (the upload is discarded), or if the group refuses the
+     *     commit
      */
     CatalogItem finish(String id, Optional<Digest> expected) throws IOException;
 
     /**
-     * Takes a file that comes in one request, or the rest of one that broke off. If its length is known, what came
-     * before it breaks off is kept for the same user, name and length: they go on at the offset that {@link #kept}
-     * tells, or send all of it again.
+     * Uploads a file in a single request, or resumes such an upload. If the length is known and the request is
+     * interrupted, the partial data is kept for the same user, name and length. The user can then resume at the offset
+     * that {@link #kept} returns, or start again.
      *
-     * @param from 0, or the offset at which the rest begins
-     * @param bytes read to its end; the caller closes it
-     * @throws org.bowline.api.RefusedException as {@link #create}, {@link #append} and {@link #finish}
+     * @param from 0, or the offset at which to resume
+     * @param bytes read to the end; the caller closes it
+     * @throws org.bowline.api.RefusedException for the same reasons as {@link #create}, {@link #append} and
+     *     {@link #finish}
      */
     Taken take(Announced file, long from, InputStream bytes, Actor actor) throws IOException;
 
     /**
-     * Takes each file of a tar archive as an item that is named by its path, all in one act. Nothing is listed before
-     * the whole archive is read and on the disk; if it breaks off, nothing of it is kept.
+     * Adds each file in a tar archive as a separate item, named after its path. Nothing is added to the catalog until
+     * the whole archive has been stored. If the upload is interrupted, nothing is kept.
      *
-     * @param archive read to its end; the caller closes it
-     * @throws org.bowline.api.RefusedException {@code ARCHIVE_INVALID}, {@code FILES_TOO_MANY}, or as {@link #take}. If
-     *     the group refuses one of several commits, the files of the commits before stay listed
+     * @param archive read to the end; the caller closes it
+     * @throws org.bowline.api.RefusedException {@code ARCHIVE_INVALID}, {@code FILES_TOO_MANY}, or for the same reasons
+     *     as {@link #take}. If the group refuses one of several commits, the files from earlier commits remain in the
+     *     catalog
      */
     Unpacked unpack(InputStream archive, Actor actor) throws IOException;
 
-    /** What is kept of a file that this user sent in one request and that broke off. */
+    /** Returns this user's interrupted single-request upload with the given name, if it can be resumed. */
     Optional<Upload> kept(String name, Actor actor);
 
-    /** Drops an upload and what it stored, also while its bytes come. */
+    /** Cancels an upload and deletes its data, even while data is still arriving. */
     void cancel(String id) throws IOException;
 
-    /** Uploads under way. */
+    /** Returns all uploads in progress. */
     List<Upload> all();
 
-    /** The upload of that id. */
+    /** Returns the upload with the given id. */
     Optional<Upload> find(String id);
 
     /**
-     * What is said of a file before its first byte.
+     * The metadata that a client sends before the file's data.
      *
-     * @param name what people call it
-     * @param length all of its bytes, if known
-     * @param digest what they must have, if the sender knows
+     * @param name the item name
+     * @param length the total size in bytes, if known
+     * @param digest the expected digest, if known
      */
     record Announced(String name, OptionalLong length, Optional<Digest> digest) {}
 
     /**
-     * A file that was taken in.
+     * The result of uploading a file.
      *
-     * @param item as {@link #finish} answers it
-     * @param added bytes of it that this host did not hold before; others may lack as many
+     * @param item the item, as returned by {@link #finish}
+     * @param added the number of bytes that were new to this host; an estimate of what other hosts must fetch
      */
     record Taken(CatalogItem item, long added) {}
 
     /**
-     * The files of an archive that were taken in.
+     * The result of unpacking an archive.
      *
-     * @param items one for each file, in the order of the archive
-     * @param added bytes of them that this host did not hold before; others may lack as many
+     * @param items one item for each file, in archive order
+     * @param added the number of bytes that were new to this host; an estimate of what other hosts must fetch
      */
     record Unpacked(List<CatalogItem> items, long added) {
         public Unpacked {
@@ -118,14 +122,14 @@ public interface Uploads {
     }
 
     /**
-     * An upload under way.
+     * An upload in progress.
      *
-     * @param id names it, unguessable
-     * @param name of the content
-     * @param offset bytes taken in and safe on disk
-     * @param length its bytes, if known
-     * @param actor who uploads it
-     * @param sending bytes that the request under way has brought so far; empty if there is none
+     * @param id the upload id, which cannot be guessed
+     * @param name the item name
+     * @param offset the number of bytes that are durably stored
+     * @param length the total size in bytes, if known
+     * @param actor who started the upload
+     * @param sending the number of bytes received so far in the current request; empty if no request is active
      */
     record Upload(String id, String name, long offset, OptionalLong length, Actor actor, OptionalLong sending) {}
 }

@@ -1,4 +1,4 @@
-/** What this host's disk holds, and what the group wants every disk to hold. */
+/** The group's content catalog and this host's content store. */
 @NullMarked
 @Version("4.0.0")
 package org.bowline.api.content;

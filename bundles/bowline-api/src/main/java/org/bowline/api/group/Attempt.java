@@ -4,25 +4,26 @@ import java.io.IOException;
 import org.bowline.api.Refusal;
 import org.bowline.api.RefusedException;
 
-/** Reads what the group agreed on, and commits a change that builds on it. */
+/** An optimistic transaction, which reads the group's state and commits a change based on it. */
 @FunctionalInterface
 public interface Attempt<T> {
-    /** How often it is made at most. */
+    /** The maximum number of attempts. */
     int MOST = 10;
 
     T run() throws IOException;
 
     /**
-     * Makes the attempt anew, from reading on, as long as somebody else is faster with a change of the same.
+     * Runs the attempt, and retries it from the start whenever it conflicts with a concurrent change.
      *
-     * @throws RefusedException as the last attempt; {@code STALE_REVISION} if others were faster each time
+     * @throws RefusedException if an attempt is refused for another reason, or {@code STALE_REVISION} if every attempt
+     *     had a conflict
      */
     static <T> T untilFresh(Attempt<T> attempt) throws IOException {
-        for (int made = 1; ; made++) {
+        for (int attempts = 1; ; attempts++) {
             try {
                 return attempt.run();
             } catch (RefusedException e) {
-                if (e.refusal() != Refusal.STALE_REVISION || made == MOST) {
+                if (e.refusal() != Refusal.STALE_REVISION || attempts == MOST) {
                     throw e;
                 }
             }

@@ -5,7 +5,7 @@ import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import java.util.Objects;
 import org.bowline.api.identity.HostId;
 
-/** One part of a {@link Commit}. Make slice changes through {@link Slice}, which knows the encoding. */
+/** One part of a {@link Commit}. Create slice changes through {@link Slice}, which encodes the values. */
 @JsonTypeInfo(use = JsonTypeInfo.Id.NAME, property = "kind")
 @JsonSubTypes({
     @JsonSubTypes.Type(value = Change.Put.class, name = "put"),
@@ -15,7 +15,7 @@ import org.bowline.api.identity.HostId;
     @JsonSubTypes.Type(value = Change.Expel.class, name = "expel")
 })
 public sealed interface Change {
-    /** Puts a value; the array must not be changed afterwards. */
+    /** Stores a value. The array must not be modified afterwards. */
     record Put(String slice, String key, byte[] value) implements Change {
         public Put {
             Objects.requireNonNull(slice, "slice");
@@ -24,7 +24,7 @@ public sealed interface Change {
         }
     }
 
-    /** Removes a value; no effect if there is none. */
+    /** Removes a value. Has no effect if the key is absent. */
     record Remove(String slice, String key) implements Change {
         public Remove {
             Objects.requireNonNull(slice, "slice");
@@ -33,8 +33,8 @@ public sealed interface Change {
     }
 
     /**
-     * Admits a host as a member; the link number of {@code member} is ignored, the entry's revision takes its place. A
-     * member of that id already there is replaced (a new link).
+     * Adds a member, replacing any existing member with the same id. The link number of {@code member} is ignored and
+     * is set to the revision of the log entry.
      */
     record Admit(Member member) implements Change {
         public Admit {
@@ -42,14 +42,17 @@ public sealed interface Change {
         }
     }
 
-    /** Replaces what a member says of itself, its link number stays; no effect if it is not a member. */
+    /** Updates a member's facts and keeps its link number. Has no effect if the host is not a member. */
     record Describe(Member member) implements Change {
         public Describe {
             Objects.requireNonNull(member, "member");
         }
     }
 
-    /** Removes a host from the group; no effect if it is no member or has another link number than this (0: any). */
+    /**
+     * Removes a host from the group. Has no effect if the host is not a member or has a different link number. A
+     * {@code link} of 0 matches any link number.
+     */
     record Expel(HostId host, long link) implements Change {
         public Expel {
             Objects.requireNonNull(host, "host");

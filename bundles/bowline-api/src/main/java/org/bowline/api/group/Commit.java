@@ -4,11 +4,11 @@ import java.util.List;
 import org.bowline.api.Actor;
 
 /**
- * Changes that are made together, all of them or none.
+ * A set of changes that are applied atomically.
  *
- * @param changes applied in this order
- * @param preconditions all must hold when the entry is applied
- * @param actor who asked for it
+ * @param changes the changes, in the order in which they are applied
+ * @param preconditions conditions that must all hold when the entry is applied
+ * @param actor who requested the changes
  */
 public record Commit(List<Change> changes, List<Precondition> preconditions, Actor actor) {
     public Commit {
@@ -19,7 +19,7 @@ public record Commit(List<Change> changes, List<Precondition> preconditions, Act
         }
     }
 
-    /** Without preconditions. */
+    /** Creates a commit without preconditions. */
     public static Commit of(Actor actor, Change... changes) {
         return new Commit(List.of(changes), List.of(), actor);
     }

@@ -5,12 +5,12 @@ import org.bowline.api.Actor;
 import org.bowline.api.identity.HostId;
 
 /**
- * One value of a slice as the group agreed on it.
+ * A committed value in a slice.
  *
- * @param value as its module wrote it
- * @param revision of the commit that wrote it; grows with every commit of the group
- * @param actor who asked for it
- * @param host on which host
- * @param time by that host's clock, which may be years off
+ * @param value the value, as written by the module that owns the slice
+ * @param revision the revision of the commit that wrote the value; revisions increase with every commit
+ * @param actor who requested the commit
+ * @param host the host on which the commit was requested
+ * @param time the commit time according to that host's clock, which may be years off
  */
 public record Entry<T>(T value, long revision, Actor actor, HostId host, Instant time) {}

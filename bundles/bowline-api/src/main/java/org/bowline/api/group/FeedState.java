@@ -1,13 +1,13 @@
 package org.bowline.api.group;
 
-/** Whether a follower receives the feed. */
+/** The state of a follower's connection to the feed. */
 public enum FeedState {
-    /** This host is a voter and needs no feed. */
+    /** This host is a voter and does not need the feed. */
     NONE,
-    /** Looking for a leader that answers. */
+    /** The follower is looking for a reachable leader. */
     SEARCHING,
-    /** Connected, and every entry that the leader has sent is applied. */
+    /** The follower is connected and has applied every entry that the leader has sent. */
     CONNECTED,
-    /** A leader answered that this host is not a member; {@link Group#standing} tells more. */
+    /** A leader reported that this host is not a member. See {@link Group#standing} for details. */
     REFUSED
 }

@@ -12,142 +12,151 @@ import org.bowline.base.time.Timers;
 import org.osgi.annotation.versioning.ProviderType;
 
 /**
- * Membership and the small facts that every member agrees on. Those who may act as leader (voters) order changes by
- * Raft; everybody else follows a feed of what was committed. Each host always belongs to exactly one group; at first
- * that is a group of one.
+ * The group's membership and replicated state. The voters order changes with Raft, and all other hosts follow a feed of
+ * committed entries. Every host belongs to exactly one group, which initially contains only that host.
  *
- * <p>Safe for use by any thread. What reads ({@link #view}, slices) never waits; what changes waits for a majority of
- * the voters and the disk, at most 10 s.
+ * <p>Thread-safe. Reads ({@link #view} and slices) never block. Writes block for up to 10 s while waiting for a quorum
+ * and for disk I/O.
  */
 @ProviderType
 public interface Group {
-    /** For so long a follower must have lost its leader before it takes over or follows who did. */
+    /** How long the leader must be unreachable before a follower can take over or follow a takeover. */
     Duration LOST = Timers.of("leader-lost", Duration.ofSeconds(30));
 
-    /** The group as this host knows it now. */
+    /** Returns this host's current view of the group. */
     GroupView view();
 
     /**
-     * A module's slice, read as the given type.
+     * Returns a typed view of a module's slice.
      *
-     * @param name the module's name: 1 to 32 of {@code a-z} and dash; see {@link Slice#isSecret}
-     * @param type a record that Jackson reads and writes
+     * @param name the slice name: 1 to 32 lower-case letters and hyphens; see {@link Slice#isSecret}
+     * @param type the value type, a record that Jackson can read and write
      */
     <T> Slice<T> slice(String name, Class<T> type);
 
-    /** The names of the slices that have values. */
+    /** Returns the names of all non-empty slices. */
     Set<String> slices();
 
     /**
-     * Commits one atomic entry and waits until it is applied here.
+     * Commits one atomic log entry, and waits until it has been applied on this host.
+     *
+     * <p>While a takeover challenges this group, only one kind of commit is allowed: expelling the host that took over,
+     * and removing values whose keys end in {@code /} and that host's id. Such a commit ends the challenge.
      *
      * @return the revision of the entry
-     * @throws org.bowline.api.RefusedException {@code STALE_REVISION} if a precondition did not hold (what was changed
-     *     meanwhile is here then), {@code USE_THE_LEADER} on a host that is no voter, {@code MAJORITY_LOST} if no
-     *     majority has answered for a while, {@code NO_QUORUM} if none answers in time (the entry may still come true:
-     *     read before trying again), {@code SUPERSEDED} while a takeover challenges this group, unless the commit does
-     *     nothing but expel who took over, and remove values whose keys end in {@code /} and that host's id: then the
-     *     challenge ends
+     * @throws org.bowline.api.RefusedException {@code STALE_REVISION} if a precondition failed (the conflicting change
+     *     is then visible on this host), {@code USE_THE_LEADER} if this host is not a voter, {@code MAJORITY_LOST} if
+     *     there has been no quorum for some time, {@code NO_QUORUM} on timeout (the entry may still be committed, so
+     *     check before retrying), or {@code SUPERSEDED} during a challenge
      */
     long commit(Commit commit) throws IOException;
 
-    /** What a member that was just admitted needs to follow; called on a voter after {@link Change.Admit}. */
+    /**
+     * Returns the data that a new member needs to follow the group. Call this on a voter after {@link Change.Admit}.
+     */
     Invitation invitation(HostId member) throws IOException;
 
-    /** Whether that host is a member of the named group; asked on behalf of anyone who proved its key. */
+    /**
+     * Returns a host's membership status in the given group. Any authenticated peer may request this, even a
+     * non-member.
+     */
     MembershipStatus standing(HostId host, String groupId);
 
     /**
-     * Leaves this host's group of one and becomes a follower. Persisted and trusted before it returns; the old group is
-     * gone then.
+     * Leaves this host's single-host group and becomes a follower. When this returns, the new membership is persisted,
+     * its members are trusted, and the old group has been deleted.
      *
-     * @throws org.bowline.api.RefusedException {@code ALREADY_FOLLOWER} or {@code HAS_FOLLOWERS} if this host is not
-     *     alone
+     * @throws org.bowline.api.RefusedException {@code ALREADY_FOLLOWER} or {@code HAS_FOLLOWERS} if this host is linked
+     *     to other hosts
      */
     void follow(Invitation invitation) throws IOException;
 
     /**
-     * Stops following and starts a group of one with a new id and empty slices: modules fill it again with what they
-     * hold. Persisted before it returns; nobody but this host is trusted then.
+     * Stops following, and starts a single-host group with a new id. The slices start empty, and modules repopulate
+     * them from their local data. When this returns, the change is persisted and no other host is trusted.
      *
      * @throws org.bowline.api.RefusedException {@code NOT_FOLLOWER} if this host is a voter
      */
     void leave() throws IOException;
 
     /**
-     * Makes this host the only voter of a new group, one generation higher, with all members and all that this host
-     * holds of its group. Signed, and on the disk before it returns. The others follow once they are shown the
-     * takeover, which is pairing's work.
+     * Makes this host the only voter of a new group in the next generation. The new group has the same members and this
+     * host's copy of the state. The takeover is signed and persisted before this returns. The other members follow once
+     * the pairing module has announced it to them.
      *
      * @return the takeover, which is the new group's {@link GroupView#origin}
-     * @throws org.bowline.api.RefusedException {@code LEADER_REACHABLE} if this host is a follower that has not lost
-     *     its leader, or one of several voters that has not lost the majority, for {@link #LOST}; {@code NOT_FOLLOWER}
-     *     if it is the only voter and nobody challenges it; {@code IN_CLUSTER} if a majority of several voters answers
+     * @throws org.bowline.api.RefusedException {@code LEADER_REACHABLE} unless this host has been without a leader (or,
+     *     as one of several voters, without a quorum) for {@link #LOST}; {@code NOT_FOLLOWER} if it is the only voter
+     *     and is not challenged; {@code IN_CLUSTER} if there are several voters and they have a quorum
      */
     Takeover takeOver(Actor actor) throws IOException;
 
     /**
-     * Takes note of a takeover that another host showed. A follower that may do so follows it before this returns; a
-     * voter follows only by {@link #yieldTo}. It stops to accept changes ({@link GroupView#challenge}) unless it was
-     * there all the time, and nobody but who took over follows that ({@link GroupView#claim}). Shown again what is
-     * followed or noted already: no effect.
+     * Processes a takeover that another host has announced. Repeating an announcement has no effect.
      *
-     * @param from who showed it, proven: if it is one of this follower's own voters, it is followed at once, else only
-     *     after {@link #LOST}
-     * @throws org.bowline.api.RefusedException {@code LEADER_REACHABLE} if this follower still has its leader, or if
-     *     this voter feeds who took over or did so within {@link #LOST}; {@code TAKEOVER_REFUSED} if the takeover is
-     *     not of this group or its ancestors, does not outrank it, is more than a thousand generations above it, or is
-     *     not signed by one of the members this host knows; {@code HOST_UNKNOWN} if this host was admitted only after
-     *     what was taken over
+     * <p>An eligible follower follows the takeover before this returns. A voter follows it only through
+     * {@link #yieldTo}, and until then stops accepting changes ({@link GroupView#challenge}). However, a voter
+     * continues to accept changes if it was running the whole time and no other member follows the host that took over
+     * ({@link GroupView#claim}).
+     *
+     * @param from the authenticated sender. A follower follows immediately if the sender is one of its voters, and
+     *     otherwise only after its leader has been unreachable for {@link #LOST}
+     * @throws org.bowline.api.RefusedException {@code LEADER_REACHABLE} if this follower can still reach its leader, or
+     *     if this voter has sent the feed to the host that took over within the last {@link #LOST};
+     *     {@code TAKEOVER_REFUSED} if the takeover does not concern this group or an ancestor, does not outrank this
+     *     group, is more than 1000 generations ahead, or is not signed by a known member; {@code HOST_UNKNOWN} if this
+     *     host was admitted after the revision that was taken over
      */
     void consider(Takeover takeover, HostId from) throws IOException;
 
     /**
-     * Follows the takeover that challenges this voter's group. What this host alone accepted is set aside.
+     * Follows the takeover that challenges this voter's group. Changes that only this host accepted are set aside.
      *
-     * @throws org.bowline.api.RefusedException {@code NOT_CHALLENGED} if none does
+     * @throws org.bowline.api.RefusedException {@code NOT_CHALLENGED} if no takeover challenges the group
      */
     void yieldTo(Takeover challenge) throws IOException;
 
     /**
-     * Whether that member lost this voter because this host was down. That is so if the agent was stopped or frozen for
-     * at least {@link #LOST}, the member was in contact until then, and it has not been back in this group since. A
-     * member cannot make this true by cutting itself off. False on a follower. Does not wait.
+     * Returns whether the given member lost contact with this voter because this host was down. That is the case if the
+     * agent was stopped or frozen for at least {@link #LOST}, the member was in contact until then, and it has not
+     * returned to this group since. A member cannot cause this by disconnecting itself. Always false on a follower.
+     * Does not block.
      *
      * @since 1.4
      */
     boolean wasDownFor(HostId member);
 
     /**
-     * What was set aside on this host, the newest first. What cannot be read is there without items: it is not gone,
-     * and may be dropped.
+     * Returns the changes that were set aside on this host, newest first. An unreadable record is returned without
+     * items, so that it can still be deleted.
      *
-     * @throws java.io.UncheckedIOException if the disk does not tell what there is
+     * @throws java.io.UncheckedIOException if the records cannot be listed
      */
     List<SetAsideChanges> aside();
 
     /**
-     * Deletes what was set aside; no effect if it is gone.
+     * Deletes set-aside changes. Has no effect if they were already deleted.
      *
-     * @param id of the {@link SetAsideChanges}
+     * @param id the id of the {@link SetAsideChanges}
      */
     void dropAside(String id) throws IOException;
 
     /**
-     * Names the hosts that are to be voters; the Raft leader changes them one by one until they are.
+     * Sets the desired voters. The Raft leader adds and removes voters one at a time until they match.
      *
-     * @throws IOException as {@link #commit}
+     * @throws IOException for the same reasons as {@link #commit}
      */
     void wantVoters(Set<HostId> voters) throws IOException;
 
-    /** What {@link #wantVoters} was given last, on any host; empty if it was never called. */
+    /** Returns the voters last passed to {@link #wantVoters} on any host, or an empty set if it was never called. */
     Set<HostId> wantedVoters();
 
     /**
-     * The files for a backup of this host, by their paths in {@code data/group}: all that the group has agreed on, and
-     * no vote. An agent that starts from them follows the group, and joins as a new voter if it is wanted as one. If it
-     * was the only voter, somebody has to {@link #takeOver}; a host that was on its own does so by itself. Does not
-     * wait.
+     * Returns the files for a backup of this host, keyed by their paths in {@code data/group}. They contain the
+     * committed state, but no Raft votes. Does not block.
+     *
+     * <p>An agent that is restored from these files starts as a follower, and rejoins as a new voter if it is a desired
+     * voter. If it was the only voter, a host must {@link #takeOver}; a standalone host does that automatically.
      *
      * @throws org.bowline.api.RefusedException {@code STARTING} if this host has not received the state yet
      * @since 1.3
@@ -155,16 +164,17 @@ public interface Group {
     Map<String, byte[]> backup() throws IOException;
 
     /**
-     * Whether this host was restored from a backup, and its group has not taken it back yet. Until then the slices may
-     * be as old as the backup.
+     * Returns whether this host was restored from a backup and has not yet been readmitted by its group. Until then,
+     * the slices may be as old as the backup.
      *
      * @since 1.3
      */
     boolean isRestoring();
 
     /**
-     * Calls back after something changed: an entry, a member, the leader, the feed, the group itself. Wake-ups may be
-     * folded into one; read the newest state. The callback runs on a thread of the group and must not block.
+     * Registers a listener for changes to entries, members, the leader, the feed or the group itself. Notifications may
+     * be coalesced, so always read the current state. The listener runs on a thread of the group module and must not
+     * block.
      */
     Subscription watch(Runnable changed);
 }

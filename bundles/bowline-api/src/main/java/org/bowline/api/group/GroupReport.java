@@ -3,16 +3,18 @@ package org.bowline.api.group;
 import java.util.Objects;
 
 /**
- * The group that a host is in, as it reports it in presence under {@link #KEY}, as JSON. After a takeover, members may
- * be in different groups.
+ * The group that a host belongs to, published in presence as JSON under {@link #KEY}. After a takeover, members may be
+ * in different groups.
  *
- * @param revision the newest entry that the host has applied; up to a second old
+ * @param revision the latest revision that the host has applied; up to a second out of date
  */
 public record GroupReport(String id, long generation, long revision) {
-    /** The key in presence. */
+    /** The presence key of the report. */
     public static final String KEY = "group";
 
-    /** A host has this key in presence while it waits to rejoin after a restore, or after its Raft log was damaged. */
+    /**
+     * The presence key that a host sets while it waits to rejoin after a restore, or after its Raft log was damaged.
+     */
     public static final String RESTORED = "restored";
 
     public GroupReport {

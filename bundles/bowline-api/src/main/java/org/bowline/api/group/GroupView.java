@@ -12,25 +12,24 @@ import org.bowline.api.Refusal;
 import org.bowline.api.identity.HostId;
 
 /**
- * The group as this host knows it, at one revision.
+ * A snapshot of the group as seen from this host.
  *
- * @param id names the group; a takeover makes a new one
- * @param generation 1 at birth, one more with every takeover
+ * @param id the group id; a takeover creates a new id
+ * @param generation starts at 1 and increases with every takeover
  * @param self this host
- * @param voter whether this host takes part in decisions (may act as leader); if not, it follows the feed
- * @param leader who orders changes now (Raft's leader), or for a feed follower the voter it feeds from; empty if
- *     unknown
- * @param voters those who may act as leader
- * @param members all hosts, this one included, by id
- * @param revision of the newest entry applied here
- * @param feed whether a follower receives the feed
- * @param leaderLost for how long a follower has found no leader that feeds it, and one of several voters no majority,
- *     since the start of the agent at most; empty while there is one
- * @param origin the takeover by which this group came to be; empty if it was founded
- * @param claim a takeover of this group that outranks it and that this voter does not follow; empty on a follower
- * @param challenge the claim, if this host was away for those who follow it: until it follows too, or takes over
- *     itself, changes are refused
- * @param silent the voters that do not answer this one; empty on a follower
+ * @param voter whether this host is a voter; if not, it follows the feed
+ * @param leader the Raft leader or, on a follower, the voter that sends it the feed; empty if unknown
+ * @param voters the hosts that can act as the leader
+ * @param members all hosts, including this one, sorted by id
+ * @param revision the latest revision applied on this host
+ * @param feed the state of a follower's connection to the feed
+ * @param leaderLost how long a follower has been without a feed, or a voter without a quorum, counted from the start of
+ *     the agent at the earliest; empty while there is a leader
+ * @param origin the takeover that created this group; empty for a first-generation group
+ * @param claim a higher-ranking takeover of this group that this voter does not follow; empty on a follower
+ * @param challenge the claim, if this host was down for the members that follow it. Changes are refused until this host
+ *     also follows it or takes over again
+ * @param silent the voters that this voter cannot reach; empty on a follower
  */
 public record GroupView(
         String id,
@@ -54,7 +53,7 @@ public record GroupView(
     }
 
     /**
-     * The same, where the claim stops nothing.
+     * Returns a copy without the challenge, so that the claim does not block changes.
      *
      * @since 1.2
      */
@@ -77,42 +76,43 @@ public record GroupView(
     }
 
     /**
-     * Between two leaders there is none for a moment; this is longer. Up to 6 s were measured where only the leader
-     * before could be elected again.
+     * The grace period for a leader election. Elections of up to 6 s were measured when only the previous leader could
+     * be re-elected.
      */
-    private static final Duration ELECTION = Duration.ofSeconds(8);
+    private static final Duration ELECTION_GRACE = Duration.ofSeconds(8);
 
-    /** A time that stays: for how long it has been would be news to every page each second. */
-    private static final DateTimeFormatter MINUTE =
+    /** Messages show a fixed time, because an elapsed time would trigger an update of every page each second. */
+    private static final DateTimeFormatter TIME_OF_DAY =
             DateTimeFormatter.ofPattern("HH:mm 'UTC'").withZone(ZoneOffset.UTC);
 
     /**
-     * For how long this voter has had no majority, and so can change nothing; empty if it has one, or lost it a moment
-     * ago.
+     * Returns how long this voter has been without a quorum, and thus unable to commit. Returns empty if it has a
+     * quorum or an election may still be in progress.
      */
     public Optional<Duration> majorityLost() {
-        return leaderLost.filter(since -> voter && since.compareTo(ELECTION) > 0);
+        return leaderLost.filter(since -> voter && since.compareTo(ELECTION_GRACE) > 0);
     }
 
     /**
-     * Who holds this voter up, and since when, if it has no {@link #majorityLost majority}: "h2 and h3 have not
-     * answered since 17:35 UTC".
+     * Describes why this voter {@linkplain #majorityLost has no quorum}, for example "h2 and h3 have been unreachable
+     * since 17:35 UTC". Returns empty if the quorum is not lost.
      *
-     * @param now by the clock of this host
+     * @param now the current time on this host
      */
     public Optional<String> withoutMajority(Instant now) {
         return majorityLost()
-                .map(lost -> " since " + MINUTE.format(now.minus(lost)))
+                .map(lost -> " since " + TIME_OF_DAY.format(now.minus(lost)))
                 .map(since -> silent.isEmpty()
                         ? "The control-plane nodes have been unable to elect a leader" + since
                         : silentNames() + (silent.size() == 1 ? " has" : " have") + " been unreachable" + since);
     }
 
     /**
-     * Why this host can change nothing of the group now; empty if it can. The one rule for everybody who changes
-     * something: {@code USE_THE_LEADER}, {@code LEADER_RESTORED}, {@code SUPERSEDED} or {@code MAJORITY_LOST}.
+     * Returns the reason why this host cannot change the group's state, or empty if it can. All modules use this check
+     * before a change. The reason is {@code USE_THE_LEADER}, {@code LEADER_RESTORED}, {@code SUPERSEDED} or
+     * {@code MAJORITY_LOST}.
      *
-     * @param now by the clock of this host
+     * @param now the current time on this host
      */
     public Optional<Reason> cannotChange(Instant now) {
         if (!voter && voters.equals(Set.of(self))) {
@@ -123,17 +123,17 @@ public record GroupView(
             return Optional.of(new Reason(
                     Refusal.USE_THE_LEADER, "Use the leader " + leaderAddress().orElse("of the group")));
         }
-        return challenge // first: the fix of a lost majority is to take over
+        return challenge // checked first, because the fix for a lost quorum would suggest another takeover
                 .map(takeover -> new Reason(Refusal.SUPERSEDED, name(takeover.by()) + " has taken over this group"))
                 .or(() -> withoutMajority(now).map(lost -> new Reason(Refusal.MAJORITY_LOST, lost)));
     }
 
-    /** What people call that host; its id if it is no member. */
+    /** Returns the name of the given host, or its id if it is not a member. */
     public String name(HostId host) {
         return member(host).map(member -> member.facts().name()).orElse(host.value());
     }
 
-    /** The names of the voters that do not answer this one: "h2, h3 and h4". */
+    /** Returns the names of the unreachable voters, for example "h2, h3 and h4". */
     public String silentNames() {
         List<String> names = silent.stream().map(this::name).sorted().toList();
         int last = names.size() - 1;
@@ -143,23 +143,23 @@ public record GroupView(
     }
 
     /**
-     * Whether what the group has agreed is here. A host that was just linked, or has just followed a takeover, knows
-     * nothing until it was fed: that something is missing means nothing then.
+     * Returns whether this host has received the group's state. A host that has just linked or followed a takeover has
+     * no state until the feed arrives, so the absence of a value means nothing until this returns true.
      */
     public boolean known() {
-        long kept = origin.map(takeover -> takeover.parent().revision()).orElse(0L);
-        boolean fed = member(self).map(member -> revision >= member.link()).orElse(false);
-        return revision > 0 && revision >= kept && fed;
+        long inherited = origin.map(takeover -> takeover.parent().revision()).orElse(0L);
+        boolean caughtUp = member(self).map(member -> revision >= member.link()).orElse(false);
+        return revision > 0 && revision >= inherited && caughtUp;
     }
 
-    /** The member of that id. */
+    /** Returns the member with the given id. */
     public Optional<Member> member(HostId host) {
         return members.stream().filter(member -> member.id().equals(host)).findFirst();
     }
 
     /**
-     * Where people find the Local UI of the leader, or of another voter if none leads now: its URL, or its name if it
-     * has told no address; empty if no voter is known.
+     * Returns the URL of the leader's Local UI, or of another voter's if there is no leader. Returns the host name
+     * instead if that host has no known address, and empty if no voter is known.
      */
     public Optional<String> leaderAddress() {
         return leader.or(() -> voters.stream().findFirst())
@@ -175,12 +175,12 @@ public record GroupView(
                 .orElse(leader.facts().name());
     }
 
-    /** Whether the group is this host alone. */
+    /** Returns whether this host is the only member of the group. */
     public boolean alone() {
         return members.size() == 1;
     }
 
-    /** Whether this host orders the changes now: it is Raft's leader, and no takeover stops it. */
+    /** Returns whether this host is the Raft leader and is not challenged by a takeover. */
     public boolean leads() {
         return voter && challenge.isEmpty() && leader.equals(Optional.of(self));
     }

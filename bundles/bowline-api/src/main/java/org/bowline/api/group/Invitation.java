@@ -5,13 +5,14 @@ import java.util.Set;
 import org.bowline.api.identity.HostId;
 
 /**
- * What a host needs to become a follower: handed out by a leader after it admitted the host, carried by pairing.
+ * The data that a host needs to become a follower. A leader creates it after admitting the host, and the pairing module
+ * delivers it.
  *
- * @param groupId the group it becomes a member of
- * @param generation of that group
+ * @param groupId the id of the group to join
+ * @param generation the generation of that group
  * @param link the joining host's link number
- * @param voters those whom it may follow
- * @param members all members at that revision, the joining host included
+ * @param voters the hosts from which it can receive the feed
+ * @param members all members at that revision, including the joining host
  */
 public record Invitation(String groupId, long generation, long link, Set<HostId> voters, List<Member> members) {
     public Invitation {

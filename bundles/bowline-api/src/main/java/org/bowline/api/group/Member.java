@@ -4,15 +4,16 @@ import org.bowline.api.identity.HostFacts;
 import org.bowline.api.identity.HostId;
 
 /**
- * One host of the group.
+ * A host that belongs to the group.
  *
- * @param id names the host
- * @param key its public key, DER SubjectPublicKeyInfo in base64
- * @param facts what it said of itself when it was admitted, or since
- * @param link the revision at which it was admitted: an old "out" never hits a new link
+ * @param id the host id
+ * @param key the host's public key, as a base64-encoded DER SubjectPublicKeyInfo
+ * @param facts the host's most recent description of itself
+ * @param link the link number, which is the revision at which the host was admitted. It prevents an old removal from
+ *     affecting a host that has linked again
  */
 public record Member(HostId id, String key, HostFacts facts, long link) {
-    public Member { // another host may have written it
+    public Member { // the value may come from another host
         if (id == null || key == null || facts == null) {
             throw new IllegalArgumentException("a member requires an id, a key and facts");
         }

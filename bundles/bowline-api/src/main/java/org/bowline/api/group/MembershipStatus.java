@@ -4,14 +4,13 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Whether a host is a member of a group, as any host answers to anyone who proves a key.
+ * A host's membership status in a group. Every host reports this to any authenticated peer that asks.
  *
- * @param state member, out, retired or other
- * @param groupId the group that answers
- * @param generation of that group
- * @param revision the link number of a member; the revision since which it is out
- * @param successor the takeover that the answering host follows, if the group that was asked for was taken over; null
- *     otherwise
+ * @param state the membership state
+ * @param groupId the id of the responding host's group
+ * @param generation the generation of that group
+ * @param revision the link number of a member, or the revision since which a host has not been a member
+ * @param successor the takeover that the responding host follows if the requested group was taken over; otherwise null
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record MembershipStatus(
@@ -20,15 +19,15 @@ public record MembershipStatus(
         long generation,
         long revision,
         @Nullable Takeover successor) {
-    /** Member or not. */
+    /** The possible membership states. */
     public enum State {
-        /** Is a member now. */
+        /** The host is a member. */
         MEMBER,
-        /** Is not a member of this group (any more). */
+        /** The host is not a member, or is no longer one. */
         OUT,
-        /** The group that was asked for was taken over, and the answering host follows that. */
+        /** The requested group was taken over, and the responding host follows the takeover. */
         RETIRED,
-        /** The group that was asked for is not this one, and never was here. */
+        /** The responding host has never belonged to the requested group. */
         OTHER_GROUP
     }
 }

@@ -3,17 +3,18 @@ package org.bowline.api.group;
 import java.util.Objects;
 
 /**
- * What must hold at the moment an entry is applied, or the whole entry has no effect.
+ * A condition that must hold when a log entry is applied. If it does not, the whole entry has no effect.
  *
- * @param slice may be another module's; {@link #MEMBERS} with a host id as key asks for the member's link number
- * @param key within the slice
- * @param revision the revision that the entry at that key must have; {@link #ABSENT} if there must be none
+ * @param slice the slice name, which may belong to another module. Use {@link #MEMBERS} with a host id as the key to
+ *     check a member's link number
+ * @param key the key within the slice
+ * @param revision the revision that the value must have, or {@link #ABSENT} if the key must not exist
  */
 public record Precondition(String slice, String key, long revision) {
-    /** There must be no entry. */
+    /** The revision that requires the key to be absent. */
     public static final long ABSENT = 0;
 
-    /** The group's own slice of members; only preconditions may name it. */
+    /** The name of the built-in slice of members. It can be used only in preconditions. */
     public static final String MEMBERS = "members";
 
     public Precondition {

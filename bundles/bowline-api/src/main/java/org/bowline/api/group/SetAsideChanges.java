@@ -8,15 +8,15 @@ import org.bowline.api.identity.HostId;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What this host alone held of a group when it followed the takeover of it: set aside in {@code group/aside/}, listed,
- * never merged.
+ * Changes that only this host had accepted when it followed a takeover. They are stored in {@code group/aside/} and can
+ * be listed, but are never merged.
  *
- * @param id names it
- * @param group the group that it was of
- * @param generation of that group
- * @param successor the group that this host followed instead
- * @param time when it was set aside, by this host's clock
- * @param items what was accepted here and is not in the successor
+ * @param id the id of this record
+ * @param group the id of the group in which the changes were made
+ * @param generation the generation of that group
+ * @param successor the id of the group that this host followed instead
+ * @param time when the changes were set aside, according to this host's clock
+ * @param items the changes that are missing from the successor group
  */
 public record SetAsideChanges(
         String id, String group, long generation, String successor, Instant time, List<Item> items) {
@@ -24,29 +24,29 @@ public record SetAsideChanges(
         items = List.copyOf(items);
     }
 
-    /** What kind of change was set aside. */
+    /** The type of a set-aside change. */
     public enum What {
         /** A value was written. */
         @JsonProperty("put")
         PUT,
-        /** A host was admitted or changed its description. */
+        /** A host was admitted, or its facts were updated. */
         @JsonProperty("admitted")
         ADMITTED,
-        /** A host was taken out. */
+        /** A host was removed from the group. */
         @JsonProperty("expelled")
         EXPELLED
     }
 
     /**
-     * One thing that was accepted here alone.
+     * A single change that only this host accepted.
      *
-     * @param slice the module's slice; {@link Precondition#MEMBERS} for a host
-     * @param key within the slice; the host's id for a host
-     * @param value as its module wrote it, JSON; null for a host that was taken out
-     * @param revision of the commit that wrote it
-     * @param actor who asked for it; null where the log does not say
-     * @param host on which host; null where the log does not say
-     * @param time by that host's clock; null where the log does not say
+     * @param slice the slice name, or {@link Precondition#MEMBERS} for a membership change
+     * @param key the key within the slice, or the host id for a membership change
+     * @param value the JSON value, or null if a host was removed
+     * @param revision the revision of the commit
+     * @param actor who requested the change, or null if unknown
+     * @param host the host on which the change was requested, or null if unknown
+     * @param time the commit time according to that host's clock, or null if unknown
      */
     public record Item(
             What what,

@@ -5,44 +5,43 @@ import java.util.Optional;
 import org.osgi.annotation.versioning.ProviderType;
 
 /**
- * One module's part of what the group agrees on: values by key. Any module may read any slice; only its owner writes
- * it. Values are written as JSON; fields that this release does not know are ignored, values that it cannot read at all
- * are left out and logged.
+ * One module's part of the group's replicated state, as a map from keys to values. Any module may read a slice, but
+ * only its owner writes it. Values are stored as JSON. Unknown fields are ignored, and values that cannot be parsed are
+ * logged and omitted.
  *
- * <p>Safe for use by any thread; no call waits. What is read is this host's newest state, which may lie behind that of
- * the leaders.
+ * <p>Thread-safe and non-blocking. Reads return this host's latest state, which may lag behind the leaders.
  */
 @ProviderType
 public interface Slice<T> {
     /**
-     * Whether the slice of that name holds secrets, whose values no diagnostic output may show. A module declares that
-     * by ending the name with {@code -secrets}, so it also holds while the module is not running.
+     * Returns whether the named slice contains secrets, which must never appear in diagnostic output. A module marks
+     * such a slice with the suffix {@code -secrets}, so the rule also applies while the module is not running.
      */
     static boolean isSecret(String name) {
         return name.endsWith("-secrets");
     }
 
-    /** The name, such as {@code content}. */
+    /** Returns the slice name, such as {@code content}. */
     String name();
 
-    /** All values by key, in the order of the keys; an unchanging copy of one revision. */
+    /** Returns an immutable snapshot of all values, sorted by key. */
     Map<String, Entry<T>> all();
 
-    /** The value of that key. */
+    /** Returns the value for the given key. */
     Optional<Entry<T>> get(String key);
 
-    /** A change that puts a value. */
+    /** Returns a change that stores a value. It takes effect when it is committed. */
     Change put(String key, T value);
 
-    /** A change that takes a value away. */
+    /** Returns a change that removes a value. It takes effect when it is committed. */
     Change remove(String key);
 
-    /** Holds if the value at that key still has the revision of {@code entry}. */
+    /** Returns a precondition that the value for the key still has the revision of {@code entry}. */
     default Precondition unchanged(String key, Entry<T> entry) {
         return new Precondition(name(), key, entry.revision());
     }
 
-    /** Holds if there is no value at that key. */
+    /** Returns a precondition that the key is absent. */
     default Precondition absent(String key) {
         return new Precondition(name(), key, Precondition.ABSENT);
     }

@@ -8,20 +8,20 @@ import java.util.Objects;
 import org.bowline.api.identity.HostId;
 
 /**
- * That a host has taken over a group whose leader was lost: signed by that host, shown to every member, and believed
- * only from a key in the member's own last list.
+ * A signed statement that a host has taken over a group whose leader was lost. It is announced to every member, and a
+ * member accepts it only if the signer is in its own latest member list.
  *
- * @param group the group it founded by that, with all that it held of the old one
- * @param generation one more than that of the group before
- * @param by who took over and leads since
- * @param ancestors the groups before, the oldest first; the last one was taken over
- * @param signature SHA256withECDSA (DER) by the key of {@code by} over {@link #message}
+ * @param group the id of the new group, which starts with the signer's copy of the old group's state
+ * @param generation the generation of the old group plus one
+ * @param by the host that took over and is now the leader
+ * @param ancestors the previous groups, oldest first; the last one is the group that was taken over
+ * @param signature the DER-encoded SHA256withECDSA signature of {@link #message}, made with the key of {@code by}
  */
 public record Takeover(String group, long generation, HostId by, List<Ancestor> ancestors, byte[] signature) {
     /**
      * A group that was taken over.
      *
-     * @param revision the last one of it that lives on
+     * @param revision the last revision that was carried over to its successor
      */
     public record Ancestor(String group, long generation, long revision) {
         public Ancestor {
@@ -29,7 +29,7 @@ public record Takeover(String group, long generation, HostId by, List<Ancestor> 
         }
     }
 
-    /** The higher one wins where two meet: by generation, then by what it kept, then by its id. */
+    /** Ranks competing takeovers by generation, then by the inherited revision, then by group id. The highest wins. */
     public static final Comparator<Takeover> RANK = Comparator.comparingLong(Takeover::generation)
             .thenComparingLong(takeover -> takeover.parent().revision())
             .thenComparing(Takeover::group);
@@ -44,13 +44,13 @@ public record Takeover(String group, long generation, HostId by, List<Ancestor> 
         }
     }
 
-    /** The group that was taken over. */
+    /** Returns the group that was taken over. */
     @JsonIgnore
     public Ancestor parent() {
         return ancestors.get(ancestors.size() - 1);
     }
 
-    /** What is signed, for ever: a line each, all of them ended by a line feed. */
+    /** Returns the bytes that are signed. Every line ends with a line feed. This format must never change. */
     @JsonIgnore
     public byte[] message() {
         StringBuilder text = new StringBuilder("bowline-takeover/1\n");

@@ -1,11 +1,11 @@
 package org.bowline.api.identity;
 
 /**
- * Where a host can be dialled over one transport.
+ * The address at which a host accepts connections for one transport.
  *
- * @param transport the transport's name, such as {@code tls}
- * @param ip an IP literal, never a name: nothing here is ever resolved
- * @param port 1 to 65535
+ * @param transport the transport name, such as {@code tls}
+ * @param ip an IP address; host names are not allowed and are never resolved
+ * @param port the port, from 1 to 65535
  */
 public record Endpoint(String transport, String ip, int port) {
     public Endpoint {

@@ -8,20 +8,20 @@ import java.util.Optional;
 import org.osgi.annotation.versioning.ProviderType;
 
 /**
- * This host as its operator described it in {@code etc/bowline.yaml}, and as the machine is.
+ * This host's configuration, from {@code etc/bowline.yaml} and from the machine itself.
  *
- * <p>Safe for use by any thread. What changes something waits for the disk, the rest never.
+ * <p>Thread-safe. Methods that make changes block on disk I/O, and getters never block.
  */
 @ProviderType
 public interface Host {
-    /** What this host tells others of itself. */
+    /** Returns the description of this host that is sent to other hosts. */
     HostFacts facts();
 
-    /** The one directory of all state; each module owns the sub-directory of its name. */
+    /** Returns the directory that contains all state. Each module owns the subdirectory that is named after it. */
     Path data();
 
     /**
-     * The directory of the files that the operator writes, such as {@code bowline.yaml}.
+     * Returns the directory that contains the operator's configuration files, such as {@code bowline.yaml}.
      *
      * @since 1.6
      */
@@ -30,7 +30,7 @@ public interface Host {
     }
 
     /**
-     * The transports that this host offers, by their names in {@link Endpoint}, the one that it prefers first.
+     * Returns the names of the transports that this host offers, starting with the preferred one.
      *
      * @since 1.1
      */
@@ -39,11 +39,11 @@ public interface Host {
     }
 
     /**
-     * Prefers another transport from now on: it comes first in {@link #facts}, also after a restart.
+     * Sets the preferred transport, which is listed first in {@link #facts}. The choice survives a restart.
      *
-     * @param transport one of {@link #transports}
-     * @throws IllegalArgumentException if this host does not offer it
-     * @throws IOException if the disk fails; the old one stays preferred
+     * @param transport one of the {@link #transports}
+     * @throws IllegalArgumentException if this host does not offer the transport
+     * @throws IOException if the choice cannot be saved; the previous one remains in effect
      * @since 1.1
      */
     default void prefer(String transport) throws IOException {
@@ -51,11 +51,12 @@ public interface Host {
     }
 
     /**
-     * Gives this host another name from now on, also after a restart. The machine's own name stays.
+     * Renames this host. The name survives a restart and does not affect the operating system's host name.
      *
-     * @param name as {@link HostFacts} takes it; empty: the one that the operator's file or the machine gives
-     * @throws IllegalArgumentException if it is no name of a host
-     * @throws IOException if the disk fails; the old name stays
+     * @param name a name that {@link HostFacts#requireName} accepts, or an empty string to use the name from
+     *     {@code bowline.yaml} or the operating system
+     * @throws IllegalArgumentException if the name is not valid
+     * @throws IOException if the name cannot be saved; the previous one remains in effect
      * @since 1.2
      */
     default void rename(String name) throws IOException {
@@ -63,18 +64,18 @@ public interface Host {
     }
 
     /**
-     * Tells with whom this host talks now. An own address that leads to them comes first in {@link #facts} from then
-     * on, unless the operator's file says which address this host has.
+     * Reports the peers that this host is communicating with. The local address that has a route to them is then listed
+     * first in {@link #facts}, unless {@code bowline.yaml} specifies this host's addresses.
      *
-     * @param others IP addresses of other members, as seen from here
-     * @throws IOException if the disk fails; the order stays as it was
+     * @param others the IP addresses of other members, as seen from this host
+     * @throws IOException if the new order cannot be saved; the previous one remains in effect
      * @since 1.3
      */
     default void talksWith(Collection<String> others) throws IOException {}
 
     /**
-     * What the operator's file says about linking this host by a join token; empty if nothing, and after
-     * {@link #joined}.
+     * Returns the join token configuration from {@code bowline.yaml}. Returns empty if there is none, or after
+     * {@link #joined} has been called.
      *
      * @since 1.6
      */
@@ -83,21 +84,21 @@ public interface Host {
     }
 
     /**
-     * Records that {@link #join} is done, also for later starts, and removes the secret from the operator's file.
+     * Durably records that this host has joined, and removes the token's secret from {@code bowline.yaml}.
      *
-     * @throws IOException if the disk fails; the join is still to be done then
+     * @throws IOException if writing fails; the join then remains pending
      * @since 1.6
      */
     default void joined() throws IOException {}
 
     /**
-     * The current {@code bowline.yaml} as lines of the form {@code dotted.key: value}, with all values hidden that may
-     * be secret.
+     * Returns the current {@code bowline.yaml} as lines of the form {@code dotted.key: value}. Values that may be
+     * secret are redacted.
      *
      * @throws IOException if the file cannot be read or parsed
      */
     String redactedConfig() throws IOException;
 
-    /** Random, other at every start of the agent. */
+    /** Returns a random id that changes each time the agent starts. */
     String bootId();
 }

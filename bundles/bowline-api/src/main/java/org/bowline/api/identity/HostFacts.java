@@ -6,18 +6,18 @@ import java.util.Objects;
 import org.bowline.api.DisplayName;
 
 /**
- * What a host tells others of itself when it links, and what the rules of linking look at.
+ * A host's description of itself. It is sent to other hosts and checked against the linking rules.
  *
- * @param name what people call it, not unique
- * @param version the agent's version
+ * @param name the host name, which need not be unique
+ * @param version the agent version
  * @param deploymentMode appliance or agent
- * @param osId {@code ID} of os-release
- * @param osVersionId {@code VERSION_ID} of os-release; empty if there is none
+ * @param osId the {@code ID} field of os-release
+ * @param osVersionId the {@code VERSION_ID} field of os-release; empty if it is not set
  * @param multiNode whether {@code stylus.enableMultiNode} is set
- * @param installationMode {@code airgap}, or another word from the operator's file
- * @param endpoints where it can be dialled, the preferred one first
- * @param uiPort where its Local UI listens
- * @param workload the cluster workload that was found on the host, for people; empty if there is none
+ * @param installationMode {@code airgap}, or another value from {@code bowline.yaml}
+ * @param endpoints the host's endpoints, starting with the preferred one
+ * @param uiPort the port of the Local UI
+ * @param workload a description of the cluster workload found on the host; empty if there is none
  */
 public record HostFacts(
         String name,
@@ -30,39 +30,39 @@ public record HostFacts(
         List<Endpoint> endpoints,
         int uiPort,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) String workload) {
-    /** The one installation mode in which hosts can be linked. */
+    /** The only installation mode in which hosts can be linked. */
     public static final String AIRGAP = "airgap";
 
-    private static final int LONGEST_NAME = 253;
+    private static final int MAX_NAME_LENGTH = 253;
 
     public HostFacts {
         endpoints = List.copyOf(endpoints);
-        workload = Objects.requireNonNullElse(workload, ""); // left out of the JSON if it is empty
-        name = shown(name);
+        workload = Objects.requireNonNullElse(workload, ""); // omitted from the JSON if empty
+        name = sanitise(name);
     }
 
-    /** Another host may call itself anything. */
-    private static String shown(String name) {
-        String shown = DisplayName.shown(name, LONGEST_NAME);
+    /** Sanitises the name, because it may come from another host. */
+    private static String sanitise(String name) {
+        String shown = DisplayName.shown(name, MAX_NAME_LENGTH);
         return HostId.isId(shown) ? "?" + shown : shown;
     }
 
     /**
-     * Refuses what no host may be called.
+     * Checks that a host name is valid.
      *
-     * @throws IllegalArgumentException if it is no {@link DisplayName} of at most 253 characters, or looks like the id
-     *     of a host
+     * @throws IllegalArgumentException if the name is not a valid {@link DisplayName} of up to 253 characters, or looks
+     *     like a host id
      * @since 1.2
      */
     public static void requireName(String name) {
-        DisplayName.require(name, LONGEST_NAME);
+        DisplayName.require(name, MAX_NAME_LENGTH);
         if (HostId.isId(name)) {
             throw new IllegalArgumentException("the name looks like a host id; choose another name");
         }
     }
 
-    /** The same host, dialled at other endpoints. */
-    public HostFacts withEndpoints(List<Endpoint> others) {
+    /** Returns a copy with the given endpoints. */
+    public HostFacts withEndpoints(List<Endpoint> newEndpoints) {
         return new HostFacts(
                 name,
                 version,
@@ -71,18 +71,18 @@ public record HostFacts(
                 osVersionId,
                 multiNode,
                 installationMode,
-                others,
+                newEndpoints,
                 uiPort,
                 workload);
     }
 
-    /** Whether the installation mode allows linking. */
+    /** Returns whether the installation mode allows linking. */
     public boolean airgap() {
         return AIRGAP.equals(installationMode);
     }
 
     /**
-     * The IP addresses of the {@link #endpoints}, in their order and without duplicates.
+     * Returns the distinct IP addresses of the {@link #endpoints}, in the same order.
      *
      * @since 1.6
      */

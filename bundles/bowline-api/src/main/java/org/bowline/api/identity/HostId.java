@@ -14,13 +14,14 @@ import java.util.Base64;
 import java.util.Optional;
 
 /**
- * Names a host for the life of its data directory: the first 130 bits of the SHA-256 of its public key (DER
- * SubjectPublicKeyInfo, RFC 5280), as 26 letters of lower-case base32 (RFC 4648, without padding).
+ * Identifies a host for the lifetime of its data directory. The id is the first 130 bits of the SHA-256 hash of the
+ * host's public key (DER SubjectPublicKeyInfo, RFC 5280), encoded as 26 characters of unpadded lower-case base32 (RFC
+ * 4648).
  *
- * <p>It is all that is needed to recognise the key, so tokens pin it and peers prove it in every handshake.
+ * <p>The id is sufficient to recognise the key, so tokens pin it and peers prove it in every handshake.
  */
 public record HostId(@JsonValue String value) implements Comparable<HostId> {
-    /** Letters in an id. */
+    /** The length of an id in characters. */
     public static final int LENGTH = 26;
 
     private static final int P256_BITS = 256;
@@ -34,7 +35,7 @@ public record HostId(@JsonValue String value) implements Comparable<HostId> {
     }
 
     /**
-     * Whether the text has the form of an id.
+     * Returns whether the text is a well-formed host id.
      *
      * @since 1.3
      */
@@ -43,7 +44,7 @@ public record HostId(@JsonValue String value) implements Comparable<HostId> {
     }
 
     /**
-     * The id of the host that owns this key; empty if it is no key on the curve P-256, which no host has.
+     * Returns the id for a key that a peer presented, or empty if it is not a P-256 key and so cannot be a host key.
      *
      * @since 1.4
      */
@@ -53,15 +54,15 @@ public record HostId(@JsonValue String value) implements Comparable<HostId> {
         return p256 ? Optional.of(of(key)) : Optional.empty();
     }
 
-    /** The id of the host that owns this key. */
+    /** Returns the id of the host that owns the given key. */
     public static HostId of(PublicKey key) {
         return of(key.getEncoded());
     }
 
     /**
-     * The id of the host that owns this key.
+     * Returns the id of the host that owns the given key.
      *
-     * @param spki the key as DER SubjectPublicKeyInfo
+     * @param spki the key as a DER SubjectPublicKeyInfo
      */
     public static HostId of(byte[] spki) {
         byte[] hash;
@@ -72,26 +73,26 @@ public record HostId(@JsonValue String value) implements Comparable<HostId> {
         }
         StringBuilder letters = new StringBuilder(LENGTH);
         for (int bit = 0; bit < LENGTH * 5; bit += 5) {
-            int two = (hash[bit / 8] & 0xff) << 8 | hash[bit / 8 + 1] & 0xff;
-            letters.append(ALPHABET.charAt(two >> 11 - bit % 8 & 31));
+            int window = (hash[bit / 8] & 0xff) << 8 | hash[bit / 8 + 1] & 0xff;
+            letters.append(ALPHABET.charAt(window >> 11 - bit % 8 & 31));
         }
         return new HostId(letters.toString());
     }
 
     /**
-     * Whether this host made that signature with {@link Identity#sign}.
+     * Returns whether the host with this id created the signature with {@link Identity#sign}.
      *
-     * @param key its public key in base64, as the member list has it; false for the key of another host
+     * @param key the host's base64-encoded public key from the member list; any other key yields false
      */
     public boolean hasSigned(String key, byte[] message, byte[] signature) {
         try {
             byte[] spki = Base64.getDecoder().decode(key);
-            Signature check = Signature.getInstance("SHA256withECDSA");
-            check.initVerify(KeyFactory.getInstance("EC").generatePublic(new X509EncodedKeySpec(spki)));
-            check.update(message);
-            return equals(of(spki)) && check.verify(signature);
+            Signature verifier = Signature.getInstance("SHA256withECDSA");
+            verifier.initVerify(KeyFactory.getInstance("EC").generatePublic(new X509EncodedKeySpec(spki)));
+            verifier.update(message);
+            return equals(of(spki)) && verifier.verify(signature);
         } catch (GeneralSecurityException | IllegalArgumentException e) {
-            return false; // no key, or no signature
+            return false; // malformed key or signature
         }
     }
 

@@ -6,33 +6,33 @@ import java.security.cert.X509Certificate;
 import org.osgi.annotation.versioning.ProviderType;
 
 /**
- * Who this host is: one ECDSA P-256 key, made at the first start, that lives as long as the data directory unless it is
- * renewed.
+ * This host's identity: an ECDSA P-256 key that is generated on the first start. Unless it is renewed, the key lasts as
+ * long as the data directory.
  *
- * <p>Safe for use by any thread; no call waits, except {@link #renew} for the disk.
+ * <p>Thread-safe. Only {@link #renew} blocks, on disk I/O.
  */
 @ProviderType
 public interface Identity {
-    /** The name of this host, derived from its public key. */
+    /** Returns this host's id, which is derived from its public key. */
     HostId id();
 
-    /** A self-signed wrapper around the public key, valid 2000 to 9999: its dates never decide. */
+    /** Returns a self-signed certificate for the public key. It is valid from 2000 to 9999, so clocks do not matter. */
     X509Certificate certificate();
 
-    /** The private key, for a transport's handshake only; it never leaves this process. */
+    /** Returns the private key, for use in transport handshakes only. It must never leave this process. */
     PrivateKey privateKey();
 
     /**
-     * Gives this host another key, in place of one that a second machine has too. All that depends on the identity
-     * starts again; the host is then a group of one, with its content, settings and users.
+     * Replaces this host's key, for example because another machine has a copy of it. All components that depend on the
+     * identity restart. The host is then standalone, and keeps its content, settings and users.
      *
-     * @throws IOException if the disk fails; the key stays
+     * @throws IOException if the new key cannot be saved; the old key remains in effect
      * @since 1.3
      */
     default void renew() throws IOException {
         throw new IOException("the key of this host cannot be renewed");
     }
 
-    /** Signs with SHA256withECDSA (DER). */
+    /** Returns the DER-encoded SHA256withECDSA signature of the message. */
     byte[] sign(byte[] message);
 }

@@ -6,9 +6,9 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * Reads IPv4 and IPv6 addresses as people write them. A name is never resolved: whoever answers for a name could choose
- * where a host dials, and a site without a name server would wait for one. {@link InetAddress#getByName} alone resolves
- * whatever it cannot read.
+ * Parses IPv4 and IPv6 addresses without ever resolving a host name. Whoever controls DNS could otherwise redirect
+ * connections, and a site without a name server would wait for a timeout. {@link InetAddress#getByName} is not
+ * sufficient, because it resolves any text that it cannot parse.
  */
 public final class IpLiteral {
     private static final String OCTET = "(25[0-5]|2[0-4]\\d|1\\d\\d|[1-9]?\\d)";
@@ -17,7 +17,7 @@ public final class IpLiteral {
 
     private IpLiteral() {}
 
-    /** The address that is written there; empty if it is a name, has a zone, or is nothing. */
+    /** Parses an IP address. Returns empty for a host name, an address with a zone, or any other text. */
     public static Optional<InetAddress> parse(String text) {
         if (!V4.matcher(text).matches() && !V6.matcher(text).matches()) {
             return Optional.empty();
@@ -25,18 +25,22 @@ public final class IpLiteral {
         try {
             return Optional.of(InetAddress.getByName(text));
         } catch (UnknownHostException e) {
-            return Optional.empty(); // has colons, yet is no IPv6 address
+            return Optional.empty(); // contains colons, but is not a valid IPv6 address
         }
     }
 
-    /** The address as {@link #parse} reads it: without a zone, which only this machine knows. */
+    /**
+     * Formats an address so that {@link #parse} accepts it. The zone is omitted because it is only meaningful locally.
+     */
     public static String of(InetAddress address) {
         String text = address.getHostAddress();
         int zone = text.indexOf('%');
         return zone < 0 ? text : text.substring(0, zone);
     }
 
-    /** Whether the address can belong to one host: neither a group's, nor everybody's, nor none. */
+    /**
+     * Returns whether the address can belong to a single host, and is not a wildcard, multicast or broadcast address.
+     */
     public static boolean isUnicast(InetAddress address) {
         return !address.isAnyLocalAddress()
                 && !address.isMulticastAddress()

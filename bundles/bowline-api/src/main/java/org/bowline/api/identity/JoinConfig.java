@@ -3,12 +3,12 @@ package org.bowline.api.identity;
 import java.util.List;
 
 /**
- * The section {@code join} of {@code bowline.yaml}: the host links itself to one of these leaders. The secret is hidden
- * by {@link #toString}.
+ * The {@code join} section of {@code bowline.yaml}, which makes the host link itself to one of the given leaders.
+ * {@link #toString} omits the secret.
  *
- * @param name of the join token; see {@link #NAME}
- * @param secret of the join token; see {@link #SECRET}
- * @param leaders in the order in which they are tried; at least one
+ * @param name the name of the join token; see {@link #NAME}
+ * @param secret the secret of the join token; see {@link #SECRET}
+ * @param leaders one or more leaders, in the order in which they are tried
  * @since 1.6
  */
 public record JoinConfig(String name, String secret, List<Leader> leaders) {
@@ -18,13 +18,13 @@ public record JoinConfig(String name, String secret, List<Leader> leaders) {
     /** The pattern of a join token's secret: 128 bits in base64url. */
     public static final String SECRET = "[A-Za-z0-9_-]{22}";
 
-    /** The transport over which the leaders are dialled. Every host offers it. */
+    /** The transport used to connect to the leaders. Every host offers it. */
     public static final String TRANSPORT = "tls";
 
     /**
      * One address of a leader.
      *
-     * @param pin its host id; the secret is sent only to the host that has this key
+     * @param pin the leader's host id; the secret is sent only to the host that has the matching key
      */
     public record Leader(Endpoint endpoint, HostId pin) {}
 
@@ -32,12 +32,12 @@ public record JoinConfig(String name, String secret, List<Leader> leaders) {
         leaders = List.copyOf(leaders);
     }
 
-    /** The token as the file has it: name, dot, secret. */
+    /** Returns the token as it appears in the file: the name and the secret, separated by a dot. */
     public String token() {
         return name + "." + secret;
     }
 
-    /** The section as the file has it. */
+    /** Returns this section as YAML. */
     public String yaml() {
         StringBuilder yaml = new StringBuilder("join:\n  token: " + token() + "\n  leaders:\n");
         for (Leader leader : leaders) {

@@ -3,21 +3,21 @@ package org.bowline.api.identity;
 import org.osgi.annotation.versioning.ProviderType;
 
 /**
- * Makes and checks hashes of passwords: Argon2id (RFC 9106) in the PHC string format, such as
+ * Hashes and verifies passwords with Argon2id (RFC 9106). Hashes use the PHC string format, such as
  * {@code $argon2id$v=19$m=19456,t=2,p=1$<salt>$<hash>}.
  *
- * <p>Safe for use by any thread. Each call takes about 20 MiB and tens of milliseconds of one core; calls beyond a few
- * at once wait for their turn.
+ * <p>Thread-safe. Each call uses about 20 MiB of memory and tens of milliseconds of CPU time. Only a few calls run
+ * concurrently, and the others wait.
  */
 @ProviderType
 public interface Passwords {
-    /** A new hash, with a random salt. */
+    /** Hashes a password with a random salt. */
     String hash(char[] password);
 
     /**
-     * Whether the password is the one that was hashed; takes the same time either way.
+     * Returns whether the password matches the hash. The check takes the same time whether or not it succeeds.
      *
-     * @param hash in the PHC string format; one that cannot be read matches nothing, in the time that a check takes
+     * @param hash a hash in the PHC string format; a malformed hash never matches, but takes as long as a normal check
      */
     boolean matches(char[] password, String hash);
 }

@@ -2,15 +2,15 @@ package org.bowline.api.identity;
 
 import org.osgi.annotation.versioning.ProviderType;
 
-/** Checks this host's API tokens for a module that has a listener of its own. Safe for use by any thread. */
+/** Validates this host's API tokens for a module that runs its own server. Thread-safe. */
 @ProviderType
 public interface TokenCheck {
 
     /**
-     * Whether the text is an API token that is valid now and whose role may pull images. Any other text is recorded in
-     * the audit log, with the reason.
+     * Returns whether the text is a currently valid API token whose role may pull images. A failed check is recorded in
+     * the audit log with its reason.
      *
-     * @param source the IP address that sent it
+     * @param source the client's IP address
      */
     boolean isValid(String token, String source);
 }

@@ -8,21 +8,21 @@ import org.bowline.api.Subscription;
 import org.osgi.annotation.versioning.ProviderType;
 
 /**
- * Whom this host trusts. Trust is membership: a peer is accepted if and only if its key is in the group's member list.
- * The group alone writes it; it is loaded before the first connection.
+ * The hosts that this host trusts. A peer is trusted if and only if its key is in the group's member list. Only the
+ * group module updates the list, and it is loaded before the first connection is accepted.
  *
- * <p>Safe for use by any thread. Only {@link #replace} waits, for the disk.
+ * <p>Thread-safe. Only {@link #replace} blocks, on disk I/O.
  */
 @ProviderType
 public interface Trust {
-    /** The member of that id, this host included; empty for a stranger. */
+    /** Returns the member with the given id, which may be this host, or empty if it is not a member. */
     Optional<TrustedHost> find(HostId host);
 
-    /** All members, this host included. */
+    /** Returns all members, including this host. */
     Collection<TrustedHost> all();
 
     /**
-     * Whether a member can be dialled at that address.
+     * Returns whether any member has an endpoint at the given address.
      *
      * @since 1.4
      */
@@ -34,22 +34,24 @@ public interface Trust {
     }
 
     /**
-     * Whether that host may open a channel of that protocol to this host, now. A stranger may open {@code pair/…} only.
-     * Asked in the handshake, and again for every open channel when trust changes.
+     * Returns whether the given host may currently open a channel to this host for the given protocol. A non-member may
+     * open only {@code pair/…}. This is checked during the handshake, and again for every open channel whenever the
+     * member list changes.
      *
-     * @param protocol with its major version, such as {@code feed/1}
+     * @param protocol the protocol name and major version, such as {@code feed/1}
      */
     boolean mayOpen(HostId host, String protocol);
 
     /**
-     * Replaces the whole list atomically: fsynced before this returns, then watchers are called.
+     * Atomically replaces the member list, syncs it to disk, and then notifies the listeners.
      *
-     * @param members all members, this host included
-     * @param revision the group's revision this list belongs to
-     * @throws IOException if the disk fails; the old list stays in force, but without those who are not on the new one
+     * @param members all members, including this host
+     * @param revision the group revision of this list
+     * @throws IOException if the list cannot be saved; only hosts that are in both the old and the new list then remain
+     *     trusted
      */
     void replace(Collection<TrustedHost> members, long revision) throws IOException;
 
-    /** Calls back after each change, on the thread that made it; the callback must not block. */
+    /** Registers a change listener. It runs on the thread that made the change, and must not block. */
     Subscription watch(Runnable changed);
 }

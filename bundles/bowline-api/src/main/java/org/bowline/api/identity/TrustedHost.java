@@ -3,11 +3,11 @@ package org.bowline.api.identity;
 import java.util.List;
 
 /**
- * A member of the group as trust knows it.
+ * A trusted member of the group.
  *
- * @param id names the host, derived from {@code key}
- * @param key its public key, DER SubjectPublicKeyInfo in base64
- * @param endpoints where it can be dialled, the preferred one first; may be empty
+ * @param id the host id, which is derived from {@code key}
+ * @param key the host's public key, as a base64-encoded DER SubjectPublicKeyInfo
+ * @param endpoints the host's endpoints, starting with the preferred one; may be empty
  */
 public record TrustedHost(HostId id, String key, List<Endpoint> endpoints) {
     public TrustedHost {

@@ -1,4 +1,4 @@
-/** Who this host is, and which keys it trusts. */
+/** This host's identity and configuration, and the keys that it trusts. */
 @NullMarked
 @Version("1.6.0")
 package org.bowline.api.identity;

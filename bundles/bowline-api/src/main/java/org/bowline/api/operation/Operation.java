@@ -7,17 +7,18 @@ import java.util.Optional;
 import org.bowline.api.identity.HostId;
 
 /**
- * One piece of work, as this host sees it. All times are by this host's clock, unless another one took the order.
+ * A long-running action, as seen from this host. Times are according to this host's clock, unless another host received
+ * the request.
  *
- * @param id names it, also after it has ended
- * @param kind what it is: {@code link}, {@code update}, {@code cluster}, or a plug-in's own word
- * @param title for people, such as {@code Link to edge-1}
- * @param status how far it is
- * @param since when it began
- * @param ended when it ended; empty while it goes on
- * @param steps what is done for it, in order
- * @param reason why it is paused or failed; empty if nothing is wrong
- * @param cancelling what cancelling it would do, for people; empty if it cannot be cancelled
+ * @param id the operation id, which remains valid after the operation has ended
+ * @param kind {@code link}, {@code update}, {@code cluster}, or a kind defined by a plug-in
+ * @param title a human-readable title, such as {@code Link to edge-1}
+ * @param status the current status
+ * @param since the start time
+ * @param ended the end time; empty until the operation has ended
+ * @param steps the steps, in order
+ * @param reason why the operation is paused or has failed; empty if there is no problem
+ * @param cancelling a description of what cancelling would do; empty if the operation cannot be cancelled
  */
 public record Operation(
         String id,
@@ -33,51 +34,51 @@ public record Operation(
         steps = List.copyOf(steps);
     }
 
-    /** How far something is. */
+    /** The status of an operation or a step. */
     public enum Status {
-        /** It has not begun, or waits for a host that cannot be reached. */
+        /** Not started yet, or waiting for an unreachable host. */
         @JsonProperty("pending")
         PENDING,
-        /** It goes on by itself. */
+        /** Running, and needs no user action. */
         @JsonProperty("in-progress")
         IN_PROGRESS,
-        /** It does not go on until somebody decides. */
+        /** Waiting for a decision by an operator. */
         @JsonProperty("paused")
         PAUSED,
-        /** It is done. */
+        /** Finished successfully. */
         @JsonProperty("completed")
         COMPLETED,
-        /** It ended without success, and left everything as it was before. */
+        /** Finished unsuccessfully, and left everything unchanged. */
         @JsonProperty("failed")
         FAILED;
 
-        /** Whether it goes on no more, whatever anybody decides. */
+        /** Returns whether this status is final. */
         public boolean over() {
             return this == COMPLETED || this == FAILED;
         }
     }
 
     /**
-     * One step, or one host's part.
+     * One step of an operation, or one host's part in it.
      *
-     * @param host whose part it is; empty if it is not one host's alone
-     * @param title what is done, or the host's name
-     * @param status how far it is
-     * @param at when it came to that status
-     * @param message more of it, for people; may be empty
+     * @param host the host that performs the step; empty if the step is not specific to one host
+     * @param title a description of the step, or the host name
+     * @param status the current status
+     * @param at when the step reached this status
+     * @param message additional human-readable details; may be empty
      */
     public record Step(Optional<HostId> host, String title, Status status, Instant at, String message) {}
 
     /**
-     * What went wrong.
+     * The reason why an operation is paused or has failed.
      *
-     * @param code the named cause, such as {@code token-expired}; empty if it has no name
-     * @param detail a sentence for people
-     * @param fix what to do about it; may be empty
+     * @param code the refusal code, such as {@code token-expired}; empty if there is none
+     * @param detail a human-readable description
+     * @param fix the suggested fix; may be empty
      */
     public record Cause(String code, String detail, String fix) {}
 
-    /** Whether it goes on no more, whatever anybody decides. */
+    /** Returns whether the operation has completed or failed. */
     public boolean over() {
         return status.over();
     }

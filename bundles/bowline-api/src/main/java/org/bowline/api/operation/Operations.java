@@ -7,24 +7,24 @@ import org.bowline.api.Subscription;
 import org.osgi.annotation.versioning.ConsumerType;
 
 /**
- * The operations of one kind. A module registers it as a service beside its own; REST and the shell ask all of them, so
- * that whoever waits for something need not know which module does it.
+ * Provides the operations of one kind. A module registers this as a service. REST and the shell query all such
+ * services, so a client can wait for an operation without knowing which module runs it.
  *
- * <p>Safe for use by any thread. {@link #operations} does not wait.
+ * <p>Thread-safe. {@link #operations} does not block.
  */
 @ConsumerType
 public interface Operations {
-    /** Those that go on and the last that ended, the newest first. */
+    /** Returns the running and recently finished operations, newest first. */
     List<Operation> operations();
 
     /**
-     * Ends that operation before its time, or orders what undoes it.
+     * Cancels an operation, either by stopping it or by requesting a change that undoes it.
      *
-     * @throws org.bowline.api.RefusedException if {@link Operation#cancelling} is empty, with a cause that fits the
-     *     kind; or as the order that does it
+     * @throws org.bowline.api.RefusedException if {@link Operation#cancelling} is empty (the refusal type depends on
+     *     the kind of operation), or if the change that undoes the operation is refused
      */
     void cancel(String id, Actor actor) throws IOException;
 
-    /** Calls back after one of them took a step; folded, and must not block. */
+    /** Registers a listener for the progress of operations. It must not block, and notifications may be coalesced. */
     Subscription watch(Runnable changed);
 }

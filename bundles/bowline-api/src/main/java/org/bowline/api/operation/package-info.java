@@ -1,6 +1,6 @@
 /**
- * Work that goes on after its order was answered, the same whatever it is: a link, a rollout, a cluster on its way.
- * What Jackson makes of these records is what REST and the shell answer.
+ * A common model for long-running actions, such as linking, rollouts and cluster changes. REST and the shell return
+ * these records serialised as JSON.
  */
 @NullMarked
 @Version("1.0.0")

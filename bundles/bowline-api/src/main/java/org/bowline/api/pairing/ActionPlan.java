@@ -6,12 +6,12 @@ import java.util.Optional;
 import org.bowline.api.Reason;
 
 /**
- * What an action would do, before Confirm.
+ * The result of a dry run of an action, shown before the user confirms it.
  *
- * @param action which one
- * @param changes what will change on which host, the acting host's first
- * @param stays what stays as it is, a line each
- * @param refused why it cannot be done now; empty if it can
+ * @param action the planned action
+ * @param changes the changes on each host, starting with the host that performs the action
+ * @param stays one line for each thing that remains unchanged
+ * @param refused why the action is not allowed now; empty if it is allowed
  */
 public record ActionPlan(Action action, List<Change> changes, List<String> stays, Optional<Reason> refused) {
     public ActionPlan {
@@ -21,31 +21,31 @@ public record ActionPlan(Action action, List<Change> changes, List<String> stays
 
     /** An action that can be planned. */
     public enum Action {
-        /** A follower leaves; without a host: this one. */
+        /** Unlinks a follower, or this host if no host is specified. */
         @JsonProperty("unlink")
         UNLINK,
-        /** A host that will not return is taken out. */
+        /** Removes a host that will not return. */
         @JsonProperty("forget")
         FORGET,
-        /** This host takes the group over. */
+        /** Makes this host the leader of a group whose leader was lost. */
         @JsonProperty("take-over")
         TAKE_OVER,
-        /** This challenged leader follows who took over. */
+        /** Makes this challenged leader follow the host that took over. */
         @JsonProperty("yield")
         YIELD,
-        /** This host stops to generate tokens. */
+        /** Stops token generation on this host. */
         @JsonProperty("stop-leading")
         STOP_LEADING,
-        /** This host, a copy of another, gets a key of its own. */
+        /** Gives this host a new key because it is a clone of another host. */
         @JsonProperty("new-identity")
         NEW_IDENTITY
     }
 
     /**
-     * What changes on one host.
+     * A change on one host.
      *
-     * @param host what people call it
-     * @param what a sentence for people
+     * @param host the host name
+     * @param what a human-readable description of the change
      */
     public record Change(String host, String what) {}
 }

@@ -9,24 +9,25 @@ import org.bowline.api.identity.HostId;
 import org.bowline.api.peers.ClockDifference;
 
 /**
- * One row of Linked Edge Hosts, the same on every host.
+ * One row of the Linked Edge Hosts table, which every host shows.
  *
- * @param id names the host
- * @param name what people call it
- * @param addresses its IP addresses, the preferred one first
- * @param uiPort where its Local UI listens
- * @param leader whether it leads
- * @param role {@code control-plane} or {@code worker}; empty outside a cluster
+ * @param id the host id
+ * @param name the host name
+ * @param addresses the host's IP addresses, starting with the preferred one
+ * @param uiPort the port of the host's Local UI
+ * @param leader whether the host is a leader
+ * @param role {@code control-plane} or {@code worker}; empty if the host is not in a cluster
  * @param status Ready or In-Use
- * @param content how much of the group's content it holds
- * @param health how it is
- * @param version of its agent
- * @param lastContact when it was last heard of, by this host's clock; empty if never since the start
- * @param self whether it is this host
- * @param clock how far its clock is from the leader's; empty if that is not worth telling
- * @param moved from which addresses it moved behind Bowline's back; empty if it did not
- * @param cannotUnlink why Unlink is disabled in its menu here; empty if it is allowed
- * @param cannotForget why Forget is disabled in its menu here; empty if it is allowed
+ * @param content the content sync status
+ * @param health the health status
+ * @param version the agent version
+ * @param lastContact when the host was last seen, according to the local clock; empty if it has not been seen since the
+ *     agent started
+ * @param self whether this is the local host
+ * @param clock the offset from the leader's clock; empty if it is negligible
+ * @param moved an address change that was made outside Bowline; empty if there was none
+ * @param cannotUnlink why Unlink is disabled in the row's menu; empty if it is allowed
+ * @param cannotForget why Forget is disabled in the row's menu; empty if it is allowed
  */
 public record HostRow(
         HostId id,
@@ -50,11 +51,11 @@ public record HostRow(
     }
 
     /**
-     * That a host has other addresses than before. Identity is the key, so it is trusted as before.
+     * A change of a host's addresses. Hosts are identified by their keys, so the host remains trusted.
      *
-     * @param from the addresses that it had
-     * @param to the addresses that it has since
-     * @param at when the leader learned of it, by the leader's clock
+     * @param from the previous addresses
+     * @param to the new addresses
+     * @param at when the leader detected the change, according to the leader's clock
      */
     public record Moved(List<String> from, List<String> to, Instant at) {
         public Moved {
@@ -65,28 +66,28 @@ public record HostRow(
 
     /** Whether a cluster uses the host. */
     public enum Status {
-        /** Free. */
+        /** The host is available for a cluster. */
         @JsonProperty("ready")
         READY,
-        /** In a cluster. */
+        /** The host is in a cluster. */
         @JsonProperty("in-use")
         IN_USE,
         /**
-         * In-Use (deleting): its cluster was deleted or scaled down, and it did not say yet that its part of it has
-         * ended.
+         * The cluster was deleted or scaled down, but the host has not yet reported that its role has stopped. It is
+         * shown as In-Use (deleting).
          */
         @JsonProperty("deleting")
         DELETING
     }
 
     /**
-     * A cell that says more than a word.
+     * A status cell in the table.
      *
-     * @param state such as {@code synced}, {@code syncing}, {@code not-synced}; {@code healthy}, {@code unhealthy},
-     *     {@code unreachable}
-     * @param percent 0 to 100; 100 where there is nothing to wait for
-     * @param reason why it is not green; empty if it is
-     * @param fix what to do about it; empty if it is green
+     * @param state {@code synced}, {@code syncing} or {@code not-synced} for content; {@code healthy},
+     *     {@code unhealthy} or {@code unreachable} for health
+     * @param percent the progress from 0 to 100; 100 if nothing is in progress
+     * @param reason a description of the problem; empty if there is none
+     * @param fix the suggested fix; empty if there is no problem
      */
     public record Cell(String state, int percent, String reason, String fix) {}
 }

@@ -7,15 +7,15 @@ import org.bowline.api.identity.HostId;
 import org.bowline.api.operation.Operation.Status;
 
 /**
- * Whether this host leads, and what it may do about it.
+ * This host's leader status and the related actions that are available.
  *
- * @param leading whether it is a leader
- * @param token the one shown now; present while leading, unless {@code cannotStart} or {@code challenge} says why not
+ * @param leading whether this host is a leader
+ * @param token the current token; present on a leader unless {@code cannotStart} or {@code challenge} prevents it
  * @param cannotStart why Generate token is disabled; empty if it is allowed
  * @param cannotStop why Stop token generation is disabled; empty if it is allowed
  * @param cannotTakeOver why Take over is disabled; empty if it is allowed
- * @param challenge another host that has taken over this group; empty if none has
- * @param joining links that hosts are making with this leader now, and those that ended in the last minutes
+ * @param challenge a takeover of this group by another host; empty if there is none
+ * @param joining the hosts that are linking to this leader, or that finished in the last few minutes
  */
 public record LeaderView(
         boolean leading,
@@ -30,14 +30,14 @@ public record LeaderView(
     }
 
     /**
-     * One host's link as the leader sees it.
+     * A link attempt, as seen by the leader.
      *
-     * @param host who links
-     * @param name what it calls itself
-     * @param address where it comes from
-     * @param status how far it is; pending while it only looked
-     * @param checks the pre-flight rows as both hosts checked them
-     * @param reason why it failed; empty unless it did
+     * @param host the id of the joining host
+     * @param name the name that the joining host reported
+     * @param address the joining host's IP address
+     * @param status the status of the link; pending if the host has only requested a preview
+     * @param checks the results of the pre-flight checks on both hosts
+     * @param reason why the link failed; empty if it did not
      */
     public record Joining(
             HostId host,
@@ -52,15 +52,16 @@ public record LeaderView(
     }
 
     /**
-     * A takeover of the group that this host leads. This host follows automatically only if it was down and most of its
-     * members follow; otherwise its operator decides. Until then it accepts no changes if {@code cannotStart} says so.
+     * A takeover of the group that this host leads. This host follows the takeover automatically only if it was down
+     * and most members already follow it. Otherwise an operator decides. Until then, {@code cannotStart} shows whether
+     * this host refuses changes.
      *
-     * @param by who took over
-     * @param name what that host calls itself
-     * @param address where it is, as last known
-     * @param generation of the group that it leads
-     * @param following how many members said that they follow it
-     * @param members how many there are, this host not counted
+     * @param by the id of the host that took over
+     * @param name the name of that host
+     * @param address the last known address of that host
+     * @param generation the generation of the new group
+     * @param following the number of members that reported following the takeover
+     * @param members the number of members, excluding this host
      */
     public record Challenge(HostId by, String name, String address, long generation, int following, int members) {}
 }

@@ -7,17 +7,17 @@ import org.bowline.api.identity.HostId;
 import org.osgi.annotation.versioning.ConsumerType;
 
 /**
- * A module's part in a link: what it brings from the joining host, and how the leader takes it in. Pairing finds it by
- * whiteboard, and carries the offer inside the proven exchange.
+ * Lets a module transfer its data from a joining host to the group. Register it as a service; the pairing module
+ * discovers it by the whiteboard pattern, and sends the offer as part of the authenticated exchange.
  */
 @ConsumerType
 public interface LinkParticipant {
-    /** The module's name; the same on both hosts. */
+    /** Returns the module name, which must be the same on both hosts. */
     String module();
 
     /**
-     * On the leader: describes what the group already has, so that the joining host can leave it out of its offer. Sent
-     * only to a host that has proven a token. Must not call other hosts.
+     * Called on the leader to describe what the group already has, so that the joining host can omit it from its offer.
+     * The result is sent only to a host that has presented a valid token. Must not call other hosts.
      *
      * @return at most 1 MiB, in a format that the module defines
      */
@@ -26,27 +26,29 @@ public interface LinkParticipant {
     }
 
     /**
-     * On the joining host: what it brings. Must not call other hosts.
+     * Called on the joining host to describe the data that it contributes to the group. Must not call other hosts.
      *
-     * @param inventory the leader's {@link #inventory}, untrusted; empty if the leader sent none
-     * @return at most 1 MiB, in a format that the module defines; empty if the host brings nothing
+     * @param inventory the leader's {@link #inventory}, which is untrusted; empty if the leader sent none
+     * @return at most 1 MiB, in a format that the module defines; empty if the host contributes nothing
      */
     default byte[] offer(byte[] inventory) throws IOException {
         return new byte[0];
     }
 
-    /** On the joining host: what it brings, a line each, for people. */
+    /** Called on the joining host. Returns one human-readable line for each thing that it would add to the group. */
     List<String> brings();
 
-    /** On the joining host: what of its own gives way to the group's, a line each, for people. */
+    /**
+     * Called on the joining host. Returns one human-readable line for each thing that the group's data would override.
+     */
     default List<String> givesWay() {
         return List.of();
     }
 
     /**
-     * On the leader, after the host was admitted and before it is told so: takes the offer into the group.
+     * Called on the leader to merge an offer into the group, after the host is admitted but before it is notified.
      *
-     * @throws IOException if it cannot; the link then fails and the host is taken out again
+     * @throws IOException if the offer cannot be merged; the link then fails and the host is removed again
      */
     void accept(HostId host, byte[] offer, Actor actor) throws IOException;
 }

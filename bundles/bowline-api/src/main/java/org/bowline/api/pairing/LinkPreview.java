@@ -9,17 +9,18 @@ import org.bowline.api.Reason;
 import org.bowline.api.identity.HostId;
 
 /**
- * What a pasted token would do, before Confirm. Nothing is consumed and nothing changed by looking.
+ * The effects of linking with a token, shown before the user confirms. A preview neither uses up the token nor changes
+ * anything.
  *
- * @param leader the host that made the token
- * @param leaderName what it calls itself
- * @param leaderAddress where it answered
- * @param groupId the group that would be joined
- * @param members how many hosts it has now
- * @param left until the token expires, by the leader's clock
- * @param checks the pre-flight rows, in the order in which they are checked
- * @param brings what this host holds and would bring into the group, a line each
- * @param givesWay what of this host gives way to the group's, a line each
+ * @param leader the id of the host that generated the token
+ * @param leaderName the leader's name
+ * @param leaderAddress the address at which the leader responded
+ * @param groupId the id of the group that this host would join
+ * @param members the current number of hosts in that group
+ * @param left the time until the token expires, according to the leader's clock
+ * @param checks the pre-flight checks, in the order in which they are run
+ * @param brings one line for each thing that this host would add to the group
+ * @param givesWay one line for each thing on this host that the group's data would override
  */
 public record LinkPreview(
         HostId leader,
@@ -37,24 +38,24 @@ public record LinkPreview(
         givesWay = List.copyOf(givesWay);
     }
 
-    /** Seconds until the token expires. */
+    /** Returns the number of seconds until the token expires. */
     @JsonProperty
     public double leftSeconds() {
         return left.toMillis() / 1000.0;
     }
 
-    /** Whether every check passed. */
+    /** Returns whether all checks passed. */
     @JsonProperty
     public boolean passed() {
         return checks.stream().allMatch(check -> check.failed().isEmpty());
     }
 
     /**
-     * One pre-flight row.
+     * The result of one pre-flight check.
      *
-     * @param title what is checked, such as {@code Same deployment mode}
-     * @param detail what was found
-     * @param failed why it does not pass; empty if it does
+     * @param title the name of the check, such as {@code Same deployment mode}
+     * @param detail the values that were found
+     * @param failed why the check failed; empty if it passed
      */
     public record Check(String title, String detail, Optional<Reason> failed) {}
 }

@@ -8,16 +8,16 @@ import org.bowline.api.identity.HostId;
 import org.bowline.api.operation.Operation.Status;
 
 /**
- * Whether this host follows a leader, and its links.
+ * This host's follower status and its link attempts.
  *
  * @param follower whether this host is linked to a leader
- * @param leader the leader; empty unless follower
+ * @param leader the leader; empty unless this host is a follower
  * @param cannotLink why Link this device to another is disabled; empty if it is allowed
  * @param cannotUnlink why Unlink is disabled; empty if it is allowed
- * @param leaderLostSeconds for how long the leader has not answered; empty while it does, and if this host follows
- *     nobody
- * @param last the link running now or ended last; empty if there was none since the start
- * @param operations the links since the start, the newest first, at most 20
+ * @param leaderLostSeconds how long the leader has been unreachable; empty if it is reachable or this host is not a
+ *     follower
+ * @param last the current or most recent link attempt; empty if there has been none since the agent started
+ * @param operations up to 20 link attempts since the agent started, newest first
  */
 public record LinkView(
         boolean follower,
@@ -32,13 +32,13 @@ public record LinkView(
     }
 
     /**
-     * One link as the joining host sees it.
+     * A link attempt, as seen by the joining host.
      *
-     * @param id names the operation
-     * @param leader what the leader calls itself; its address until that is known
-     * @param status how far it is
-     * @param steps in order
-     * @param reason why it failed; empty unless it did
+     * @param id the operation id
+     * @param leader the leader's name, or its address until the name is known
+     * @param status the current status
+     * @param steps the steps, in order
+     * @param reason why the link failed; empty if it did not
      */
     public record Operation(String id, String leader, Status status, List<Step> steps, Optional<Reason> reason) {
         public Operation {
@@ -47,11 +47,11 @@ public record LinkView(
     }
 
     /**
-     * One step of a link.
+     * One step of a link attempt.
      *
-     * @param title what is done
-     * @param status how far it is
-     * @param at when that status was reached, by this host's clock
+     * @param title a description of the step
+     * @param status the current status
+     * @param at when the step reached this status, according to this host's clock
      */
     public record Step(String title, Status status, Instant at) {}
 }

@@ -12,22 +12,23 @@ import org.bowline.api.identity.HostId;
 import org.osgi.annotation.versioning.ProviderType;
 
 /**
- * Makes and ends links between hosts: tokens on the leader, link and unlink, leader status, the table of linked hosts.
- * Every refusal is a {@link RefusedException} with its named cause, and leaves both hosts as they were.
+ * Links and unlinks hosts, and provides tokens, the leader status and the table of linked hosts. A refused action
+ * throws a {@link RefusedException} and leaves both hosts unchanged.
  *
- * <p>Safe for use by any thread. What reads never waits; what changes waits for the group's commit, {@link #preview},
- * {@link #check} and unlink on the follower also for the other host, at most 20 s.
+ * <p>Thread-safe. Reads never block. Changes wait for the group's commit. {@link #preview}, {@link #check} and
+ * unlinking on a follower also wait up to 20 s for the other host.
  */
 @ProviderType
 public interface Pairing {
-    /** Whether this host leads, with the token it shows now. */
+    /** Returns this host's leader status and its current token. */
     LeaderView leader();
 
     /**
-     * The same for somebody who reaches this host at that address: if it is one of its own, the token names it first,
-     * as who dials the token is likely to reach it there too. It is the same token, whichever address it names first.
+     * Like {@link #leader()}, for a client that reached this host at the given address. If that is one of this host's
+     * addresses, the token lists it first, because the joining host can probably reach it too. The order of the
+     * addresses does not change the token's identity.
      *
-     * @param reachedAt an IP literal; anything else is no address of this host
+     * @param reachedAt an IP address; any other value is ignored
      * @since 1.1
      */
     default LeaderView leader(String reachedAt) {
@@ -35,11 +36,11 @@ public interface Pairing {
     }
 
     /**
-     * The token for somebody who carries it to another host now. Where the one that was shown is about to expire, it is
-     * a fresh one; the other stays good until its own two minutes are over.
+     * Returns a token that a user is about to copy to another host. If the current token is about to expire, a new one
+     * is generated, and the old one remains valid for the rest of its two minutes.
      *
-     * @param reachedAt as for {@link #leader(String)}
-     * @throws RefusedException {@code NOT_LEADING} if this host shows no token
+     * @param reachedAt see {@link #leader(String)}
+     * @throws RefusedException {@code NOT_LEADING} if this host is not generating tokens
      * @since 1.3
      */
     default TokenView token(String reachedAt) throws RefusedException {
@@ -49,93 +50,99 @@ public interface Pairing {
     }
 
     /**
-     * Generate token: from now on this host leads and always shows a live token. Already leading: changes nothing.
+     * Implements Generate token: makes this host a leader that always has a valid token. Has no effect on a leader.
      *
-     * <p>Preconditions: this host is alone or leads already; multi-node on; installation mode airgap.
+     * <p>The host must be standalone or already a leader, with multi-node enabled and the installation mode airgap.
      */
     LeaderView startLeading(Actor actor) throws IOException;
 
     /**
-     * Stop token generation: ends the leader status; the live token dies at once.
+     * Implements Stop token generation: ends the leader status and immediately invalidates the current token.
      *
-     * <p>Preconditions: no followers, no cluster.
+     * <p>The host must not have followers or a cluster.
      */
     LeaderView stopLeading(Actor actor) throws IOException;
 
-    /** Whether this host follows a leader, and its links. */
+    /** Returns this host's follower status and its link attempts. */
     LinkView link();
 
-    /** Decodes a token, asks its leader and runs every check, without changing anything on either host. */
+    /** Decodes a token, contacts its leader and runs all pre-flight checks, without changing either host. */
     LinkPreview preview(String token) throws IOException;
 
     /**
-     * Links this host to the leader that made the token. A malformed token is refused at once, without a packet; all
-     * else goes on in the background and ends as Completed or Failed in {@link #link()}.
+     * Links this host to the leader that generated the token. A malformed token is refused immediately, without any
+     * network traffic. Otherwise linking continues in the background, and ends as Completed or Failed in
+     * {@link #link()}.
      */
     LinkView.Operation link(String token, Actor actor) throws IOException;
 
     /**
-     * Starts a link by a reusable token, which the leader checks with its {@link TokenAuthority}. The link ends as
+     * Starts linking with a reusable token, which the leader checks with its {@link TokenAuthority}. The link ends as
      * Completed or Failed in {@link #link()}.
      *
-     * @param pin the leader's id; the secret is sent only to the host that has this key
-     * @throws RefusedException if this host cannot be linked now; that refusal is not audited
+     * @param pin the leader's id; the secret is sent only to the host that has the matching key
+     * @throws RefusedException if this host cannot be linked now; this refusal is not audited
      */
     LinkView.Operation link(String name, byte[] secret, Endpoint leader, HostId pin, Actor actor)
             throws RefusedException;
 
     /**
-     * Whether the group has recorded this host's link as confirmed. Until then the leader may remove the host again.
+     * Returns whether the group has recorded this host's link as confirmed. Until then, the leader may remove the host
+     * again.
      */
     boolean isConfirmed();
 
-    /** Unlinks this host from its leader; goes on alone even if the leader does not answer. */
+    /** Unlinks this host from its leader. The host becomes standalone even if the leader is unreachable. */
     void unlink(Actor actor) throws IOException;
 
-    /** Unlinks a follower, on its leader. */
+    /** Unlinks a follower. Must be called on a leader. */
     void unlink(HostId follower, Actor actor) throws IOException;
 
     /**
-     * Forgets a host that will never return, on its leader; on return it learns that it is out.
-     *
-     * <p>Preconditions: the host is a follower, and is unreachable.
+     * Removes an unreachable follower that is not expected to return. Must be called on a leader. If the host does
+     * return, it learns that it is no longer a member.
      */
     void forget(HostId follower, Actor actor) throws IOException;
 
     /**
-     * Take over: makes this follower, whose leader was lost, the leader of the same group in the next generation; or
-     * makes a challenged leader lead on.
+     * Implements Take over: makes this follower the leader of the group's next generation, or lets a challenged leader
+     * reclaim the group.
      *
-     * <p>Preconditions: the leader was lost for 30 s, or another host has taken over; no cluster.
+     * <p>Either the leader must have been unreachable for 30 s, or another host must have taken over. The group must
+     * not have a cluster that still has a quorum.
      */
     LeaderView takeOver(Actor actor) throws IOException;
 
-    /** On a challenged leader: follows the host that has taken over. What this host alone accepted is set aside. */
+    /**
+     * Makes this challenged leader follow the host that took over. Changes that only this host accepted are set aside.
+     */
     LinkView yield(Actor actor) throws IOException;
 
     /**
-     * Gives this host an identity of its own, where its disk was copied from another's. It leaves the group without a
-     * word, as the other machine may be a member; its services start again.
+     * Gives a new identity to this host because its disk was cloned from another host. This host leaves the group
+     * without notifying it, because the original host may still be a member. Its services then restart.
      *
      * @since 1.3
      */
     void newIdentity(Actor actor) throws IOException;
 
-    /** What an action would change and what it would not, without doing it. */
+    /** Returns the effects of an action without performing it. */
     ActionPlan plan(ActionPlan.Action action, Optional<HostId> host) throws IOException;
 
-    /** Looks from here whether that host can be reached, and in which group it is. */
+    /** Checks whether the given host is reachable from this host, and which group it belongs to. */
     ReachabilityCheck check(HostId host) throws IOException;
 
     /**
-     * Asks for other addresses of a host, which Bowline never grants: {@code ADDRESS_FIXED} for a linked host,
-     * {@code SETTING_IN_FILE} for one on its own.
+     * Handles a request to change a host's addresses. The request is always refused: with {@code ADDRESS_FIXED} for a
+     * linked host, and with {@code SETTING_IN_FILE} for a standalone host.
      */
     void changeAddresses(HostId host, List<String> addresses, Actor actor) throws IOException;
 
-    /** The table of linked hosts: the leader first, then by name. */
+    /** Returns the table of linked hosts, with the leader first and the other hosts sorted by name. */
     List<HostRow> hosts();
 
-    /** Calls back after something of the above changed; wake-ups may be folded; the callback must not block. */
+    /**
+     * Registers a listener for changes to any of these views. It must not block, and notifications may be coalesced.
+     */
     Subscription watch(Runnable changed);
 }

@@ -6,11 +6,11 @@ import org.bowline.api.Reason;
 import org.bowline.api.identity.HostId;
 
 /**
- * Whether a host could be reached from here a moment ago.
+ * The result of testing the connection from this host to another host.
  *
- * @param host which one
- * @param tries one for each of its addresses
- * @param standing what the host says about its group, a sentence for people; empty if it did not answer
+ * @param host the id of the tested host
+ * @param tries one connection attempt for each of its addresses
+ * @param standing a human-readable description of the group that the host reported; empty if it did not respond
  */
 public record ReachabilityCheck(HostId host, List<Try> tries, String standing) {
     public ReachabilityCheck {
@@ -18,11 +18,11 @@ public record ReachabilityCheck(HostId host, List<Try> tries, String standing) {
     }
 
     /**
-     * One address.
+     * A connection attempt to one address.
      *
-     * @param endpoint where it was dialled
-     * @param millis until it had answered; until it failed, if it did
-     * @param failed why it failed; empty if it answered
+     * @param endpoint the endpoint that was tried
+     * @param millis the time until the host responded or the attempt failed
+     * @param failed why the attempt failed; empty if it succeeded
      */
     public record Try(String endpoint, long millis, Optional<Reason> failed) {}
 }

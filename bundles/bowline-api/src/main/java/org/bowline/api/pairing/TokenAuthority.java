@@ -6,21 +6,24 @@ import org.bowline.api.group.Commit;
 import org.osgi.annotation.versioning.ConsumerType;
 
 /**
- * Lets a leader admit hosts by reusable tokens, such as join tokens. A module registers it as a service; pairing uses
- * the one with the highest ranking, and refuses such tokens while there is none. Pairing checks the rules of linking,
- * limits failed attempts, and passes on only the SHA-256 of a secret, as hex.
+ * Lets a leader admit hosts that present reusable tokens, such as join tokens. A module registers this as a service.
+ * The pairing module uses the highest-ranked service, and refuses reusable tokens if there is none. It also enforces
+ * the linking rules, limits failed attempts, and passes on only the hex-encoded SHA-256 hash of a secret.
  *
  * <p>Called concurrently on the threads that serve other hosts. Must not block.
  */
 @ConsumerType
 public interface TokenAuthority {
-    /** Whether a token with this name and secret exists, valid or not. Both values are untrusted. */
+    /**
+     * Returns whether a token with this name and secret exists, even if it is no longer valid. Both arguments are
+     * untrusted.
+     */
     boolean knows(String name, String secretHash);
 
     /**
-     * Describes one use of a token, without changing anything. Called several times during a link.
+     * Prepares one use of a token without changing anything. Called several times during a link.
      *
-     * @param retry whether this host already had a use of the token, in a link that it never confirmed
+     * @param retry whether the joining host already used this token in a link that it never confirmed
      * @throws RefusedException {@code JOIN_TOKEN_REFUSED} if the token cannot admit the host now
      */
     Use use(String name, String secretHash, boolean retry) throws RefusedException;
@@ -29,7 +32,7 @@ public interface TokenAuthority {
      * One use of a token.
      *
      * @param left the time until the token expires
-     * @param commit counts the use; its changes and preconditions become part of the commit that admits the host
+     * @param commit records the use; its changes and preconditions become part of the commit that admits the host
      */
     record Use(Duration left, Commit commit) {}
 }

@@ -7,12 +7,12 @@ import java.time.Instant;
 import java.util.List;
 
 /**
- * The token that a leader shows now. It is a secret: it is never logged, and {@link #toString} hides it.
+ * A leader's current pairing token. The token is secret: it is never logged, and {@link #toString} omits it.
  *
- * @param text what is pasted, base64
- * @param addresses the IP literals inside
- * @param expiresAt by this host's wall clock, for display
- * @param left until it expires, by this host's monotonic clock
+ * @param text the base64 text that the user pastes
+ * @param addresses the IP addresses in the token
+ * @param expiresAt the expiry time according to this host's wall clock; for display only
+ * @param left the time until the token expires, according to this host's monotonic clock
  */
 public record TokenView(
         String text,
@@ -23,7 +23,7 @@ public record TokenView(
         addresses = List.copyOf(addresses);
     }
 
-    /** Seconds until it expires. */
+    /** Returns the number of seconds until the token expires. */
     @JsonProperty
     public double leftSeconds() {
         return left.toMillis() / 1000.0;

@@ -1,6 +1,6 @@
 /**
- * Tokens, link, unlink, and the table of linked hosts. What Jackson makes of these records is what REST and the shell
- * answer.
+ * Pairing tokens, linking and unlinking, and the table of linked hosts. REST and the shell return these records
+ * serialised as JSON.
  */
 @NullMarked
 @Version("2.0.0")

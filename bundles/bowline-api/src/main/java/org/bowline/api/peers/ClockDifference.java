@@ -4,37 +4,37 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import java.util.Optional;
 
 /**
- * How far a host's clock is from the leader's. The host measures it and says it in presence under {@link #KEY}, as a
- * number of seconds; nothing while it is less than {@link #TOLD}.
+ * The offset of a host's clock from the leader's. The host measures the offset and publishes it in presence under
+ * {@link #KEY}, in seconds. Offsets smaller than {@link #TOLD} are not published.
  *
- * @param seconds that it is ahead; negative if it is behind
+ * @param seconds positive if the host's clock is ahead, negative if it is behind
  */
 public record ClockDifference(long seconds) {
-    /** The key in presence. */
+    /** The presence key of the offset. */
     public static final String KEY = "clock";
 
-    /** The smallest difference that is told, in seconds. */
+    /** The smallest offset that is reported, in seconds. */
     public static final long TOLD = 5;
 
     private static final String[] UNITS = {"year", "day", "hour", "minute", "second"};
     private static final long[] SECONDS = {365 * 86_400L, 86_400, 3600, 60, 1};
 
-    /** What that host says; empty if its clock is right, or if it does not say. */
-    public static Optional<ClockDifference> of(PresenceReport said) {
-        return said.text(KEY)
+    /** Returns the offset in a host's presence, or empty if the host does not report one. */
+    public static Optional<ClockDifference> of(PresenceReport report) {
+        return report.text(KEY)
                 .filter(text -> text.matches("-?[0-9]{1,15}"))
                 .map(text -> new ClockDifference(Long.parseLong(text)));
     }
 
-    /** For people, such as {@code 3 hours ahead}. */
+    /** Returns a human-readable description, such as {@code 3 hours ahead}. */
     @JsonProperty
     public String text() {
-        long size = Math.abs(seconds);
+        long magnitude = Math.abs(seconds);
         int unit = 0;
-        while (unit < UNITS.length - 1 && size < SECONDS[unit]) {
+        while (unit < UNITS.length - 1 && magnitude < SECONDS[unit]) {
             unit++;
         }
-        long count = Math.round((double) size / SECONDS[unit]);
+        long count = Math.round((double) magnitude / SECONDS[unit]);
         String plural = count == 1 ? "" : "s";
         return count + " " + UNITS[unit] + plural + (seconds < 0 ? " behind" : " ahead");
     }

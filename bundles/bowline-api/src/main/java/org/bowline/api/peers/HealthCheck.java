@@ -5,16 +5,16 @@ import java.util.Optional;
 import org.osgi.annotation.versioning.ConsumerType;
 
 /**
- * One thing that a healthy host has in order. A module registers it as a service; Peers asks all of them every few
- * seconds and says the outcome in presence as a {@link HealthReport}.
+ * Checks one aspect of this host's health. A module registers this as a service. The peers module runs all checks every
+ * few seconds and publishes the result in presence as a {@link HealthReport}.
  */
 @ConsumerType
 public interface HealthCheck {
-    /** Short and stable, such as {@code store-space}. */
+    /** Returns a short, stable name, such as {@code store-space}. */
     String name();
 
     /**
-     * Further words by which operators select it, such as {@code storage}; its name selects it too.
+     * Returns the tags, such as {@code storage}, by which operators can select this check in addition to its name.
      *
      * @since 1.4
      */
@@ -22,14 +22,17 @@ public interface HealthCheck {
         return List.of();
     }
 
-    /** What is wrong now, with its fix; empty if all is well. Any thread may ask. Must not wait for another host. */
+    /**
+     * Returns the current problem, or empty if the check passes. May be called from any thread, and must not wait for
+     * another host.
+     */
     Optional<Complaint> complaint();
 
     /**
-     * Something that is not in order.
+     * A health problem.
      *
-     * @param reason what is wrong, a sentence for people
-     * @param fix what to do about it
+     * @param reason a human-readable description of the problem
+     * @param fix the suggested fix
      */
     record Complaint(String reason, String fix) {}
 }

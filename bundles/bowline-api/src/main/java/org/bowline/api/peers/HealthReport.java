@@ -6,19 +6,19 @@ import java.util.Objects;
 import org.bowline.api.UntrustedText;
 
 /**
- * How a host is, by its own {@link HealthCheck}s: the value, as JSON, that presence has under {@link #KEY}, such as
- * {@code {"state":"unhealthy","reason":"…","fix":"…"}}.
+ * The combined result of a host's {@link HealthCheck}s. It is published in presence as JSON under {@link #KEY}, for
+ * example {@code {"state":"unhealthy","reason":"…","fix":"…"}}.
  *
- * @param state healthy if no check complains
- * @param reason what is wrong, for people; empty if healthy
- * @param fix what to do about it; empty if healthy
+ * @param state healthy if all checks pass
+ * @param reason a human-readable description of the problem; empty if healthy
+ * @param fix the suggested fix; empty if healthy
  */
 @JsonPropertyOrder({"state", "reason", "fix"})
 public record HealthReport(State state, String reason, String fix) {
-    /** The key in presence. */
+    /** The presence key of the report. */
     public static final String KEY = "health";
 
-    /** Nothing is wrong. */
+    /** The report of a host whose checks all pass. */
     public static final HealthReport HEALTHY = new HealthReport(State.HEALTHY, "", "");
 
     public HealthReport {
@@ -27,12 +27,12 @@ public record HealthReport(State state, String reason, String fix) {
         fix = UntrustedText.wellFormed(fix);
     }
 
-    /** What a host says of its health; whether it can be reached is decided by others. */
+    /** A host's self-reported health. Reachability is determined by other hosts. */
     public enum State {
-        /** No check complains. */
+        /** All checks pass. */
         @JsonProperty("healthy")
         HEALTHY,
-        /** At least one complains. */
+        /** At least one check fails. */
         @JsonProperty("unhealthy")
         UNHEALTHY
     }

@@ -8,26 +8,26 @@ import org.bowline.api.transport.Channel;
 import org.osgi.annotation.versioning.ProviderType;
 
 /**
- * Opens named streams to other hosts over whichever transport reaches them, and closes every stream whose peer is no
- * longer trusted with it.
+ * Opens channels to other hosts over any transport that reaches them. A channel is closed automatically when its peer
+ * is no longer trusted for that protocol.
  *
- * <p>Safe for use by any thread. Both calls wait for the network: connecting, handshake, and the peer's first byte, by
- * which it accepts the protocol.
+ * <p>Thread-safe. Both methods block until the connection and the handshake are complete and the peer has accepted the
+ * protocol by sending its first byte.
  */
 @ProviderType
 public interface Peers {
     /**
-     * Opens a stream to a member, at the endpoints that trust knows, then at the address from which it last came
-     * itself, with the same ports; the one that worked last first.
+     * Opens a channel to a member. The candidates are the member's known endpoints, followed by the address from which
+     * it last connected, with the same ports. The endpoint that last worked is tried first.
      *
-     * @throws IOException if no endpoint answers; the message names each with its cause
+     * @throws IOException if no endpoint responds; the message lists each endpoint with its error
      */
     Channel open(HostId member, String protocol) throws IOException;
 
     /**
-     * Opens a stream to a host at a given endpoint, member or not: pairing's way to a leader.
+     * Opens a channel to the given endpoint, whether or not the host is a member. Pairing uses this to reach a leader.
      *
-     * @throws org.bowline.api.transport.WrongKeyException if another key answers there
+     * @throws org.bowline.api.transport.WrongKeyException if the host at the endpoint has a different key
      */
     Channel open(Endpoint endpoint, HostId expected, String protocol, Duration timeout) throws IOException;
 }

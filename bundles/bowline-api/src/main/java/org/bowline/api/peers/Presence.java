@@ -7,35 +7,37 @@ import org.bowline.api.identity.HostId;
 import org.osgi.annotation.versioning.ProviderType;
 
 /**
- * What each host of the group says of itself, small and soft: it is not logged, survives no restart, and a doubled or
- * missed message does no harm. The group says who is dialled. Leaders are the failure detectors: a host from which they
- * hear nothing for five seconds is unreachable until it has sent three heartbeats in a row again, one a second. Without
- * a leader each host decides for itself.
+ * The status that each host publishes about itself. Presence is small, soft state: it is not stored in the replicated
+ * log, does not survive a restart, and tolerates duplicate and lost messages.
  *
- * <p>Safe for use by any thread; no call waits.
+ * <p>The group module decides which hosts to connect to. Leaders act as failure detectors: a host is unreachable after
+ * five seconds without a message, and is reachable again after three consecutive heartbeats, which are sent once a
+ * second. Without a leader, each host detects failures itself.
+ *
+ * <p>Thread-safe and non-blocking.
  */
 @ProviderType
 public interface Presence {
-    /** Bytes a value may have. */
+    /** The maximum size of a value in bytes. */
     int MAX_VALUE = 1024;
 
     /**
-     * Under this key a host says where machines run that have another host's key beside it, a line each: the host's id,
-     * a blank, the address of the copy.
+     * The key under which a host reports clones, which are machines that use another host's key. Each line contains the
+     * host id and the clone's address, separated by a space.
      */
     String COPIES = "copies";
 
     /**
-     * Tells the group something about this host; replaces what was said under that key before.
+     * Publishes a value about this host, replacing the previous value for the key.
      *
-     * @param key such as {@code content}
-     * @param value at most {@link #MAX_VALUE} bytes; empty takes the key away
+     * @param key the key, such as {@code content}
+     * @param value at most {@link #MAX_VALUE} bytes; an empty array removes the key
      */
     void say(String key, byte[] value);
 
     /**
-     * As {@link #say}, for a value that changes all the time, such as a percentage. It reaches other hosts up to a
-     * second later, in one message with the progress of all others.
+     * Like {@link #say}, but for a value that changes frequently, such as a percentage. The value is batched with the
+     * progress of other hosts, and arrives up to a second later.
      *
      * @since 1.4
      */
@@ -43,12 +45,12 @@ public interface Presence {
         say(key, value);
     }
 
-    /** What every host said last, this host included. */
+    /** Returns the latest report from every host, including this one. */
     Map<HostId, PresenceReport> heard();
 
     /**
-     * Whether another machine with this host's key has its place in the group, as others say: the disk of one was
-     * copied to the other.
+     * Returns whether other hosts report that another machine with this host's key has taken its place in the group.
+     * This happens when a disk is cloned.
      *
      * @since 1.3
      */
@@ -57,24 +59,25 @@ public interface Presence {
     }
 
     /**
-     * This start is that of a copy: until it ends it keeps to itself, and others learn where it is. Only the group
-     * calls this.
+     * Marks this agent as a clone. It stays isolated until it stops, and other hosts learn its address. Only the group
+     * module calls this.
      *
      * @since 1.3
      */
     default void withdraw() {}
 
     /**
-     * Whom to hold a channel to from now on, and whom to believe; only the group calls this.
+     * Sets the hosts to connect to and the hosts whose reports are authoritative. Only the group module calls this.
      *
-     * @param dial hosts to hold a presence channel to: a follower's leader, a leader's fellow leaders and members that
-     *     it does not hear, or everybody while there is no leader
-     * @param leaders the group's voters other than this host: what they say of other hosts counts; anybody else's
-     *     messages count for itself alone, dialled or not
-     * @param detector whether this host decides who is unreachable and sends merged changes on: a leader does
+     * @param dial the hosts to keep a presence channel to. A follower connects to its leader, and a leader connects to
+     *     the other leaders and to members that it receives nothing from. Without a leader, a host connects to all
+     *     members
+     * @param leaders the group's voters, excluding this host. Only they may report on other hosts; any other peer may
+     *     report only on itself
+     * @param detector whether this host detects unreachable hosts and forwards merged changes, as a leader does
      */
     void arrange(Set<HostId> dial, Set<HostId> leaders, boolean detector);
 
-    /** Calls back after something changed, at most every 100 ms; the callback must not block. */
+    /** Registers a change listener, which must not block. It is called at most once every 100 ms. */
     Subscription watch(Runnable changed);
 }

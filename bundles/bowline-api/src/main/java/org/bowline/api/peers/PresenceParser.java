@@ -7,29 +7,32 @@ import java.util.WeakHashMap;
 import java.util.function.Function;
 
 /**
- * Parses what hosts say under one key of presence, each value once however often it is read. Safe for use by any
- * thread.
+ * Parses the presence values for one key, and caches the results so that each value is parsed only once. Thread-safe.
  *
- * @param <T> shared by all readers, so nobody may change it
+ * @param <T> the parsed type; instances are shared and must not be modified
  * @since 1.4
  */
 public final class PresenceParser<T> {
     private final String key;
     private final Function<String, Optional<T>> parse;
 
-    /** By the identity of the array, for as long as presence holds it. */
+    /** Keyed by array identity. An entry is cached for as long as presence references the array. */
     private final Map<byte[], Optional<T>> parsed = Collections.synchronizedMap(new WeakHashMap<>());
 
-    /** @param parse gets the {@link PresenceReport#text}; answers empty if that cannot be read */
+    /**
+     * Creates a parser for the given key.
+     *
+     * @param parse receives the {@link PresenceReport#text}, and returns empty if the text is malformed
+     */
     public PresenceParser(String key, Function<String, Optional<T>> parse) {
         this.key = key;
         this.parse = parse;
     }
 
-    /** What that host says; empty if it says nothing that can be read. */
-    public Optional<T> of(PresenceReport said) {
-        return Optional.ofNullable(said.values().get(key))
-                .flatMap(value ->
-                        parsed.computeIfAbsent(value, unread -> said.text(key).flatMap(parse)));
+    /** Returns the parsed value from a host's report, or empty if the value is missing or malformed. */
+    public Optional<T> of(PresenceReport report) {
+        return Optional.ofNullable(report.values().get(key))
+                .flatMap(value -> parsed.computeIfAbsent(
+                        value, ignored -> report.text(key).flatMap(parse)));
     }
 }

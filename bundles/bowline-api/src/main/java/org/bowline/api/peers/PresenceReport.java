@@ -9,33 +9,36 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * What one host said of itself.
+ * The latest presence data from one host.
  *
- * @param bootId of the agent that said it
- * @param values by key; do not change the arrays
- * @param age since it was last heard of, by whoever heard it
- * @param reachable what the leaders decided: false after missed heartbeats, true again after steady ones
+ * @param bootId the boot id of the reporting agent
+ * @param values the values by key; the arrays must not be modified
+ * @param age the time since any host last received a message from this host
+ * @param reachable the leaders' assessment: false after missed heartbeats, and true again after regular ones
  */
 public record PresenceReport(String bootId, Map<String, byte[]> values, Duration age, boolean reachable) {
-    /** An escape of JSON as a whole, so that an escaped backslash before a u is none of these. */
-    private static final Pattern UNREADABLE = Pattern.compile("\\\\u\\p{XDigit}{4}|\\\\.|[\\x00-\\x1f\\x7f-\\x9f]");
+    /**
+     * Matches whole JSON escapes, so that an escaped backslash followed by "u" is not mistaken for a Unicode escape.
+     */
+    private static final Pattern ESCAPE_OR_CONTROL =
+            Pattern.compile("\\\\u\\p{XDigit}{4}|\\\\.|[\\x00-\\x1f\\x7f-\\x9f]");
 
     public PresenceReport {
         values = Map.copyOf(values);
     }
 
     /**
-     * The value of that key as text, such as JSON. Control characters and halves of characters come out as question
-     * marks, escaped or not: people read it in terminals, and REST passes it on.
+     * Returns the value for the key as text, such as JSON. Control characters and unpaired surrogates, whether escaped
+     * or not, are replaced with question marks, because the text is shown in terminals and returned by REST.
      */
     public Optional<String> text(String key) {
         return Optional.ofNullable(values.get(key))
                 .map(bytes -> new String(bytes, StandardCharsets.UTF_8))
-                .map(text -> UNREADABLE.matcher(text).replaceAll(PresenceReport::readable));
+                .map(text -> ESCAPE_OR_CONTROL.matcher(text).replaceAll(PresenceReport::replacement));
     }
 
-    private static String readable(MatchResult found) {
-        boolean pair = found.group().startsWith("\\") && !found.group().startsWith("\\u");
-        return pair ? Matcher.quoteReplacement(found.group()) : "?";
+    private static String replacement(MatchResult match) {
+        boolean simpleEscape = match.group().startsWith("\\") && !match.group().startsWith("\\u");
+        return simpleEscape ? Matcher.quoteReplacement(match.group()) : "?";
     }
 }

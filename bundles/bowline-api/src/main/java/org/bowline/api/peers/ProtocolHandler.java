@@ -5,20 +5,21 @@ import org.bowline.api.transport.Channel;
 import org.osgi.annotation.versioning.ConsumerType;
 
 /**
- * Serves one protocol to other hosts. A module registers it as a service; Peers finds it by whiteboard.
+ * Serves one protocol to other hosts. A module registers this as a service, and the peers module discovers it by the
+ * whiteboard pattern.
  *
- * <p>Each accepted channel is handled on a thread of its own out of Peers' capped pool, which closes the channel when
- * {@link #handle} ends. Calls overlap.
+ * <p>Each accepted channel is handled on its own thread from a bounded pool, so calls may be concurrent. The channel is
+ * closed when {@link #handle} returns.
  */
 @ConsumerType
 public interface ProtocolHandler {
-    /** The protocol served, with its major version, such as {@code feed/1}. */
+    /** Returns the protocol name and major version, such as {@code feed/1}. */
     String protocol();
 
     /**
-     * Serves one channel to its end. May wait for the peer as long as it likes; must end when the channel closes.
+     * Serves one channel. This method may block indefinitely, but must return when the channel is closed.
      *
-     * @throws IOException if the peer goes away or talks nonsense; Peers logs it at debug
+     * @throws IOException if the peer disconnects or violates the protocol; it is logged at debug level
      */
     void handle(Channel channel) throws IOException;
 }

@@ -11,36 +11,33 @@ import org.bowline.api.identity.HostId;
 import org.osgi.annotation.versioning.ProviderType;
 
 /**
- * Over which transports this host talks with others, and which one it prefers. A host dials over the transport that it
- * prefers itself, if the other one offers it, else over another.
+ * The transports that this host offers and uses. A host connects over its preferred transport if the peer offers it,
+ * and otherwise over another one.
  *
- * <p>Safe for use by any thread. Only {@link #prefer} waits, for the disk.
+ * <p>Thread-safe. Only {@link #prefer} blocks, on disk I/O.
  *
  * @since 1.1
  */
 @ProviderType
 public interface Transports {
-    /** What this host offers, the preferred one first. */
+    /** Returns the transports that this host offers, starting with the preferred one. */
     List<String> offered();
 
-    /**
-     * Over which transports channels with each host are open now, dialled by either side; a host without any is not
-     * among them.
-     */
+    /** Returns the transports of the open channels to and from each host. Hosts without an open channel are omitted. */
     Map<HostId, Set<String>> inUse();
 
     /**
-     * Prefers another transport, also after a restart. Who answers over it is dialled over it from then on; what was
-     * dialled before over another one is closed in a moment, and dialled again by whoever needs it. What others dialled
-     * is theirs.
+     * Sets the preferred transport, which survives a restart. New connections use it for every peer that is reachable
+     * over it. Outgoing connections over other transports are closed shortly afterwards and reopened on demand.
+     * Incoming connections are not affected.
      *
-     * @param transport one of {@link #offered}
-     * @throws org.bowline.api.RefusedException {@code SETTING_IN_FILE} if this host does not offer it
-     * @throws IOException if the disk fails; nothing is changed then
+     * @param transport one of the {@link #offered} transports
+     * @throws org.bowline.api.RefusedException {@code SETTING_IN_FILE} if this host does not offer the transport
+     * @throws IOException if the choice cannot be saved; nothing is changed
      */
     void prefer(String transport) throws IOException;
 
-    /** What REST and the shell show. */
+    /** Returns a summary for REST and the shell. */
     default View view() {
         List<String> offered = offered();
         List<InUse> hosts = new ArrayList<>();
@@ -48,9 +45,9 @@ public interface Transports {
         return new View(new TreeSet<>(offered), offered.get(0), hosts);
     }
 
-    /** The transports of this host, and those over which it is connected now. */
+    /** The transports that this host offers, and those that it currently uses. */
     record View(Set<String> offered, String preferred, List<InUse> hosts) {}
 
-    /** Over which transports channels with one host are open. */
+    /** The transports of the open channels to one host. */
     record InUse(HostId host, Set<String> transports) {}
 }

@@ -1,4 +1,4 @@
-/** Named streams to any trusted peer, and what each host says of itself. */
+/** Channels to trusted peers, and the presence and health status of each host. */
 @NullMarked
 @Version("1.4.0")
 package org.bowline.api.peers;

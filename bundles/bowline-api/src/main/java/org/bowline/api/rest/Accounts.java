@@ -10,83 +10,83 @@ import org.bowline.api.Actor;
 import org.osgi.annotation.versioning.ProviderType;
 
 /**
- * Who may use the Local UI and REST of this host: users, their sessions, and API tokens. The caller checks that it acts
- * for an admin. Every change and every refusal is audited. A role is {@code viewer}, {@code operator}, {@code deployer}
- * or {@code admin}; an API token may also have the role {@code pull} or {@code metrics}.
+ * Manages the users, sessions and API tokens for this host's Local UI and REST API. The caller must verify that the
+ * actor is an admin. Every change and every refusal is audited. A role is {@code viewer}, {@code operator},
+ * {@code deployer} or {@code admin}; an API token may also have the role {@code pull} or {@code metrics}.
  *
- * <p>Safe for use by any thread. What reads never waits. A change waits for the disk; a change of a user of the group
- * waits and is refused like any {@link org.bowline.api.group.Group#commit commit}. It ends the sessions of that user.
+ * <p>Thread-safe. Reads never block, and changes block on disk I/O. A change to a group user also blocks, and can be
+ * refused, like any {@link org.bowline.api.group.Group#commit commit}. Changing a user ends that user's sessions.
  *
  * @since 1.1
  */
 @ProviderType
 public interface Accounts {
-    /** The slice of the group's users. It holds hashes of passwords, so its values must never be shown. */
+    /** The name of the slice with the group's users. It contains password hashes, so its values must never be shown. */
     String SLICE = "user-secrets";
 
-    /** Where a user is kept. */
+    /** Where a user is defined. */
     enum UserScope {
-        /** In the state of this host. */
+        /** In this host's local state. */
         @JsonProperty("host")
         HOST,
-        /** In {@code etc/bowline.yaml} of this host; only the password can be changed. */
+        /** In this host's {@code etc/bowline.yaml}. Only the password can be changed. */
         @JsonProperty("file")
         FILE,
-        /** In the log of the group: the user can sign in on all its hosts. */
+        /** In the group's replicated state. The user can sign in on every host in the group. */
         @JsonProperty("group")
         GROUP
     }
 
     /**
-     * Somebody who can sign in here.
+     * A user who can sign in on this host.
      *
-     * @param hidesGroupUser whether the group has a user of the same name, who therefore cannot sign in here
+     * @param hidesGroupUser whether this user shadows a group user of the same name, who then cannot sign in here
      */
     record UserRow(String name, String role, UserScope scope, boolean hidesGroupUser) {}
 
     /**
-     * A browser that is signed in here; the times are by this host's clock.
+     * A browser session on this host. Times are according to this host's clock.
      *
-     * @param id names it, and is no secret
+     * @param id the session id, which is not secret
      * @param source the IP address from which the user signed in
      */
     record SessionRow(String id, String user, String source, Instant signedInAt, Instant usedAt) {}
 
     /**
-     * An API token without its text.
+     * An API token without its secret value.
      *
-     * @param expiresAt by this host's clock; empty if it does not
-     * @param inFile whether it is in {@code etc/bowline.yaml}, and can only be revoked there
+     * @param expiresAt the expiry time according to this host's clock; empty if the token never expires
+     * @param inFile whether the token is defined in {@code etc/bowline.yaml}, and so can be revoked only there
      */
     record TokenRow(String id, String name, String role, Optional<Instant> expiresAt, boolean inFile) {}
 
     /**
-     * An API token that was just made.
+     * A newly created API token.
      *
-     * @param token its text, which is kept nowhere
+     * @param token the secret value, which is not stored and cannot be retrieved later
      */
     record NewToken(String id, String name, String role, Optional<Instant> expiresAt, String token) {
-        /** Without the text. */
+        /** Omits the secret value. */
         @Override
         public String toString() {
             return "token " + id;
         }
     }
 
-    /** All users, by name. */
+    /** Returns all users, sorted by name. */
     List<UserRow> users();
 
     /**
      * Adds a user.
      *
-     * @param ofGroup whether the user can sign in on all hosts of the group
+     * @param ofGroup whether the user can sign in on every host in the group
      * @throws org.bowline.api.RefusedException {@code USER_EXISTS}, {@code USER_NAME_INVALID}, {@code ROLE_UNKNOWN},
-     *     {@code PASSWORD_WEAK}; {@code ADMIN_NEEDED} if the first user of this host or of the group is no admin
+     *     {@code PASSWORD_WEAK}, or {@code ADMIN_NEEDED} if the first user of this host or of the group is not an admin
      */
     void addUser(String name, String role, boolean ofGroup, char[] password, Actor actor) throws IOException;
 
     /**
-     * Gives a user another role.
+     * Changes a user's role.
      *
      * @throws org.bowline.api.RefusedException {@code USER_UNKNOWN}, {@code ROLE_UNKNOWN}, {@code ADMIN_NEEDED},
      *     {@code SETTING_IN_FILE}
@@ -94,7 +94,7 @@ public interface Accounts {
     void changeRole(String name, String role, Actor actor) throws IOException;
 
     /**
-     * Gives a user another password, without asking for the old one.
+     * Sets a user's password without requiring the old one.
      *
      * @throws org.bowline.api.RefusedException {@code USER_UNKNOWN}, {@code PASSWORD_WEAK}
      */
@@ -107,24 +107,24 @@ public interface Accounts {
      */
     void removeUser(String name, Actor actor) throws IOException;
 
-    /** The open sessions, the oldest first. */
+    /** Returns the active sessions, oldest first. */
     List<SessionRow> sessions();
 
     /**
-     * Signs a browser out.
+     * Ends a browser session.
      *
      * @throws org.bowline.api.RefusedException {@code SESSION_UNKNOWN}
      */
     void endSession(String id, Actor actor) throws IOException;
 
-    /** The API tokens that are valid now. */
+    /** Returns the API tokens that are currently valid. */
     List<TokenRow> tokens();
 
     /**
-     * Makes an API token for this host.
+     * Creates an API token for this host.
      *
-     * @param days until it expires, 1 to 3660; empty if it does not
-     * @throws org.bowline.api.RefusedException {@code ROLE_UNKNOWN}, {@code REQUEST_INVALID}
+     * @param days the lifetime in days, from 1 to 3660; empty for a token that never expires
+     * @throws org.bowline.api.RefusedException {@code ROLE_UNKNOWN} or {@code REQUEST_INVALID}
      */
     NewToken makeToken(String name, String role, OptionalInt days, Actor actor) throws IOException;
 

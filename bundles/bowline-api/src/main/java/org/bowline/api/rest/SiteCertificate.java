@@ -9,27 +9,29 @@ import org.bowline.api.Reason;
 import org.osgi.annotation.versioning.ProviderType;
 
 /**
- * The certificate with which this host serves its Local UI and REST: the site's own, or else the one of the host's key.
- * The caller checks that it acts for an admin. Every change and every refusal is audited.
+ * Manages the TLS certificate of this host's Local UI and REST API. The host uses the site's certificate if one is
+ * installed, and otherwise a certificate for its own key. The caller must verify that the actor is an admin. Every
+ * change and every refusal is audited.
  *
- * <p>Safe for use by any thread. A change waits for the disk, and holds for new connections when it returns. After a
- * refusal the former certificate still serves.
+ * <p>Thread-safe. A change blocks on disk I/O, and applies to new connections once it returns. If a change is refused,
+ * the previous certificate remains in use.
  *
  * @since 1.1
  */
 @ProviderType
 public interface SiteCertificate {
-    /** Characters that certificates and key may have together. */
+    /** The maximum combined length of the certificates and the key, in characters. */
     int MOST_PEM = 48 << 10;
 
     /**
-     * The certificate that serves now.
+     * The certificate that is currently in use.
      *
-     * @param ofSite false while the host's own key serves
-     * @param names the DNS names and IP addresses for which it is valid
-     * @param sha256 its fingerprint, as hex
-     * @param inFiles whether there are files in {@code etc/tls}; then only they change it
-     * @param problem why these files were not installed
+     * @param ofSite true for the site's certificate, false for the host's own
+     * @param names the DNS names and IP addresses for which the certificate is valid
+     * @param sha256 the hex-encoded fingerprint
+     * @param inFiles whether {@code etc/tls} contains certificate files; if so, the certificate can be changed only
+     *     there
+     * @param problem why those files could not be installed
      */
     record View(
             boolean ofSite,
@@ -45,20 +47,21 @@ public interface SiteCertificate {
         }
     }
 
-    /** The certificate that serves now. */
+    /** Returns the certificate that is currently in use. */
     View view();
 
     /**
-     * Serves this certificate from now on, also after a restart. Its dates are not checked, as clocks may be wrong.
+     * Installs a certificate, which survives a restart. Its validity period is not checked, because clocks may be
+     * wrong.
      *
-     * @param pem the server's certificate, those that signed it, and its private key
-     * @throws org.bowline.api.RefusedException {@code CERTIFICATE_INVALID}, {@code CERTIFICATE_KEY_INVALID},
+     * @param pem the server certificate, its issuing certificates and its private key
+     * @throws org.bowline.api.RefusedException {@code CERTIFICATE_INVALID}, {@code CERTIFICATE_KEY_INVALID} or
      *     {@code CERTIFICATE_IN_FILES}
      */
     void install(String pem, Actor actor) throws IOException;
 
     /**
-     * Goes back to the host's own key.
+     * Removes the site's certificate and reverts to the host's own.
      *
      * @throws org.bowline.api.RefusedException {@code CERTIFICATE_IN_FILES}
      */

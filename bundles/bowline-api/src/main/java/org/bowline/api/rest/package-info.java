@@ -1,4 +1,4 @@
-/** Who may use the Local UI and REST. */
+/** User accounts, the TLS certificate and remote shell access for the Local UI and the REST API. */
 @NullMarked
 @Version("2.0.0")
 package org.bowline.api.rest;

@@ -10,17 +10,17 @@ import org.bowline.api.Reason;
 import org.bowline.api.identity.HostId;
 
 /**
- * One setting: a form, its values, and the hosts on which they are in effect.
+ * A setting: its form, its values, and its state on each host.
  *
- * @param pid names it, and the configuration by which it reaches other modules
- * @param name for people
- * @param help what it is good for
- * @param scope whose it is
- * @param fields of the form, in the order to be shown
- * @param values by field, with the default where nothing was set
- * @param revision grows with every change; 0 if it was never changed
- * @param cannotChange why it cannot be changed on this host; empty if it can
- * @param hosts its state on each host that it is for
+ * @param pid identifies the setting and the OSGi configuration that delivers it to other modules
+ * @param name the display name
+ * @param help a description of the setting
+ * @param scope whether the setting is shared or host-local
+ * @param fields the form's fields, in display order
+ * @param values the values by field id, with defaults for fields that are not set
+ * @param revision increases with every change; 0 if the setting has never been changed
+ * @param cannotChange why the setting cannot be changed on this host; empty if it can
+ * @param hosts the state of the setting on each host that it applies to
  */
 public record Setting(
         String pid,
@@ -38,25 +38,25 @@ public record Setting(
         hosts = List.copyOf(hosts);
     }
 
-    /** Whose a setting is. */
+    /** Whether a setting is shared or host-local. */
     public enum Scope {
-        /** The same on every host of the group. */
+        /** Shared by all hosts in the group. */
         @JsonProperty("group")
         GROUP,
-        /** This host's own. */
+        /** Local to this host. */
         @JsonProperty("host")
         HOST
     }
 
-    /** What a field takes. */
+    /** The value type of a field. */
     public enum Type {
         /** Any text. */
         @JsonProperty("text")
         TEXT,
-        /** A whole number. */
+        /** An integer. */
         @JsonProperty("number")
         NUMBER,
-        /** A text that is never shown again. */
+        /** Text that is always masked after it has been entered. */
         @JsonProperty("secret")
         SECRET
     }
@@ -64,15 +64,15 @@ public record Setting(
     /**
      * One field of the form.
      *
-     * @param id names it
-     * @param name for people
-     * @param help what to enter, and what it does
-     * @param many whether it takes several values
-     * @param options the only values that it takes; empty: any
-     * @param min the least number, or the fewest characters of a text
-     * @param max the greatest number, or the most characters of a text
-     * @param defaults what is in effect while nothing is set
-     * @param fixed why it is only shown, and where to change it; empty if it can be set here
+     * @param id the field id
+     * @param name the display name
+     * @param help a description of the field and its effect
+     * @param many whether the field accepts multiple values
+     * @param options the allowed values; empty if any value is allowed
+     * @param min the minimum of a number, or the minimum length of a text
+     * @param max the maximum of a number, or the maximum length of a text
+     * @param defaults the values that apply while the field is not set
+     * @param fixed why the field is read-only and where to change it; empty if it is editable
      */
     public record Field(
             String id,
@@ -92,35 +92,35 @@ public record Setting(
     }
 
     /**
-     * One of the values that a field takes.
+     * One of the allowed values of a field.
      *
-     * @param value as it is set
-     * @param name for people
+     * @param value the stored value
+     * @param name the display name
      */
     public record Choice(String value, String name) {}
 
     /**
      * The state of the setting on one host.
      *
-     * @param host which one
-     * @param name what people call it
-     * @param reason why it is not applied; empty if it is
-     * @param fix what to do about it; empty if nothing is to be done
+     * @param host the host id
+     * @param name the host name
+     * @param reason why the setting is not applied; empty if it is
+     * @param fix the suggested fix; empty if no action is needed
      */
     public record OnHost(HostId host, String name, State state, String reason, String fix) {}
 
-    /** Whether a host does as the setting says. */
+    /** Whether a host has applied a setting. */
     public enum State {
-        /** It does. */
+        /** The host has applied the setting. */
         @JsonProperty("applied")
         APPLIED,
-        /** It knows the setting, but is not to touch its operating system, or does not know how. */
+        /** The host has stored the setting, but is not allowed or not able to apply it to its operating system. */
         @JsonProperty("kept")
         KEPT,
-        /** It has not heard of it yet, or is away; it will do it by itself. */
+        /** The host has not received the setting yet, or is unreachable. It will apply the setting automatically. */
         @JsonProperty("pending")
         PENDING,
-        /** It tried, and something went wrong; it goes on trying. */
+        /** The host failed to apply the setting, and keeps retrying. */
         @JsonProperty("failed")
         FAILED
     }

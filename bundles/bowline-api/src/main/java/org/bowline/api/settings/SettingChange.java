@@ -8,18 +8,18 @@ import org.bowline.api.Reason;
 import org.bowline.api.identity.HostId;
 
 /**
- * One line of the journal: who changed what, where and when.
+ * A journal entry that records who changed a setting, where and when.
  *
- * @param id names it
- * @param pid of the setting
- * @param name of the setting, for people
- * @param scope whose the setting is
- * @param fields what differs
- * @param actor who asked for it
- * @param host on which host
- * @param hostName what people call that host; its id if the group knows it no more
- * @param time by that host's clock
- * @param cannotRevert why it cannot be taken back here and now; empty if it can
+ * @param id the entry id
+ * @param pid the PID of the setting
+ * @param name the display name of the setting
+ * @param scope whether the setting is shared or host-local
+ * @param fields the fields that changed
+ * @param actor who requested the change
+ * @param host the host on which the change was made
+ * @param hostName the name of that host, or its id if it is no longer a member
+ * @param time the time of the change, according to that host's clock
+ * @param cannotRevert why the change cannot currently be reverted on this host; empty if it can
  */
 public record SettingChange(
         String id,
@@ -37,12 +37,12 @@ public record SettingChange(
     }
 
     /**
-     * What changed in one field; secrets are masked.
+     * The change to one field. Secrets are masked.
      *
-     * @param field its id
-     * @param name for people
-     * @param from the values before; empty for the default
-     * @param to the values since then; empty for the default
+     * @param field the field id
+     * @param name the display name of the field
+     * @param from the old values; empty for the default
+     * @param to the new values; empty for the default
      */
     public record FieldChange(String field, String name, List<String> from, List<String> to) {
         public FieldChange {

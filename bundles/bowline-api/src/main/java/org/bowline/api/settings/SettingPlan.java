@@ -5,14 +5,14 @@ import java.util.Optional;
 import org.bowline.api.Reason;
 
 /**
- * What a change would do; nothing was done.
+ * The result of a dry run of a change to a setting.
  *
- * @param pid of the setting
- * @param name of the setting, for people
- * @param revision of the setting that this was worked out from
- * @param fields what would differ; none if it is so already
- * @param hosts names of the hosts on which it would count
- * @param refused why it cannot be done here and now; empty if it can
+ * @param pid the PID of the setting
+ * @param name the display name of the setting
+ * @param revision the revision of the setting that the plan is based on
+ * @param fields the fields that would change; empty if they already have the requested values
+ * @param hosts the names of the affected hosts
+ * @param refused why the change is not currently allowed on this host; empty if it is allowed
  */
 public record SettingPlan(
         String pid,

@@ -9,83 +9,81 @@ import org.bowline.api.Subscription;
 import org.osgi.annotation.versioning.ProviderType;
 
 /**
- * What can be set on this site. A setting is wholly the group's or wholly this host's: the group's are changed on a
- * leader and reach every host, this host's are changed here and stay here.
+ * Reads and changes settings. Each setting is either shared or host-local. Shared settings are changed on a leader and
+ * reach every host; host-local settings are changed on the host itself and stay there.
  *
- * <p>Values are lists of texts by field: a field that does not take several has one or none. Secrets are never shown: a
- * field that holds one has the value {@link #MASK}, and whoever sends that back leaves the secret as it is.
+ * <p>Values are lists of strings, keyed by field id. A single-valued field has at most one element. Secrets are never
+ * shown: a secret field has the value {@link #MASK}, and submitting that value leaves the secret unchanged.
  *
- * <p>Safe for use by any thread. What reads does not wait; what changes waits for the disk, and for the group's commit
- * where the setting is the group's.
+ * <p>Thread-safe. Reads never block. Changes block on disk I/O, and changes to shared settings also wait for the
+ * group's commit.
  */
 @ProviderType
 public interface Settings {
     /** Shown instead of each secret. */
     String MASK = "********";
 
-    /** Instead of a revision that was read: overwrites any value. */
+    /** A special revision that skips the conflict check and overwrites any value. */
     long WHATEVER = -1;
 
-    /**
-     * The slice of the group that holds the texts of secrets, for whoever shows slices: its values are for nobody to
-     * see.
-     */
+    /** The name of the slice that stores secrets. Tools that display slices must never show its values. */
     String SECRETS = "settings-secrets";
 
-    /** All settings: the group's first, then this host's. */
+    /** Returns all settings, with the shared settings first. */
     List<Setting> all();
 
     /**
-     * The values of a setting, with defaults and with the texts of its secrets. It is for the module that applies the
-     * setting, which must not show or log them. {@link #watch} reports when they may have changed.
+     * Returns the values of a setting, including defaults and unmasked secrets. It is intended for the module that
+     * applies the setting, which must not show or log the secrets. {@link #watch} reports when the values may have
+     * changed.
      *
-     * @throws RefusedException {@code SETTING_UNKNOWN}; {@code BEING_UPDATED}, like all methods that take a PID, during
-     *     the first minute after its {@link SettingsForm} was unregistered
+     * @throws RefusedException {@code SETTING_UNKNOWN}, or {@code BEING_UPDATED} during the first minute after the
+     *     {@link SettingsForm} was unregistered; the latter applies to all methods that take a PID
      * @since 1.1
      */
     Map<String, List<String>> effective(String pid) throws RefusedException;
 
     /**
-     * What a change would do.
+     * Returns the effects of a change without applying it.
      *
-     * @param values as for {@link #change}
-     * @throws org.bowline.api.RefusedException {@code SETTING_UNKNOWN}, {@code SETTING_INVALID}
+     * @param values see {@link #change}
+     * @throws org.bowline.api.RefusedException {@code SETTING_UNKNOWN} or {@code SETTING_INVALID}
      */
     SettingPlan plan(String pid, Map<String, List<String>> values) throws IOException;
 
     /**
-     * Changes a setting. No effect if nothing differs.
+     * Changes a setting. Has no effect if the values are unchanged.
      *
-     * @param pid names the setting
-     * @param values of the fields that are to change; an empty list sets a field back to its default
-     * @param revision of the setting as whoever wants the change has read it, or {@link #WHATEVER}
-     * @return the setting as it is now
-     * @throws StaleSettingException if somebody else has changed it since; it holds both versions
+     * @param pid the PID of the setting
+     * @param values the new values of the fields to change; an empty list resets a field to its default
+     * @param revision the revision of the setting that the caller last read, or {@link #WHATEVER}
+     * @return the updated setting
+     * @throws StaleSettingException if the setting has changed since that revision; the exception has both versions
      * @throws org.bowline.api.RefusedException {@code SETTING_UNKNOWN}, {@code SETTING_INVALID},
-     *     {@code SETTING_IN_FILE}, {@code USE_THE_LEADER} for one of the group's on a host that does not lead, or as
-     *     the group's commit
+     *     {@code SETTING_IN_FILE}, {@code USE_THE_LEADER} for a shared setting on a follower, or if the group refuses
+     *     the commit
      */
     Setting change(String pid, Map<String, List<String>> values, long revision, Actor actor) throws IOException;
 
-    /** The last changes, the newest first: 500 of the group's and 500 of this host's at most. */
+    /** Returns recent changes, newest first: up to 500 for shared settings and 500 for host-local settings. */
     List<SettingChange> journal();
 
     /**
-     * What taking a change back would do.
+     * Returns the effects of reverting a change, without reverting it.
      *
-     * @param id of the {@link SettingChange}
-     * @throws org.bowline.api.RefusedException {@code SETTING_UNKNOWN} if it is not in the journal
+     * @param id the id of the {@link SettingChange}
+     * @throws org.bowline.api.RefusedException {@code SETTING_UNKNOWN} if the change is not in the journal
      */
     SettingPlan planRevert(String id) throws IOException;
 
     /**
-     * Sets back what a change has set; that is a change like any other.
+     * Reverts a change. The revert is recorded as a new change.
      *
-     * @throws org.bowline.api.RefusedException {@code STALE_REVISION} if what it has set was changed again since, or as
-     *     {@link #change}
+     * @throws org.bowline.api.RefusedException {@code STALE_REVISION} if the same fields have been changed again since,
+     *     or for the same reasons as {@link #change}
      */
     Setting revert(String id, Actor actor) throws IOException;
 
-    /** Calls back after a setting, its state on a host, or the list of forms has changed; must not block. */
+    /** Registers a listener for changes to a setting, its state on a host, or the list of forms. It must not block. */
     Subscription watch(Runnable changed);
 }

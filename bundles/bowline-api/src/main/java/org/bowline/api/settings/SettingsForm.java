@@ -7,8 +7,8 @@ import java.util.function.Predicate;
 import org.osgi.annotation.versioning.ConsumerType;
 
 /**
- * A form on the page Configuration, in {@code site:config-set} and in {@code /api/v1/config}. Register it as a service,
- * and declare its fields with the OSGi Metatype annotations in the same bundle:
+ * A form that appears on the Configuration page, in {@code site:config-set} and in {@code /api/v1/config}. Register it
+ * as a service, and declare its fields with the OSGi Metatype annotations in the same module:
  *
  * <pre>
  * &#64;Component
@@ -29,34 +29,35 @@ import org.osgi.annotation.versioning.ConsumerType;
  * </pre>
  *
  * <p><b>Fields</b> are of type {@code String}, {@code int}, {@code long}, {@code boolean} or an enum, or an array of
- * these. {@code min} and {@code max} limit a number or the length of a text; a text with a {@code max} above 1000 may
- * have several lines. {@code type = AttributeType.PASSWORD} makes a single text a secret, in a form of the group only.
- * Stored values outlive updates, so do not change the type of a field.
+ * these. {@code min} and {@code max} limit a number or the length of a string; a string with a {@code max} above 1000
+ * may have several lines. {@code type = AttributeType.PASSWORD} makes a single string a secret; this is supported only
+ * for shared settings. Stored values survive updates, so do not change the type of a field.
  *
  * <p><b>Values</b> arrive through Configuration Admin: give a component {@code configurationPid = PID}, and a method
- * with {@code @Activate @Modified} that takes the {@code Config}. It may see the defaults for a moment after the bundle
- * was first installed. Secrets are never in Configuration Admin: read them with {@link Settings#effective}.
+ * with {@code @Activate @Modified} that takes the {@code Config}. It may briefly see the defaults after the module is
+ * first installed. Secrets are never in Configuration Admin: read them with {@link Settings#effective}.
  *
- * <p><b>Life cycle.</b> The form is shown while the service is registered. Without it, the values stay stored but
+ * <p><b>Life cycle.</b> The form is shown while the service is registered. Otherwise, the values stay stored but
  * hidden, and the host reports the setting as pending. The configuration is kept for a minute, so that an update of the
- * bundle does not reset it. An invalid form, or the second form of a PID, is ignored and makes the host unhealthy.
+ * module does not reset it. An invalid form, or a second form with the same PID, is ignored and makes the host
+ * unhealthy.
  *
- * <p>The component must not reference {@link Settings}, which would be a cycle. Any thread calls its methods; they must
- * not block.
+ * <p>The component must not reference {@link Settings}, because that would create a dependency cycle. Its methods may
+ * be called from any thread and must not block.
  *
  * @since 1.1
  */
 @ConsumerType
 public interface SettingsForm {
-    /** The id of the {@code @ObjectClassDefinition}, and the PID of the configuration. */
+    /** Returns the id of the {@code @ObjectClassDefinition}, which is also the PID of the configuration. */
     String pid();
 
-    /** Whether the group shares the values, or each host has its own. */
+    /** Returns whether the setting is shared or host-local. */
     default Setting.Scope scope() {
         return Setting.Scope.GROUP;
     }
 
-    /** What the values must satisfy besides the types and limits of their fields. */
+    /** Returns additional validation for the values, beyond the types and limits of their fields. */
     default Check check() {
         return values -> Optional.empty();
     }
@@ -66,30 +67,32 @@ public interface SettingsForm {
     @FunctionalInterface
     interface Check {
         /**
-         * What is wrong with the values, as a sentence for the user; empty if they are valid.
+         * Returns a sentence that describes the problem to the user, or empty if the values are valid.
          *
-         * @param values by field, only of the fields that differ from their defaults; a secret is an opaque id
+         * @param values the values by field id, only for fields that differ from their defaults; a secret is
+         *     represented by an opaque id
          */
         Optional<String> problem(Map<String, List<String>> values);
 
         /**
-         * Requires that each value of a field is valid. The message quotes no value, since it may be a misplaced key.
+         * Returns a check that tests every value of a field. The message does not quote the value, because it could be
+         * a secret that was entered in the wrong field.
          *
          * @param expected completes the sentence "FIELD is not …"
          */
         static Check each(String field, Predicate<String> valid, String expected) {
             return values -> {
                 List<String> all = values.getOrDefault(field, List.of());
-                for (int at = 0; at < all.size(); at++) {
-                    if (!valid.test(all.get(at))) {
-                        return Optional.of(field + (all.size() > 1 ? " " + (at + 1) : "") + " is not " + expected);
+                for (int index = 0; index < all.size(); index++) {
+                    if (!valid.test(all.get(index))) {
+                        return Optional.of(field + (all.size() > 1 ? " " + (index + 1) : "") + " is not " + expected);
                     }
                 }
                 return Optional.empty();
             };
         }
 
-        /** Requires both, and reports the first problem. */
+        /** Returns a check that runs this check and then the other one, and reports the first problem. */
         default Check and(Check other) {
             return values -> problem(values).or(() -> other.problem(values));
         }

@@ -5,7 +5,7 @@ import java.util.Map;
 import org.bowline.api.Refusal;
 import org.bowline.api.RefusedException;
 
-/** Somebody else changed the setting after it was read; nothing was overwritten. */
+/** Thrown when someone else changed a setting after the caller read it. Nothing was overwritten. */
 public class StaleSettingException extends RefusedException {
     private static final long serialVersionUID = 1L;
 
@@ -13,9 +13,11 @@ public class StaleSettingException extends RefusedException {
     private final transient Map<String, List<String>> wanted;
 
     /**
-     * @param detail what differs, a sentence for people
-     * @param current the setting as it is now
-     * @param wanted the values that were to be set, secrets masked
+     * Creates an exception with both versions of the setting.
+     *
+     * @param detail a human-readable description of the conflict
+     * @param current the current setting
+     * @param wanted the requested values, with secrets masked
      */
     public StaleSettingException(String detail, Setting current, Map<String, List<String>> wanted) {
         super(Refusal.STALE_REVISION, detail);
@@ -23,12 +25,12 @@ public class StaleSettingException extends RefusedException {
         this.wanted = Map.copyOf(wanted);
     }
 
-    /** The setting as it is now. */
+    /** Returns the current setting. */
     public Setting current() {
         return current;
     }
 
-    /** The values that were to be set, secrets masked. */
+    /** Returns the requested values, with secrets masked. */
     public Map<String, List<String>> wanted() {
         return wanted;
     }

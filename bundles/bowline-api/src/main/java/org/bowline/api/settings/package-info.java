@@ -1,6 +1,6 @@
 /**
- * Settings of the whole group and of single hosts: what there is to set, what it is now, who changed it, and on which
- * host it is in effect. What Jackson makes of these records is what REST and the shell answer.
+ * Shared and host-local settings: their forms, values, change history and state on each host. REST and the shell return
+ * these records serialised as JSON.
  */
 @NullMarked
 @Version("2.0.0")

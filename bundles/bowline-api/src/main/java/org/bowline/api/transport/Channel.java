@@ -10,15 +10,16 @@ import org.bowline.api.identity.HostId;
 import org.osgi.annotation.versioning.ProviderType;
 
 /**
- * A byte stream to one proven peer, labelled with a protocol name. Who opened or accepted it closes it.
+ * A byte stream to an authenticated peer, labelled with a protocol name. The code that opens or accepts a channel must
+ * close it.
  *
- * <p>One thread may read while another writes; {@link #close} may come from any thread and ends both with an
- * {@link IOException}.
+ * <p>One thread may read while another writes. Any thread may call {@link #close}, which makes pending reads and writes
+ * fail with an {@link IOException}.
  */
 @ProviderType
 public interface Channel extends Closeable {
     /**
-     * Whether that can be the name of a protocol.
+     * Returns whether the text is a valid protocol name.
      *
      * @since 1.2
      */
@@ -26,21 +27,21 @@ public interface Channel extends Closeable {
         return name.matches("[a-z][a-z0-9-]{0,30}/[1-9]\\d{0,3}");
     }
 
-    /** The peer, proven by its key in the handshake. */
+    /** Returns the id of the peer, which was authenticated by its key during the handshake. */
     HostId peer();
 
-    /** The peer's public key, DER SubjectPublicKeyInfo. */
+    /** Returns the peer's public key as a DER SubjectPublicKeyInfo. */
     byte[] peerKey();
 
-    /** The protocol, with its major version, such as {@code feed/1}. */
+    /** Returns the protocol name and major version, such as {@code feed/1}. */
     String protocol();
 
-    /** Where the peer is, as seen from here. */
+    /** Returns the peer's address, as seen from this host. */
     Endpoint remote();
 
     /**
-     * How long it took to make this channel's TCP connection. That is one round trip, however busy the peer is, because
-     * its kernel answers. Zero if this host did not dial, or if the transport does not tell.
+     * Returns how long it took to establish the TCP connection. This is one round trip regardless of the peer's load,
+     * because its kernel responds. Returns zero for an incoming connection, or if the transport does not measure it.
      *
      * @since 1.3
      */
@@ -48,27 +49,31 @@ public interface Channel extends Closeable {
         return Duration.ZERO;
     }
 
-    /** Reads wait for the peer, at most as long as {@link #readTimeout} says. */
+    /** Returns the input stream. Reads block until data arrives or the {@link #readTimeout} expires. */
     InputStream input();
 
-    /** Writes wait while the peer does not read. Not buffered beyond one record: write whole frames. */
+    /**
+     * Returns the output stream. Writes block while the peer is not reading. The stream buffers at most one record, so
+     * write whole frames.
+     */
     OutputStream output();
 
     /**
-     * Bounds every read from now on; zero waits for ever. A read that takes longer throws
+     * Sets the timeout for subsequent reads; zero means no timeout. A read that times out throws
      * {@link java.net.SocketTimeoutException}.
      */
     void readTimeout(Duration timeout) throws IOException;
 
     /**
-     * Says how many bytes of the peer's messages lie in memory now, in place of what was said before. Peers bounds what
-     * all hosts together hold, and closes a channel of the one that holds most.
+     * Reports how many bytes of the peer's messages are currently held in memory, replacing the previous value. The
+     * peers module limits the total across all hosts. When the limit is exceeded, it closes a channel of the host that
+     * uses the most memory.
      *
-     * @throws IOException if that is this channel, or it is closed
+     * @throws IOException if this channel is evicted or already closed
      * @since 1.1
      */
     default void holds(int bytes) throws IOException {
-        // a transport counts nothing: Peers does, for all of them
+        // Transports do no accounting; the peers module does it for all of them.
     }
 
     @Override

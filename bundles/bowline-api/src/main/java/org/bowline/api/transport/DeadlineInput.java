@@ -6,33 +6,33 @@ import java.net.SocketTimeoutException;
 import java.time.Duration;
 
 /**
- * Reads a channel with one deadline for all reads together: a peer that sends a byte now and then would keep whoever
- * waits for it as long as it likes otherwise. One thread at a time.
+ * Reads from a channel with a single deadline for all reads. With only a per-read timeout, a peer could block the
+ * reader indefinitely by sending one byte at a time. Not thread-safe.
  */
 public final class DeadlineInput extends InputStream {
     private final Channel channel;
-    private final Duration inAll;
-    private final long end; // nanoTime
+    private final Duration timeout;
+    private final long deadline; // in System.nanoTime() units
 
     /**
-     * Begins now.
+     * Creates the stream and starts the timer.
      *
-     * @param inAll for all that will be read
+     * @param timeout the total time allowed for all reads
      */
-    public DeadlineInput(Channel channel, Duration inAll) {
+    public DeadlineInput(Channel channel, Duration timeout) {
         this.channel = channel;
-        this.inAll = inAll;
-        this.end = System.nanoTime() + inAll.toNanos();
+        this.timeout = timeout;
+        this.deadline = System.nanoTime() + timeout.toNanos();
     }
 
     @Override
-    public int read(byte[] into, int off, int len) throws IOException {
-        long left = end - System.nanoTime();
-        if (left <= 0) {
-            throw new SocketTimeoutException("timed out reading a complete message after " + inAll);
+    public int read(byte[] buffer, int off, int len) throws IOException {
+        long remaining = deadline - System.nanoTime();
+        if (remaining <= 0) {
+            throw new SocketTimeoutException("timed out reading a complete message after " + timeout);
         }
-        channel.readTimeout(Duration.ofMillis(left / 1_000_000 + 1)); // zero would wait for ever
-        return channel.input().read(into, off, len);
+        channel.readTimeout(Duration.ofMillis(remaining / 1_000_000 + 1)); // zero would disable the timeout
+        return channel.input().read(buffer, off, len);
     }
 
     @Override

@@ -5,8 +5,8 @@ import org.bowline.api.identity.HostId;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The one peer that will do for a dial. A transport asks it in the handshake, before this host shows its own key, and
- * learns from it what the failure of the dial means.
+ * Verifies that an outgoing connection reaches the intended host. A transport calls it during the handshake, before
+ * presenting this host's key, and uses it to explain a failed connection.
  *
  * @since 1.2
  */
@@ -21,21 +21,21 @@ public final class ExpectedPeer {
     }
 
     /**
-     * Takes the host whose key the peer shows; that the peer owns the key is not proven yet.
+     * Checks the key that the peer presented. At this point, the peer has not yet proven that it owns the key.
      *
-     * @throws WrongKeyException if it is another host; the handshake has to end
+     * @throws WrongKeyException if the key belongs to another host; the transport must abort the handshake
      */
-    public void check(HostId shown) throws WrongKeyException {
-        found = shown;
-        if (!shown.equals(expected)) {
-            throw new WrongKeyException(expected, shown);
+    public void check(HostId presented) throws WrongKeyException {
+        found = presented;
+        if (!presented.equals(expected)) {
+            throw new WrongKeyException(expected, presented);
         }
     }
 
     /**
-     * What the failure of the dial means.
+     * Translates a connection failure into a more specific exception, if possible.
      *
-     * @param badSignature what the failure's message contains if the peer does not own the key that it showed
+     * @param badSignature text that the failure's message contains if the peer does not own the key that it presented
      */
     public IOException explain(IOException failure, String badSignature) {
         HostId peer = found;
@@ -45,13 +45,13 @@ public final class ExpectedPeer {
         if (peer.equals(expected) && !String.valueOf(failure.getMessage()).contains(badSignature)) {
             return refused(peer, protocol, failure);
         }
-        IOException wrong =
+        IOException wrongKey =
                 peer.equals(expected) ? new WrongKeyException(expected) : new WrongKeyException(expected, peer);
-        wrong.initCause(failure);
-        return wrong;
+        wrongKey.initCause(failure);
+        return wrongKey;
     }
 
-    /** Says that the peer has proven its key, and ended the connection when it saw the key of this host. */
+    /** Returns the exception for an authenticated peer that closed the connection after seeing this host's key. */
     public static IOException refused(HostId peer, String protocol, IOException cause) {
         return new IOException(peer + " does not allow this host to open " + protocol, cause);
     }

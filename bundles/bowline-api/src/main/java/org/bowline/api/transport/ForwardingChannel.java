@@ -8,12 +8,12 @@ import org.bowline.api.identity.Endpoint;
 import org.bowline.api.identity.HostId;
 
 /**
- * A channel that passes every call on to another one. A subclass changes what it needs to.
+ * A channel that forwards all calls to another channel. Subclasses override the methods that they need to change.
  *
  * @since 1.2
  */
 public class ForwardingChannel implements Channel {
-    /** The one that the calls go to. */
+    /** The channel that calls are forwarded to. */
     protected final Channel channel;
 
     private final OutputStream output;
@@ -22,7 +22,7 @@ public class ForwardingChannel implements Channel {
         this(channel, channel.output());
     }
 
-    /** @param output takes what is written, in place of the channel's own */
+    /** Creates a channel that writes to the given stream instead of the delegate's output. */
     public ForwardingChannel(Channel channel, OutputStream output) {
         this.channel = channel;
         this.output = output;

@@ -8,13 +8,13 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.Optional;
 
-/** Reads and writes messages that begin with their length, as most protocols have them. */
+/** Reads and writes length-prefixed messages, which most protocols use. */
 public final class Frames {
-    private static final int FIRST_SIZE = 8 << 10; // bytes
+    private static final int INITIAL_CAPACITY = 8 << 10; // bytes
 
     private Frames() {}
 
-    /** The frame for a message. */
+    /** Returns the frame for a message. */
     public static byte[] of(byte[] message) {
         return ByteBuffer.allocate(Integer.BYTES + message.length)
                 .putInt(message.length)
@@ -22,7 +22,7 @@ public final class Frames {
                 .array();
     }
 
-    /** The frame for a message that consists of one byte for its kind, and a payload. */
+    /** Returns the frame for a message that consists of a type byte and a payload. */
     public static byte[] of(byte kind, byte[] payload) {
         return ByteBuffer.allocate(Integer.BYTES + 1 + payload.length)
                 .putInt(1 + payload.length)
@@ -31,46 +31,47 @@ public final class Frames {
                 .array();
     }
 
-    /** Sends a message as one frame, and flushes. */
+    /** Sends a message as one frame and flushes the channel. */
     public static void send(Channel channel, byte[] message) throws IOException {
         channel.output().write(of(message));
         channel.output().flush();
     }
 
     /**
-     * As {@link #read}, for a frame that must come.
+     * Like {@link #read}, but requires a frame to arrive within the timeout.
      *
-     * @param limit for the whole frame
+     * @param timeout the time allowed for the whole frame
      * @throws EOFException if the peer has closed the channel
      */
-    public static byte[] receive(Channel channel, int most, Duration limit) throws IOException {
-        return read(channel, new DeadlineInput(channel, limit), most)
+    public static byte[] receive(Channel channel, int maxLength, Duration timeout) throws IOException {
+        return read(channel, new DeadlineInput(channel, timeout), maxLength)
                 .orElseThrow(() -> new EOFException("the peer closed the connection"));
     }
 
     /**
-     * Waits for the next frame: four bytes of length, big endian, then so many bytes. Memory is taken as they arrive,
-     * whatever length was announced, and counts for the channel ({@link Channel#holds}) until its next frame is read.
+     * Reads the next frame, which is a four-byte big-endian length followed by the payload. Memory is allocated as data
+     * arrives, regardless of the declared length. It is {@linkplain Channel#holds charged to the channel} until the
+     * next frame is read.
      *
-     * @param in the channel's input, or a stream that reads from it
-     * @param most bytes that the frame may have
-     * @return empty at the end of the stream
-     * @throws IOException if the frame is empty, longer, or cut
+     * @param in the channel's input stream, or a stream that wraps it
+     * @param maxLength the maximum payload size in bytes
+     * @return the payload, or empty at the end of the stream
+     * @throws IOException if the frame is empty, too long or truncated
      */
-    public static Optional<byte[]> read(Channel channel, InputStream in, int most) throws IOException {
+    public static Optional<byte[]> read(Channel channel, InputStream in, int maxLength) throws IOException {
         channel.holds(0);
-        byte[] head = in.readNBytes(Integer.BYTES);
-        if (head.length < Integer.BYTES) {
+        byte[] header = in.readNBytes(Integer.BYTES);
+        if (header.length < Integer.BYTES) {
             return Optional.empty();
         }
-        int length = ByteBuffer.wrap(head).getInt();
-        if (length < 1 || length > most) {
+        int length = ByteBuffer.wrap(header).getInt();
+        if (length < 1 || length > maxLength) {
             throw new IOException("invalid frame of " + length + " bytes on " + channel.protocol()
-                    + ", expected at least 1 and at most " + most);
+                    + ", expected at least 1 and at most " + maxLength);
         }
         byte[] frame = new byte[0];
         for (int filled = 0; filled < length; filled = frame.length) {
-            int size = Math.min(length, Math.max(FIRST_SIZE, 2 * filled));
+            int size = Math.min(length, Math.max(INITIAL_CAPACITY, 2 * filled));
             channel.holds(size);
             frame = Arrays.copyOf(frame, size);
             if (in.readNBytes(frame, filled, size - filled) < size - filled) {

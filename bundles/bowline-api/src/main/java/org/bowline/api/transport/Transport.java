@@ -8,45 +8,46 @@ import org.bowline.api.identity.HostId;
 import org.osgi.annotation.versioning.ConsumerType;
 
 /**
- * Carries byte streams to proven peers: encrypted, with both keys proven in the handshake and asked of
- * {@link org.bowline.api.identity.Trust#mayOpen} on the accepting side. Peers hosts all transports there are.
+ * Provides encrypted byte streams between hosts. Both sides prove their keys during the handshake, and the accepting
+ * side checks {@link org.bowline.api.identity.Trust#mayOpen}. The peers module uses all registered transports.
  *
- * <p>Safe for use by any thread.
+ * <p>Thread-safe.
  */
 @ConsumerType
 public interface Transport {
-    /** The name in endpoints, such as {@code tls}. */
+    /** Returns the name that endpoints use for this transport, such as {@code tls}. */
     String name();
 
-    /** The port it listens on, 1 to 65535. */
+    /** Returns the port that this transport listens on, from 1 to 65535. */
     int port();
 
     /**
-     * Dials a peer and waits until the handshake is done. That the peer accepts this host is known only once it has
-     * sent its first byte (TLS 1.3 ends the client's handshake before the server has checked the certificate).
+     * Connects to a peer and waits for the handshake to complete. The peer is known to have accepted this host only
+     * after it has sent its first byte, because in TLS 1.3 the client's handshake ends before the server has checked
+     * the client's certificate.
      *
-     * @param endpoint where to dial; its transport is this one
-     * @param expected the only peer that will do
-     * @param protocol with its major version
-     * @param timeout bounds connecting and handshake together
-     * @throws WrongKeyException if another key answers there
-     * @throws IOException if nobody answers or the handshake fails
+     * @param endpoint an endpoint for this transport
+     * @param expected the id that the peer must have
+     * @param protocol the protocol name and major version
+     * @param timeout the total time allowed for connecting and for the handshake
+     * @throws WrongKeyException if the host at the endpoint has a different key
+     * @throws IOException if the connection or the handshake fails
      */
     Channel open(Endpoint endpoint, HostId expected, String protocol, Duration timeout) throws IOException;
 
     /**
-     * Starts to accept channels; at most one acceptor at a time.
+     * Starts accepting channels. Only one acceptor can be active at a time.
      *
-     * @return ends the listening and closes every channel that was accepted
-     * @throws IOException if the port cannot be had
+     * @return a handle that stops listening and closes all accepted channels
+     * @throws IOException if the port cannot be bound
      */
     Closeable listen(Acceptor acceptor) throws IOException;
 
-    /** Takes accepted channels. */
+    /** Receives accepted channels. */
     interface Acceptor {
         /**
-         * Called after the handshake on a thread of the transport; must hand the channel on without waiting. Owns the
-         * channel.
+         * Called on a transport thread after the handshake. The acceptor takes ownership of the channel, and must not
+         * block.
          */
         void accepted(Channel channel);
     }

@@ -3,26 +3,26 @@ package org.bowline.api.transport;
 import java.io.IOException;
 import org.bowline.api.identity.HostId;
 
-/** At that address another host answered than the one that was asked for. */
+/** Thrown when the host at an address is not the expected host. */
 public class WrongKeyException extends IOException {
     private static final long serialVersionUID = 1L;
 
-    private final String found; // a host id; empty if the key was not proven
+    private final String found; // a host id; empty if the peer failed to prove its key
 
     public WrongKeyException(HostId expected, HostId found) {
         super("expected host " + expected + ", but " + found + " responded");
         this.found = found.value();
     }
 
-    /** The other one shows the certificate of the host that was asked for, which anybody can get. */
+    /** Creates an exception for a peer that presented the expected host's public certificate without owning its key. */
     public WrongKeyException(HostId expected) {
         super("the peer presented the certificate of " + expected + ", but does not own its key");
         this.found = "";
     }
 
     /**
-     * Whether that host answered instead. If it is the dialling host, both hosts have the same address, and nobody is
-     * intercepting the connection.
+     * Returns whether the given host responded instead of the expected one. If that is the connecting host itself, both
+     * hosts have the same address and the connection was not intercepted.
      *
      * @since 1.3
      */

@@ -1,4 +1,4 @@
-/** Carrying a byte stream to one proven peer. */
+/** Encrypted byte streams between authenticated hosts. */
 @NullMarked
 @Version("1.3.0")
 package org.bowline.api.transport;

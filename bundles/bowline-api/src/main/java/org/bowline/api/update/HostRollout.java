@@ -6,37 +6,37 @@ import java.util.Optional;
 import org.bowline.api.identity.HostId;
 
 /**
- * One host's way through a rollout.
+ * One host's progress in a rollout.
  *
- * @param host which one
- * @param name what people call it
- * @param wave 0 for the canary; hosts of one wave go at the same time
- * @param state how far it is
- * @param reason why it is not further, or why it went back; empty if nothing is wrong
- * @param since when it came to that state, by the clock of the leader that moved it there
+ * @param host the host id
+ * @param name the host name
+ * @param wave 0 for the canary; hosts in the same wave are updated concurrently
+ * @param state the current state
+ * @param reason why the host is blocked or has rolled back; empty if there is no problem
+ * @param since when the host reached this state, according to the clock of the leader that recorded it
  */
 public record HostRollout(HostId host, String name, int wave, State state, Optional<String> reason, Instant since) {
-    /** How far a host is. */
+    /** The state of a host in a rollout. */
     public enum State {
-        /** Its wave has not begun. */
+        /** The host's wave has not started yet. */
         @JsonProperty("waiting")
         WAITING,
-        /** It cannot be reached; it comes to the group's release when it returns. */
+        /** The host is unreachable. It installs the group's release when it is back online. */
         @JsonProperty("away")
         AWAY,
-        /** It gets the release, verifies it and unpacks it. */
+        /** The host is fetching, verifying and unpacking the release. */
         @JsonProperty("staging")
         STAGING,
-        /** It replaces its bundles. */
+        /** The host is replacing its modules. */
         @JsonProperty("installing")
         INSTALLING,
-        /** All it has to run does run; it is watched for a while. */
+        /** The release is installed and running. The host is monitored for a while afterwards. */
         @JsonProperty("done")
         DONE,
-        /** It went back to what it had. */
+        /** The host has rolled back to its previous version. */
         @JsonProperty("returned")
         RETURNED,
-        /** It did not install anything. */
+        /** The host refused the release and installed nothing. */
         @JsonProperty("refused")
         REFUSED
     }

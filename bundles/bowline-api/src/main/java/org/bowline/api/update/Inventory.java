@@ -4,9 +4,9 @@ import java.util.List;
 import org.bowline.api.UntrustedText;
 
 /**
- * What runs in one agent.
+ * The OSGi bundles and components of one agent.
  *
- * @param bundles all OSGi bundles, by id
+ * @param bundles all OSGi bundles, sorted by id
  */
 public record Inventory(List<BundleRow> bundles) {
     public Inventory {
@@ -16,12 +16,12 @@ public record Inventory(List<BundleRow> bundles) {
     /**
      * One OSGi bundle.
      *
-     * @param id in its framework
-     * @param symbolicName its name
-     * @param version its version
-     * @param state as OSGi names it, lower-case: {@code active}, {@code resolved}, …
-     * @param ours whether it is one of Bowline's or a plug-in's, not of the platform below
-     * @param components its Declarative Services components
+     * @param id the bundle id in the OSGi framework
+     * @param symbolicName the symbolic name
+     * @param version the bundle version
+     * @param state the OSGi state in lower case, such as {@code active} or {@code resolved}
+     * @param ours whether the bundle is a Bowline module or a plug-in, rather than part of the platform
+     * @param components the bundle's Declarative Services components
      */
     public record BundleRow(
             long id, String symbolicName, String version, String state, boolean ours, List<ComponentRow> components) {
@@ -36,9 +36,9 @@ public record Inventory(List<BundleRow> bundles) {
     /**
      * One component configuration.
      *
-     * @param name of the component
+     * @param name the component name
      * @param state {@code active}, {@code satisfied}, {@code unsatisfied}, {@code failed} or {@code disabled}
-     * @param reason what it lacks, or how it failed; empty if nothing is wrong
+     * @param reason the unsatisfied dependency or the error; empty if there is no problem
      */
     public record ComponentRow(String name, String state, String reason) {
         public ComponentRow {

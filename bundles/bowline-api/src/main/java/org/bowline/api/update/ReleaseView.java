@@ -6,17 +6,18 @@ import org.bowline.api.Reason;
 import org.bowline.api.content.Digest;
 
 /**
- * A release among the group's content, with the result of its verification on this host.
+ * A release in the group's catalog, with the result of verifying it on this host.
  *
- * @param digest of the content bundle
- * @param name the line of releases
- * @param version of this one
- * @param sequence rises within the line
- * @param wayBack false if the states on disk cannot be read by what was there before
- * @param signedBy the publisher on this host whose signature is valid; empty if there is none
- * @param keys ids of the keys that it claims to be signed with
- * @param parts the features it brings
- * @param refused why this host would not install it; empty if it would
+ * @param digest the digest of the content item
+ * @param name the name of the release line
+ * @param version the version of this release
+ * @param sequence a number that increases with each release in the line
+ * @param wayBack whether a rollback is possible; false if the previous version cannot read the data that this one
+ *     writes
+ * @param signedBy the trusted publisher whose signature is valid; empty if there is none
+ * @param keys the ids of the keys that the release claims to be signed with
+ * @param parts the features in the release
+ * @param refused why this host would refuse to install the release; empty if it would install it
  */
 public record ReleaseView(
         Digest digest,
@@ -36,11 +37,11 @@ public record ReleaseView(
     /**
      * One feature of a release.
      *
-     * @param feature its name
-     * @param version its version; empty if the feature goes
-     * @param replaces the feature whose place it takes; empty if it is its own successor, or new
-     * @param now the version that this host has now; empty if it has none
-     * @param grade how much stops while it is installed
+     * @param feature the feature name
+     * @param version the new version; empty if the feature is removed
+     * @param replaces the name of a different feature that this one replaces, if any
+     * @param now the version that is currently installed on this host; empty if there is none
+     * @param grade how much of the agent restarts during the installation
      */
     public record Part(
             String feature, String version, Optional<String> replaces, Optional<String> now, UpdateImpact grade) {}

@@ -8,16 +8,16 @@ import org.bowline.api.Actor;
 import org.bowline.api.content.Digest;
 
 /**
- * The rollout under way, or the last one.
+ * The current or most recent rollout.
  *
- * @param id names it
- * @param release what is rolled out; empty if it leads back to the set before, or removes a plug-in
- * @param title for people, such as {@code bowline 0.1.1}
- * @param state how far it is
- * @param reason why it does not go on, or failed; empty if nothing is wrong
- * @param orderedBy who ordered it
- * @param orderedAt when, by the clock of the leader that took the order
- * @param lanes one for each member, in the order in which they go
+ * @param id the rollout id
+ * @param release the release being rolled out; empty for a rollback or the removal of a plug-in
+ * @param title a human-readable title, such as {@code bowline 0.1.1}
+ * @param state the current state
+ * @param reason why the rollout is blocked or has failed; empty if there is no problem
+ * @param orderedBy who started the rollout
+ * @param orderedAt the start time, according to the clock of the leader that received the request
+ * @param lanes the progress of each member, in rollout order
  */
 public record RolloutView(
         String id,
@@ -32,21 +32,21 @@ public record RolloutView(
         lanes = List.copyOf(lanes);
     }
 
-    /** How far a rollout is. */
+    /** The state of a rollout. */
     public enum State {
-        /** Hosts go, wave by wave. */
+        /** Hosts are being updated, wave by wave. */
         @JsonProperty("running")
         RUNNING,
-        /** Somebody paused it: hosts that have begun end what they do, no other begins. */
+        /** An operator paused the rollout. Hosts that have started finish their update, and no others start. */
         @JsonProperty("paused")
         PAUSED,
-        /** More hosts went back than may: it waits for resume or roll back. */
+        /** Too many hosts failed. The rollout waits for an operator to resume it or roll it back. */
         @JsonProperty("stopped")
         STOPPED,
-        /** Every host that could be reached has it; the others get it when they return. */
+        /** All reachable hosts are updated. The others are updated when they are back online. */
         @JsonProperty("done")
         DONE,
-        /** All hosts have what they had before: it failed on the canary, or was rolled back. */
+        /** The rollout failed on the canary or was rolled back, and all hosts run their previous versions. */
         @JsonProperty("ended")
         ENDED
     }

@@ -2,15 +2,15 @@ package org.bowline.api.update;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 
-/** How much of an agent stops while a part of it is replaced; the greater includes the lesser. */
+/** How much of the agent restarts during an update. Each level includes the effects of the lower levels. */
 public enum UpdateImpact {
-    /** The neighbours keep running. */
+    /** Only the updated module restarts. */
     @JsonProperty("hot")
     HOT,
-    /** What depends on it starts again by itself, within seconds. */
+    /** Modules that depend on the updated module also restart automatically, within seconds. */
     @JsonProperty("warm")
     WARM,
-    /** The agent starts again, in a home of its own, on trial. */
+    /** The whole agent restarts from a new installation directory, on a trial basis. */
     @JsonProperty("cold")
     COLD
 }

@@ -6,15 +6,15 @@ import org.bowline.api.Reason;
 import org.bowline.api.identity.HostId;
 
 /**
- * What a rollout would do, before Confirm.
+ * The result of a dry run of a rollout, shown before the user confirms it.
  *
- * @param title what would be rolled out
- * @param parts the features it changes, as this host has them now
- * @param grade the greatest of them, and at least warm if other features restart: how much stops on each host
+ * @param title the title of the rollout
+ * @param parts the features that would change, compared with those installed on this host
+ * @param grade the highest impact of any part; at least warm if other features restart
  * @param restarts the unchanged features that restart because they import a package from a changed one
- * @param steps the hosts in the order in which they would go
- * @param stays what stays as it is, a line each
- * @param refused why it cannot be ordered now; empty if it can
+ * @param steps the hosts in rollout order
+ * @param stays one line for each thing that remains unchanged
+ * @param refused why the rollout cannot be started now; empty if it can
  */
 public record UpdatePlan(
         String title,
@@ -32,12 +32,12 @@ public record UpdatePlan(
     }
 
     /**
-     * One host.
+     * One host in the planned rollout.
      *
-     * @param host which one
-     * @param name what people call it
-     * @param wave 0 for the canary; hosts of one wave go at the same time
-     * @param note what is special, such as that it is away or has no publisher key; empty if nothing is
+     * @param host the host id
+     * @param name the host name
+     * @param wave 0 for the canary; hosts in the same wave are updated concurrently
+     * @param note a remark, for example that the host is unreachable or has no publisher key; usually empty
      */
     public record Step(HostId host, String name, int wave, Optional<String> note) {}
 }

@@ -9,19 +9,19 @@ import org.bowline.api.identity.HostId;
 import org.osgi.annotation.versioning.ProviderType;
 
 /**
- * The group's releases. Two people are needed to change code: a publisher's signature over the release, whose key the
- * operator of each host installed there, and a deploy order that a deployer gives on a leader. Each host verifies both
- * by itself before it installs anything, and goes back by itself if what it installed does not work.
+ * Manages the group's releases and rollouts. Changing code requires two approvals: a publisher must sign the release
+ * with a key that an operator has installed on each host, and a deployer must start the rollout on a leader. Each host
+ * verifies both before it installs anything, and rolls back automatically if the new version does not work.
  *
- * <p>Safe for use by any thread. {@link #view} does not wait; the others wait for the disk and the group's commit.
+ * <p>Thread-safe. {@link #view} does not block. The other methods block on disk I/O and on the group's commit.
  */
 @ProviderType
 public interface Updates {
-    /** The releases and rollouts of this host and its group. */
+    /** Returns the releases and rollouts of this host and its group. */
     UpdatesView view();
 
     /**
-     * What rolling out that release would do.
+     * Returns the effects of rolling out a release, without starting the rollout.
      *
      * @throws org.bowline.api.RefusedException {@code CONTENT_UNKNOWN}, {@code NOT_A_RELEASE}
      */
@@ -30,89 +30,95 @@ public interface Updates {
     }
 
     /**
-     * The same if those hosts go first.
+     * Like {@link #plan(Digest)}, but with the given hosts as canaries.
      *
-     * @throws org.bowline.api.RefusedException also {@code HOST_UNKNOWN}
+     * @throws org.bowline.api.RefusedException {@code CONTENT_UNKNOWN}, {@code NOT_A_RELEASE} or {@code HOST_UNKNOWN}
      * @since 1.1
      */
     UpdatePlan plan(Digest release, Set<HostId> first) throws IOException;
 
     /**
-     * What {@link #remove} would do.
+     * Returns the effects of {@link #remove}, without removing the plug-in.
      *
      * @throws org.bowline.api.RefusedException {@code PLUGIN_UNKNOWN}
      * @since 1.1
      */
     UpdatePlan planRemoval(String name) throws IOException;
 
-    /** What going back to the set before the rollout under way, else the last that held, would do. */
+    /** Returns the effects of {@link #rollBack}, without starting the rollback. */
     UpdatePlan planRollBack() throws IOException;
 
     /**
-     * Orders a release to be rolled out to all hosts.
+     * Starts rolling out a release to all hosts.
      *
-     * @param maxFailures how many hosts may go back or refuse it before the rollout stops, 0 or more; the same number
-     *     applies if it is rolled back
-     * @return the id of the rollout
+     * @param maxFailures the number of hosts that may roll back or refuse the release before the rollout stops; 0 or
+     *     more. The same limit applies to a rollback of this rollout
+     * @return the rollout id
      * @throws org.bowline.api.RefusedException {@code USE_THE_LEADER}, {@code CONTENT_UNKNOWN},
      *     {@code CONTENT_NOT_HERE}, {@code NOT_A_RELEASE}, {@code RELEASE_UNSIGNED}, {@code PUBLISHER_UNKNOWN},
      *     {@code NO_PUBLISHER_KEY}, {@code RELEASE_TAMPERED}, {@code RELEASE_OLDER}, {@code RELEASE_MISMATCH},
-     *     {@code RELEASE_UNFIT}, {@code ROLLOUT_UNDER_WAY}, {@code UPDATES_FROZEN}, or as the group's commit
+     *     {@code RELEASE_UNFIT}, {@code ROLLOUT_UNDER_WAY} or {@code UPDATES_FROZEN}, or if the group refuses the
+     *     commit
      */
     default String start(Digest release, int maxFailures, Actor actor) throws IOException {
         return start(release, maxFailures, Set.of(), actor);
     }
 
     /**
-     * The same with chosen hosts first.
+     * Like {@link #start(Digest, int, Actor)}, but with the given hosts as canaries.
      *
-     * @param first these go before all others; empty: Bowline chooses one
-     * @throws org.bowline.api.RefusedException also {@code HOST_UNKNOWN}, {@code PEER_UNREACHABLE}
+     * @param first the hosts to update before all others; if empty, Bowline selects one
+     * @throws org.bowline.api.RefusedException additionally {@code HOST_UNKNOWN} or {@code PEER_UNREACHABLE}
      * @since 1.1
      */
     String start(Digest release, int maxFailures, Set<HostId> first, Actor actor) throws IOException;
 
     /**
-     * Takes a plug-in off all hosts, by a rollout that can be rolled back. A module that it has replaced returns.
+     * Starts a rollout that removes a plug-in from all hosts, and restores any module that the plug-in replaced. The
+     * removal can be rolled back.
      *
-     * @param name of its releases, or of one of its features
-     * @return the id of the rollout
-     * @throws org.bowline.api.RefusedException {@code PLUGIN_UNKNOWN}, {@code NO_WAY_BACK} if its release says so,
-     *     {@code ROLLOUT_UNDER_WAY}, {@code UPDATES_FROZEN}, or as the group's commit
+     * @param name the plug-in's release name, or the name of one of its features
+     * @return the rollout id
+     * @throws org.bowline.api.RefusedException {@code PLUGIN_UNKNOWN}, {@code NO_WAY_BACK} if its release is marked as
+     *     irreversible, {@code ROLLOUT_UNDER_WAY} or {@code UPDATES_FROZEN}, or if the group refuses the commit
      * @since 1.1
      */
     String remove(String name, Actor actor) throws IOException;
 
-    /** No further host begins; no effect if it is paused. Refused {@code NO_ROLLOUT} if none is. */
+    /**
+     * Pauses the rollout, so that no further host starts updating. Has no effect if it is already paused.
+     *
+     * @throws org.bowline.api.RefusedException {@code NO_ROLLOUT} if no rollout is in progress
+     */
     void pause(Actor actor) throws IOException;
 
-    /** A paused or stopped rollout goes on; hosts that went back try once more. */
+    /** Resumes a paused or stopped rollout. Hosts that rolled back try again. */
     void resume(Actor actor) throws IOException;
 
     /**
-     * Brings all hosts back to the set before the rollout under way, else before the last that was kept. Each further
-     * call goes one rollout further back, ten at most.
+     * Returns all hosts to the versions that they ran before the current rollout or, if none is in progress, before the
+     * last successful one. Each further call reverts one more rollout, up to ten.
      *
-     * @return the id of the rollout that leads back
-     * @throws org.bowline.api.RefusedException {@code NO_ROLLOUT} if there is nothing to go back from,
-     *     {@code NO_WAY_BACK} if the release says so, or as {@link #start}
+     * @return the id of the rollout that performs the rollback
+     * @throws org.bowline.api.RefusedException {@code NO_ROLLOUT} if there is nothing to roll back, {@code NO_WAY_BACK}
+     *     if the release is marked as irreversible, or for the same reasons as {@link #start}
      */
     String rollBack(Actor actor) throws IOException;
 
     /**
-     * Forbids rollouts, or allows them again.
+     * Freezes or unfreezes rollouts.
      *
-     * @param reason for people; empty: allowed again
+     * @param reason a human-readable reason for the freeze, or an empty string to unfreeze
      */
     void freeze(String reason, Actor actor) throws IOException;
 
     /**
-     * What runs in that host's agent; waits for the host, at most 10 s.
+     * Returns the OSGi bundles and components of a host's agent, waiting up to 10 s for that host.
      *
      * @throws org.bowline.api.RefusedException {@code HOST_UNKNOWN}, {@code PEER_UNREACHABLE}
      */
     Inventory inventory(HostId host) throws IOException;
 
-    /** Calls back after something changed; folded, and must not block. */
+    /** Registers a change listener, which must not block. Notifications may be coalesced. */
     Subscription watch(Runnable changed);
 }

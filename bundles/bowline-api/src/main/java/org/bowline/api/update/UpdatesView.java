@@ -11,14 +11,14 @@ import org.bowline.api.identity.HostId;
 /**
  * The releases and rollouts of this host and its group.
  *
- * @param wanted the versions that the group wants beyond those of the agents' own product, by feature
- * @param releases those among the group's content, the newest of each line first
- * @param rollout the one under way or the last; empty if there never was one
- * @param publishers whose keys are installed on this host
- * @param frozen who forbade rollouts; empty if nobody did
- * @param cannotOrder why nothing can be ordered on this host now; empty if it can
- * @param hosts what each member says it has
- * @param history what was ordered, the newest first
+ * @param wanted the desired version of each feature that differs from the version shipped with the agent
+ * @param releases the releases in the catalog, with the newest of each release line first
+ * @param rollout the current or most recent rollout; empty if there has never been one
+ * @param publishers the publishers whose keys are installed on this host
+ * @param frozen the current freeze; empty if rollouts are allowed
+ * @param cannotOrder why a rollout cannot be started on this host now; empty if it can
+ * @param hosts the versions that each member reports
+ * @param history past rollouts, newest first
  */
 public record UpdatesView(
         Map<String, String> wanted,
@@ -38,31 +38,31 @@ public record UpdatesView(
     }
 
     /**
-     * A publisher whose releases this host installs.
+     * A publisher that this host trusts.
      *
-     * @param name of the file with its key
-     * @param key id: SHA-256 of the public key, hex
+     * @param name the name of the key file
+     * @param key the key id, which is the hex-encoded SHA-256 hash of the public key
      */
     public record Publisher(String name, String key) {}
 
     /**
-     * No rollout may begin or go on.
+     * A freeze, during which no rollout can start or continue.
      *
-     * @param by who said so
-     * @param at when
-     * @param reason why, for people
+     * @param by who froze the rollouts
+     * @param at when they were frozen
+     * @param reason a human-readable reason
      */
     public record Freeze(Actor by, Instant at, String reason) {}
 
     /**
-     * What one host has.
+     * The versions that are installed on one host.
      *
-     * @param host which one
-     * @param name what people call it
-     * @param product the version of its product
-     * @param beyond versions of features that are not its product's
-     * @param upToDate whether it has what the group wants of it; empty if it is not known
-     * @param reason why not; empty if it is, or nobody knows
+     * @param host the host id
+     * @param name the host name
+     * @param product the agent version
+     * @param beyond the feature versions that differ from those shipped with the agent
+     * @param upToDate whether the host has the desired versions; empty if unknown
+     * @param reason why the host is not up to date; empty if it is, or if the reason is unknown
      */
     public record HostState(
             HostId host,
@@ -77,14 +77,14 @@ public record UpdatesView(
     }
 
     /**
-     * One line of the history.
+     * One entry in the rollout history.
      *
-     * @param number counts up
-     * @param title what was rolled out
-     * @param signedBy ids of the keys whose signatures were valid on the leader; empty if it led back
-     * @param orderedBy who ordered it
-     * @param at when it was ordered
-     * @param outcome how it ended, for people; empty while it goes on
+     * @param number the entry's sequence number
+     * @param title the title of the rollout
+     * @param signedBy the ids of the keys whose signatures the leader verified; empty for a rollback
+     * @param orderedBy who started the rollout
+     * @param at when the rollout was started
+     * @param outcome a human-readable outcome; empty while the rollout is in progress
      */
     public record Ordered(
             long number, String title, List<String> signedBy, Actor orderedBy, Instant at, String outcome) {

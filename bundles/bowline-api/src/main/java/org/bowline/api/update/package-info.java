@@ -1,6 +1,6 @@
 /**
- * Bringing every host of the group to the release that the group wants: signed releases, the order to roll one out, and
- * how far each host is. What Jackson makes of these records is what REST and the shell answer.
+ * Signed releases, and rollouts that install them on every host in the group. REST and the shell return these records
+ * serialised as JSON.
  */
 @NullMarked
 @Version("2.0.0")

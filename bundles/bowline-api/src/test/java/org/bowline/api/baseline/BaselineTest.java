@@ -12,114 +12,114 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
 /**
- * Compares the exported packages with those of the release before, in {@code src/test/baseline/api.txt}.
- * {@code -Dbaseline=take} writes that file anew: only a release does so.
+ * Compares the exported packages with the previous release's API, which is listed in {@code src/test/baseline/api.txt}.
+ * {@code -Dbaseline=take} regenerates that file; use it only when making a release.
  */
 class BaselineTest {
     private static final Path FILE = Path.of("src/test/baseline/api.txt");
     private static final String PEERS = "org.bowline.api.peers";
 
-    private static List<String> now = List.of();
+    private static List<String> current = List.of();
 
     @BeforeAll
     static void read() throws IOException {
-        now = Listing.of(Path.of("target/classes"));
+        current = Listing.of(Path.of("target/classes"));
         if (System.getProperty("baseline", "").equals("take")) {
             Files.createDirectories(FILE.getParent());
-            Files.write(FILE, now);
+            Files.write(FILE, current);
         }
     }
 
     @Test
-    void noVersionSaysLessThanWhatHasChanged() throws IOException {
-        assertThat(Steps.missing(Files.readAllLines(FILE), now))
-                .as("versions that have to be raised; docs/updates.md tells how")
+    void packageVersionsReflectAllApiChanges() throws IOException {
+        assertThat(Steps.missing(Files.readAllLines(FILE), current))
+                .as("versions that must be increased; see docs/updates.md")
                 .isEmpty();
     }
 
     @Test
-    void aListingHoldsAllThatBndCompares() throws IOException {
-        assertThat(Steps.missing(now, now)).isEmpty();
-        assertThat(now).anyMatch(line -> line.contains("package minor/major " + PEERS));
+    void aListingContainsEverythingThatBndCompares() throws IOException {
+        assertThat(Steps.missing(current, current)).isEmpty();
+        assertThat(current).anyMatch(line -> line.contains("package minor/major " + PEERS));
     }
 
     @Test
-    void whatIsGoneAsksForTheNextMajorVersion() throws IOException {
-        List<String> more = with(now, PEERS + ".Presence", "method minor/major old()");
+    void removingAMethodRequiresANewMajorVersion() throws IOException {
+        List<String> extended = with(current, PEERS + ".Presence", "method minor/major old()");
         Version old = version();
         Version minor = new Version(old.getMajor(), old.getMinor() + 1, 0);
         Version major = new Version(old.getMajor() + 1, 0, 0);
 
-        assertThat(Steps.missing(more, now))
+        assertThat(Steps.missing(extended, current))
                 .singleElement()
                 .asString()
-                .contains(PEERS + " is still " + old + ", and has to be " + major + " at least")
+                .contains(PEERS + " is still " + old + ", but must be at least " + major)
                 .contains("- /" + PEERS + ".Presence/old()")
                 .contains("raise @Version in bundles/bowline-api/src/main/java/org/bowline/api");
-        assertThat(Steps.missing(more, stepped(now, minor))).isNotEmpty();
-        assertThat(Steps.missing(more, stepped(now, major))).isEmpty();
+        assertThat(Steps.missing(extended, withVersion(current, minor))).isNotEmpty();
+        assertThat(Steps.missing(extended, withVersion(current, major))).isEmpty();
     }
 
     @Test
-    void whatIsNewForThoseWhoCallAsksForTheNextMinorVersion() throws IOException {
-        List<String> more = with(now, PEERS + ".Presence", "method minor/major added()");
+    void addingAMethodRequiresANewMinorVersion() throws IOException {
+        List<String> extended = with(current, PEERS + ".Presence", "method minor/major added()");
         Version old = version();
         Version minor = new Version(old.getMajor(), old.getMinor() + 1, 0);
 
-        assertThat(Steps.missing(now, more))
+        assertThat(Steps.missing(current, extended))
                 .singleElement()
                 .asString()
-                .contains(PEERS + " is still " + old + ", and has to be " + minor + " at least")
+                .contains(PEERS + " is still " + old + ", but must be at least " + minor)
                 .contains("+ /" + PEERS + ".Presence/added()");
-        assertThat(Steps.missing(now, stepped(more, minor))).isEmpty();
+        assertThat(Steps.missing(current, withVersion(extended, minor))).isEmpty();
     }
 
     @Test
-    void aPackageThatIsNotExportedAnyMoreIsNoStep() throws IOException {
-        List<String> more = new ArrayList<>(now);
-        more.add(2, "  package minor/major org.bowline.api.gone");
-        more.add(3, "   version ignored/ignored 1.0.0");
+    void removingAnExportedPackageIsAlwaysReported() throws IOException {
+        List<String> extended = new ArrayList<>(current);
+        extended.add(2, "  package minor/major org.bowline.api.gone");
+        extended.add(3, "   version ignored/ignored 1.0.0");
 
-        assertThat(Steps.missing(more, now))
+        assertThat(Steps.missing(extended, current))
                 .singleElement()
                 .asString()
-                .contains("org.bowline.api.gone is not exported any more");
+                .contains("org.bowline.api.gone is no longer exported");
     }
 
-    /** With one more line below that type. */
+    /** Returns a copy of the listing with an extra line under the given type. */
     private static List<String> with(List<String> lines, String type, String line) {
-        List<String> more = new ArrayList<>(lines);
-        int place = place(more, " " + type);
-        String indent = more.get(place).replaceFirst("\\S.*", "");
-        more.add(place + 1, indent + " " + line);
-        return more;
+        List<String> extended = new ArrayList<>(lines);
+        int index = index(extended, " " + type);
+        String indent = extended.get(index).replaceFirst("\\S.*", "");
+        extended.add(index + 1, indent + " " + line);
+        return extended;
     }
 
-    /** With another version of the package that the tests change. */
-    private static List<String> stepped(List<String> lines, Version version) {
+    /** Returns a copy of the listing with a different version for the package under test. */
+    private static List<String> withVersion(List<String> lines, Version version) {
         List<String> changed = new ArrayList<>(lines);
-        changed.set(versionPlace(changed), "   version ignored/ignored " + version);
+        changed.set(versionIndex(changed), "   version ignored/ignored " + version);
         return changed;
     }
 
     private static Version version() {
-        return Version.parseVersion(now.get(versionPlace(now)).replaceFirst(".* ", ""));
+        return Version.parseVersion(current.get(versionIndex(current)).replaceFirst(".* ", ""));
     }
 
-    private static int versionPlace(List<String> lines) {
-        int place = place(lines, " " + PEERS);
-        while (!lines.get(place).startsWith("   version ")) {
-            place++;
+    private static int versionIndex(List<String> lines) {
+        int index = index(lines, " " + PEERS);
+        while (!lines.get(index).startsWith("   version ")) {
+            index++;
         }
-        return place;
+        return index;
     }
 
-    private static int place(List<String> lines, String end) {
+    private static int index(List<String> lines, String suffix) {
         for (int i = 0; i < lines.size(); i++) {
-            if (lines.get(i).endsWith(end)) {
+            if (lines.get(i).endsWith(suffix)) {
                 return i;
             }
         }
-        throw new IllegalArgumentException("no line ends with" + end);
+        throw new IllegalArgumentException("no line ends with" + suffix);
     }
 }

@@ -19,9 +19,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What bnd sees of a bundle's exported packages, as text: one line for each element, indented below what it is part of.
- * A line says of what type the element is, which step of the version it asks for when it is added and when it is
- * removed, and its name.
+ * A text representation of a bundle's exported packages as bnd sees them. Each element is on its own line, indented
+ * under its parent. A line contains the element's type, the version increments required for adding and for removing it,
+ * and its name.
  */
 final class Listing {
     private static final List<String> HEADERS = List.of("Bundle-SymbolicName", "Bundle-Version");
@@ -29,21 +29,21 @@ final class Listing {
     private Listing() {}
 
     /**
-     * The listing of a bundle.
+     * Returns the listing of a bundle.
      *
-     * @param classes its compiled folder, with the manifest that bnd wrote
+     * @param classes the directory with the compiled classes and the manifest that bnd generated
      */
     static List<String> of(Path classes) throws IOException {
         List<String> lines = new ArrayList<>();
         try (Analyzer analyzer = new WithoutJdk(new Jar("bundle", classes.toFile()))) {
-            write(kept(new DiffPluginImpl().tree(analyzer).serialize()), "", lines);
+            write(apiOnly(new DiffPluginImpl().tree(analyzer).serialize()), "", lines);
             return lines;
-        } catch (Exception e) { // bnd declares no less
+        } catch (Exception e) { // bnd declares throws Exception
             throw new IOException("bnd cannot read " + classes, e);
         }
     }
 
-    /** What is inherited from the JDK is none of our api, and another JDK has more of it. */
+    /** Ignores members inherited from the JDK, which are not part of the API and vary between JDK versions. */
     private static final class WithoutJdk extends Analyzer {
         WithoutJdk(Jar jar) throws Exception {
             super(jar);
@@ -55,8 +55,10 @@ final class Listing {
         }
     }
 
-    /** Only the api, and how the bundle is called: resources and other headers are no promise. */
-    private static Tree.Data kept(Tree.Data bundle) {
+    /**
+     * Keeps only the API and the bundle's name and version. Resources and other headers are not part of the contract.
+     */
+    private static Tree.Data apiOnly(Tree.Data bundle) {
         for (Tree.Data part : bundle.children) {
             if (part.type == Type.MANIFEST) {
                 part.children = Stream.of(part.children)
@@ -72,7 +74,7 @@ final class Listing {
 
     private static void write(Tree.Data element, String indent, List<String> lines) {
         String type = element.type.name().toLowerCase(Locale.ROOT);
-        String step = word(element.add) + "/" + word(element.rem);
+        String step = lowerCase(element.add) + "/" + lowerCase(element.rem);
         String name = element.name.replace("\\", "\\\\").replace("\n", "\\n");
         lines.add(indent + type + " " + step + " " + name);
         for (Tree.Data part : element.children) {
@@ -80,29 +82,29 @@ final class Listing {
         }
     }
 
-    private static String word(Delta delta) {
+    private static String lowerCase(Delta delta) {
         return delta.name().toLowerCase(Locale.ROOT);
     }
 
-    /** The tree of a listing, as bnd compares it. */
+    /** Parses a listing into a tree that bnd can compare. */
     static Tree read(List<String> lines) throws IOException {
-        Tree.Data top = new Tree.Data();
-        top.children = new Tree.Data[0];
-        Deque<Tree.Data> above = new ArrayDeque<>(List.of(top));
+        Tree.Data root = new Tree.Data();
+        root.children = new Tree.Data[0];
+        Deque<Tree.Data> ancestors = new ArrayDeque<>(List.of(root));
         for (String line : lines) {
             String text = line.stripLeading();
-            while (above.size() > line.length() - text.length() + 1) {
-                above.pop();
+            while (ancestors.size() > line.length() - text.length() + 1) {
+                ancestors.pop();
             }
             Tree.Data element = element(text);
-            Tree.Data parent = above.getFirst();
+            Tree.Data parent = ancestors.getFirst();
             parent.children = Stream.concat(Stream.of(parent.children), Stream.of(element))
                     .toArray(Tree.Data[]::new);
-            above.push(element);
+            ancestors.push(element);
         }
         try {
-            return new DiffPluginImpl().deserialize(top.children[0]);
-        } catch (Exception e) { // bnd declares no less
+            return new DiffPluginImpl().deserialize(root.children[0]);
+        } catch (Exception e) { // bnd declares throws Exception
             throw new IOException("bnd cannot read the listing", e);
         }
     }

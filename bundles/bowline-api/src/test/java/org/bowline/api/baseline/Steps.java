@@ -14,43 +14,43 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** By which steps versions have to follow what has changed, in bnd's judgement. */
+/** Uses bnd to find the version increments that API changes require. */
 final class Steps {
     private static final String SOURCES = "bundles/bowline-api/src/main/java/";
 
     private Steps() {}
 
-    /** Every version that says less than what has changed, with what to do; empty if all are right. */
-    static List<String> missing(List<String> before, List<String> now) throws IOException {
+    /** Returns a message with a fix for each version that is too low, or an empty list if all versions are correct. */
+    static List<String> missing(List<String> before, List<String> after) throws IOException {
         Tree older = Listing.read(before);
-        Tree newer = Listing.read(now);
+        Tree newer = Listing.read(after);
         List<String> missing = new ArrayList<>();
         try (Processor bnd = new Processor()) {
             Baseline baseline = new Baseline(bnd, new DiffPluginImpl());
             baseline.baseline(newer, exports(newer), older, exports(older), new Instructions());
             baseline.getPackageInfos().stream()
                     .filter(each -> each.mismatch || each.suggestedVersion == null)
-                    .map(Steps::told)
+                    .map(Steps::describe)
                     .forEach(missing::add);
             Baseline.BundleInfo bundle = baseline.getBundleInfo();
             if (bundle.mismatch) {
-                missing.add("the product is still %s, and has to be %s at least for what changed in its api."
+                missing.add("The agent version is still %s, but its API changes require at least %s."
                         .formatted(bundle.newerVersion, bundle.suggestedVersion));
             }
             return missing;
-        } catch (Exception e) { // bnd declares no less
+        } catch (Exception e) { // bnd declares throws Exception
             throw new IOException("bnd cannot compare the api with its baseline", e);
         }
     }
 
-    private static String told(Baseline.Info info) {
+    private static String describe(Baseline.Info info) {
         if (info.suggestedVersion == null) {
-            return "%s is not exported any more. Put it back: nobody could be told by its version."
+            return "%s is no longer exported. Restore it, because no version can signal its removal."
                     .formatted(info.packageName);
         }
         return """
-        %s is still %s, and has to be %s at least, because of
-        %sPut back what is gone, or raise @Version in %s/package-info.java.""".formatted(
+        %s is still %s, but must be at least %s because of
+        %sRestore the removed members, or raise @Version in %s/package-info.java.""".formatted(
                         info.packageName,
                         info.newerVersion,
                         info.suggestedVersion,
@@ -58,7 +58,7 @@ final class Steps {
                         SOURCES + info.packageName.replace('.', '/'));
     }
 
-    /** The versions of the packages, as bnd reads them from a manifest. */
+    /** Returns the package versions in the form in which bnd reads them from a manifest. */
     private static Parameters exports(Tree bundle) {
         Parameters exports = new Parameters();
         for (Tree part : bundle.get("<api>").getChildren()) {

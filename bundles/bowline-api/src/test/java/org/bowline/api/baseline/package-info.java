@@ -1,3 +1,3 @@
-/** Breaks the build when an exported package changes by more than its version says. */
+/** Fails the build if an exported package changes without the required version increment. */
 @org.jspecify.annotations.NullMarked
 package org.bowline.api.baseline;

@@ -14,7 +14,7 @@ class ClockDifferenceTest {
         "-86400, 1 day behind",
         "630720000, 20 years ahead"
     })
-    void isToldAsPeopleSayIt(long seconds, String text) {
+    void formatsTheOffsetInTheLargestFittingUnit(long seconds, String text) {
         assertThat(new ClockDifference(seconds).text()).isEqualTo(text);
     }
 }

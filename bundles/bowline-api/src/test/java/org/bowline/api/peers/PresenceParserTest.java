@@ -20,15 +20,15 @@ class PresenceParserTest {
         });
         Map<String, byte[]> first = Map.of("key", "1".getBytes(UTF_8));
 
-        assertThat(parser.of(said(first))).contains(1);
-        assertThat(parser.of(said(first))).contains(1);
-        assertThat(parser.of(said(Map.of("key", "2".getBytes(UTF_8))))).contains(2);
-        assertThat(parser.of(said(Map.of()))).isEmpty();
+        assertThat(parser.of(report(first))).contains(1);
+        assertThat(parser.of(report(first))).contains(1);
+        assertThat(parser.of(report(Map.of("key", "2".getBytes(UTF_8))))).contains(2);
+        assertThat(parser.of(report(Map.of()))).isEmpty();
 
         assertThat(parsed).containsExactly("1", "2");
     }
 
-    private static PresenceReport said(Map<String, byte[]> values) {
+    private static PresenceReport report(Map<String, byte[]> values) {
         return new PresenceReport("boot", values, Duration.ZERO, true);
     }
 }

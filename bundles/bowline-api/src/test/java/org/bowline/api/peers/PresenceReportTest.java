@@ -16,17 +16,17 @@ class PresenceReportTest {
     }
 
     @Test
-    void noTerminalIsToldAnythingByAnotherHost() {
+    void replacesTerminalControlCharacters() {
         assertThat(read("red \u001b[31m \\u001b[31m \u009b31m")).isEqualTo("red ?[31m ?[31m ?31m");
     }
 
     @Test
-    void halfACharacterIsNoText() {
+    void replacesUnpairedSurrogates() {
         assertThat(read("{\"reason\":\"\\uD800\"}")).isEqualTo("{\"reason\":\"?\"}");
     }
 
     @Test
-    void whatPeopleWriteStays() {
+    void leavesOrdinaryTextUnchanged() {
         String text = "{\"reason\":\"C:\\\\u0041, \\\"größer\\\" \uD83D\uDE80\\n\"}";
 
         assertThat(read(text)).isEqualTo(text);

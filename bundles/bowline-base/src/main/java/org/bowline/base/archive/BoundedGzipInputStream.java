@@ -12,16 +12,16 @@ import java.util.zip.ZipException;
  */
 public final class BoundedGzipInputStream extends GZIPInputStream {
     private static final int BUFFER = 64 << 10; // bytes
-    private static final long ALLOWANCE = 64 << 20; // bytes that may come from any input
+    private static final long ALLOWANCE = 64 << 20; // bytes of output allowed regardless of the input size
     private static final int MAX_RATIO = 100; // deflate reaches 1000; logs and JSON reach about 10
-    /** The JDK recurses for each empty member, so that a few thousand would overflow the stack. */
+    /** The JDK recurses for each empty gzip member, so a few thousand of them would overflow the stack. */
     private static final int MAX_EMPTY_MEMBERS = 16;
 
     private final int maxRatio;
     private long produced;
     private int depth;
 
-    /** The stream has exceeded a limit; the message says which. */
+    /** Thrown when the stream exceeds a limit. The message names the limit. */
     public static final class LimitException extends ZipException {
         private static final long serialVersionUID = 1L;
 
@@ -30,24 +30,24 @@ public final class BoundedGzipInputStream extends GZIPInputStream {
         }
     }
 
-    /** Reads the gzip header. */
+    /** Creates the stream and reads the gzip header. */
     public BoundedGzipInputStream(InputStream compressed) throws IOException {
         this(compressed, MAX_RATIO);
     }
 
-    /** @param maxRatio decompressed bytes for each compressed byte, beyond the first 64 MiB */
+    /** @param maxRatio the maximum compression ratio, which is enforced after the first 64 MiB of output */
     public BoundedGzipInputStream(InputStream compressed, int maxRatio) throws IOException {
         super(new Counter(compressed), BUFFER);
         this.maxRatio = maxRatio;
     }
 
     @Override
-    public int read(byte[] into, int offset, int length) throws IOException {
+    public int read(byte[] buffer, int offset, int length) throws IOException {
         try {
             if (depth++ > MAX_EMPTY_MEMBERS) {
                 throw new LimitException("more than " + MAX_EMPTY_MEMBERS + " empty gzip members in a row");
             }
-            int count = super.read(into, offset, length);
+            int count = super.read(buffer, offset, length);
             produced += depth == 1 ? Math.max(count, 0) : 0;
             if (produced > ALLOWANCE + maxRatio * ((Counter) in).bytes) {
                 throw new LimitException("data that expands to more than " + maxRatio + " times its size");
@@ -59,15 +59,15 @@ public final class BoundedGzipInputStream extends GZIPInputStream {
     }
 
     private static final class Counter extends FilterInputStream {
-        private long bytes; // without headers, which are read byte by byte
+        private long bytes; // excludes headers, which are read one byte at a time
 
         Counter(InputStream in) {
             super(in);
         }
 
         @Override
-        public int read(byte[] into, int offset, int length) throws IOException {
-            int count = in.read(into, offset, length);
+        public int read(byte[] buffer, int offset, int length) throws IOException {
+            int count = in.read(buffer, offset, length);
             bytes += Math.max(count, 0);
             return count;
         }

@@ -5,12 +5,12 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.regex.Pattern;
 
-/** The 512 bytes before each member of a tar archive, as POSIX.1-1988 (ustar) and GNU tar have them. */
+/** The 512-byte header that precedes each member of a tar archive, in POSIX.1-1988 (ustar) or GNU format. */
 public final class TarHeader {
-    /** Bytes of a header; zeros fill the content of each member up to a multiple of it. */
+    /** The size of a header in bytes. The content of each member is padded with zeros to a multiple of this size. */
     public static final int BLOCK = 512;
 
-    /** Bytes that a member can have in ustar: what 11 octal digits hold. */
+    /** The maximum size of a ustar member in bytes, which is the largest number with 11 octal digits. */
     public static final long LARGEST = (1L << 33) - 1;
 
     private static final char FILE = '0';
@@ -19,24 +19,24 @@ public final class TarHeader {
     /** A pax header (POSIX.1-2001): its content overrides fields of the next member. */
     static final char PAX = 'x';
 
-    /** As {@link #LONG_NAME}, for the target of a link. */
+    /** Like {@link #LONG_NAME}, but for the target of a link. */
     static final char LONG_LINK = 'K';
 
-    /** In each block of an old GNU sparse map, the flag for whether another block follows. */
+    /** The offset of the flag in an old GNU sparse map block that indicates whether another block follows. */
     static final int SPARSE_MAP_CONTINUES_AT = 504;
 
-    /** GNU's way to write a name that does not fit: it is the content of a member before. */
+    /** A GNU extension header whose content is the long name of the next member. */
     static final char LONG_NAME = 'L';
 
-    /** Bytes of the field for the name, at the beginning. */
+    /** The size in bytes of the name field, which is at the start of the header. */
     public static final int NAME = 100;
 
     private static final int MODE_AT = 100;
     private static final int SIZE_AT = 124;
-    /** How GNU's binary form of a size begins; the number follows, big-endian. */
+    /** The first four bytes of a size in GNU's base-256 format. The size follows in big-endian order. */
     private static final int BASE_256 = 0x8000_0000;
 
-    private static final long LARGEST_BASE_256 = 1L << 49; // bytes; so that sums of sizes cannot overflow
+    private static final long MAX_BASE_256 = 1L << 49; // bytes; prevents overflow when sizes are added
     private static final int CHECKSUM_AT = 148;
     private static final int KIND_AT = 156;
     private static final int LINK_AT = 157;
@@ -50,15 +50,15 @@ public final class TarHeader {
 
     private final byte[] bytes;
 
-    /** @param bytes as read; fewer than {@link #BLOCK} if the archive ends there */
+    /** @param bytes the raw header; shorter than {@link #BLOCK} if the archive ends there */
     public TarHeader(byte[] bytes) {
         this.bytes = bytes;
     }
 
     /**
-     * The one header of a plain file that nobody had a choice about: without owner or time, readable by all.
+     * Returns a deterministic header for a regular file, which is world-readable and has no owner or timestamp.
      *
-     * @throws IllegalArgumentException if path or size do not fit into a header
+     * @throws IllegalArgumentException if the path or the size does not fit in a header
      */
     public static byte[] of(String path, long size) {
         if (size < 0 || size > LARGEST) {
@@ -72,7 +72,9 @@ public final class TarHeader {
         return header(slash < 0 ? "" : path.substring(0, slash), path.substring(slash + 1), FILE, size);
     }
 
-    /** As {@link #of}, for any path and any size: three blocks or more, as GNU tar writes long names. */
+    /**
+     * Like {@link #of}, but for any path and size. The result uses a GNU long name, so it has at least three blocks.
+     */
     public static byte[] ofAnyPath(String path, long size) {
         byte[] name = (path + '\0').getBytes(StandardCharsets.UTF_8);
         return ByteBuffer.allocate(2 * BLOCK + name.length + padding(name.length))
@@ -87,49 +89,49 @@ public final class TarHeader {
         put(header, 0, name);
         put(header, MODE_AT, "0000644");
         put(header, 108, "0000000"); // owner
-        put(header, 116, "0000000"); // its group
+        put(header, 116, "0000000"); // group
         if (size > LARGEST) {
             ByteBuffer.wrap(header).putInt(SIZE_AT, BASE_256).putLong(SIZE_AT + 4, size);
         } else {
             put(header, SIZE_AT, "%011o".formatted(size));
         }
-        put(header, 136, "00000000000"); // time
+        put(header, 136, "00000000000"); // modification time
         put(header, KIND_AT, String.valueOf(kind));
         put(header, MAGIC_AT, USTAR);
-        put(header, 329, "0000000"); // device, major
-        put(header, 337, "0000000"); // and minor
+        put(header, 329, "0000000"); // device major number
+        put(header, 337, "0000000"); // device minor number
         put(header, PREFIX_AT, prefix);
         put(header, CHECKSUM_AT, "%06o\0 ".formatted(checksum(header)));
         return header;
     }
 
-    private static void put(byte[] header, int at, String text) {
-        byte[] some = text.getBytes(StandardCharsets.US_ASCII);
-        System.arraycopy(some, 0, header, at, some.length);
+    private static void put(byte[] header, int offset, String text) {
+        byte[] ascii = text.getBytes(StandardCharsets.US_ASCII);
+        System.arraycopy(ascii, 0, header, offset, ascii.length);
     }
 
-    /** Zeros that follow a member of so many bytes. */
+    /** Returns the number of padding bytes that follow a member of the given size. */
     public static int padding(long size) {
         return (int) (-size & BLOCK - 1);
     }
 
-    /** Whether all is zero, as at the end of an archive; some archives just end. */
+    /** Returns whether the block is all zeros, which marks the end of an archive. A missing block also counts. */
     boolean isEnd() {
-        for (byte one : bytes) {
-            if (one != 0) {
+        for (byte value : bytes) {
+            if (value != 0) {
                 return false;
             }
         }
         return true;
     }
 
-    /** Whether it is of a form that is known, and undamaged. */
+    /** Returns whether the header has a supported format and a correct checksum. */
     public boolean isValid() {
         String magic = text(MAGIC_AT, 8);
         return (magic.equals(USTAR) || magic.equals(GNU)) && number(CHECKSUM_AT, 8) == checksum(bytes);
     }
 
-    /** The sum of all bytes, as if the field of the sum held blanks. */
+    /** Returns the sum of all bytes, counting the checksum field as spaces. */
     private static long checksum(byte[] header) {
         long sum = 8L * ' ';
         for (int i = 0; i < BLOCK; i++) {
@@ -138,30 +140,30 @@ public final class TarHeader {
         return sum;
     }
 
-    /** The path of the member. */
+    /** Returns the path of the member. */
     public String name() {
-        String name = word(0, NAME);
-        String folder = text(MAGIC_AT, 8).equals(USTAR) ? word(PREFIX_AT, PREFIX) : "";
-        String path = folder.isEmpty() ? name : folder + "/" + name;
+        String name = nulTerminated(0, NAME);
+        String prefix = text(MAGIC_AT, 8).equals(USTAR) ? nulTerminated(PREFIX_AT, PREFIX) : "";
+        String path = prefix.isEmpty() ? name : prefix + "/" + name;
         return new String(path.getBytes(StandardCharsets.ISO_8859_1), StandardCharsets.UTF_8);
     }
 
-    /** Bytes of the member; -1 if they cannot be read. */
+    /** Returns the size of the member in bytes, or -1 if the field is malformed. */
     public long size() {
         ByteBuffer fields = ByteBuffer.wrap(bytes);
         if (fields.getInt(SIZE_AT) != BASE_256) {
             return number(SIZE_AT, 12);
         }
         long size = fields.getLong(SIZE_AT + 4);
-        return size < 0 || size > LARGEST_BASE_256 ? -1 : size;
+        return size < 0 || size > MAX_BASE_256 ? -1 : size;
     }
 
-    /** The target of a link. */
+    /** Returns the target of a link. */
     String link() {
-        return new String(word(LINK_AT, NAME).getBytes(StandardCharsets.ISO_8859_1), StandardCharsets.UTF_8);
+        return new String(nulTerminated(LINK_AT, NAME).getBytes(StandardCharsets.ISO_8859_1), StandardCharsets.UTF_8);
     }
 
-    /** Permissions; -1 if they cannot be read. */
+    /** Returns the permission bits, or -1 if the field is malformed. */
     long mode() {
         return number(MODE_AT, 8);
     }
@@ -171,7 +173,7 @@ public final class TarHeader {
         return kind == 0 ? FILE : kind;
     }
 
-    /** Whether the content describes the next member: a local or global pax header, or a GNU long name or link. */
+    /** Returns whether this header describes the next member, as pax headers and GNU long names and links do. */
     boolean isExtension() {
         return "xgLK".indexOf(kind()) >= 0;
     }
@@ -187,28 +189,28 @@ public final class TarHeader {
         };
     }
 
-    /** Links, devices, folders and FIFOs have no content, whatever their size field contains. */
+    /** Links, devices, directories and FIFOs have no content, regardless of their size field. */
     boolean hasContent() {
         return kind() < '1' || kind() > '6';
     }
 
-    /** Whether blocks of an old GNU sparse map follow this header. */
+    /** Returns whether blocks of an old GNU sparse map follow this header. */
     boolean hasSparseMap() {
         return kind() == SPARSE_FILE && bytes[SPARSE_MAP_FOLLOWS_AT] != 0;
     }
 
-    private long number(int at, int length) {
-        String digits = word(at, length).strip();
+    private long number(int offset, int length) {
+        String digits = nulTerminated(offset, length).strip();
         return OCTAL.matcher(digits).matches() ? Long.parseLong(digits, 8) : -1;
     }
 
-    private String word(int at, int length) {
-        String text = text(at, length);
+    private String nulTerminated(int offset, int length) {
+        String text = text(offset, length);
         int end = text.indexOf('\0');
         return end < 0 ? text : text.substring(0, end);
     }
 
-    private String text(int at, int length) {
-        return new String(bytes, at, length, StandardCharsets.ISO_8859_1);
+    private String text(int offset, int length) {
+        return new String(bytes, offset, length, StandardCharsets.ISO_8859_1);
     }
 }

@@ -16,42 +16,42 @@ import org.bowline.base.io.BulkInputStream;
 /**
  * Reads a tar archive in the ustar, GNU or pax format from an untrusted source.
  *
- * <p>Use {@link #next} to unpack an archive. It accepts only files and folders whose paths stay below the target
- * folder, and it refuses duplicate paths, too many members and data after the end mark, which tar libraries ignore. Use
- * {@link #nextEntry} to inspect an archive without unpacking it.
+ * <p>Use {@link #next} to unpack an archive. It accepts only files and directories whose paths stay within the target
+ * directory. Unlike common tar libraries, it also rejects duplicate paths, too many members, and data after the
+ * end-of-archive marker. Use {@link #nextEntry} to inspect an archive without unpacking it.
  *
  * <p>The work is proportional to the bytes read: sparse files are never expanded. Not thread-safe.
  */
 public final class TarReader {
-    private static final String WORD = "(?!\\.{1,2}(/|$))[\\x20-\\x2e\\x30-\\x7e]{1,200}";
+    private static final String SEGMENT = "(?!\\.{1,2}(/|$))[\\x20-\\x2e\\x30-\\x7e]{1,200}";
 
-    /** A path that a member may have: printable ASCII between slashes, and nothing that leads elsewhere. */
-    public static final Pattern PATH = Pattern.compile("(?!.{1001})" + WORD + "(/" + WORD + "){0,30}");
+    /** Matches a safe relative path: segments of printable ASCII, none of which is {@code .} or {@code ..}. */
+    public static final Pattern PATH = Pattern.compile("(?!.{1001})" + SEGMENT + "(/" + SEGMENT + "){0,30}");
 
-    private static final Pattern PAX_SIZE = Pattern.compile("[0-9]{1,15}"); // so that sums of sizes cannot overflow
+    private static final Pattern PAX_SIZE = Pattern.compile("[0-9]{1,15}"); // limited so that sums cannot overflow
     private static final String SPARSE = "GNU.sparse."; // prefix of pax keywords
     private static final int MAX_EXTENSION = 64 << 10; // bytes of one pax header or GNU long name
-    private static final int MAX_EXTENSIONS = 8; // before one member; real archives have up to three
+    private static final int MAX_EXTENSIONS = 8; // per member; real archives have up to three
     private static final int MAX_PATH = 1024; // characters
     private static final int MAX_MEMBERS = 10_000;
-    private static final int MAX_PATHS = 2_000_000; // characters of all paths that are kept to detect duplicates
-    private static final int MAX_TRAILER = 16 << 20; // bytes of zeros after the end mark; tar writes up to 10 KiB
+    private static final int MAX_PATHS = 2_000_000; // total characters of the paths kept to detect duplicates
+    private static final int MAX_TRAILER = 16 << 20; // zero bytes after the end marker; tar writes up to 10 KiB
 
     private final InputStream in;
     private final Function<String, ? extends IOException> refusal;
     private final Predicate<String> allowed;
-    private final Map<String, Boolean> taken = new HashMap<>(); // paths; whether by a folder
-    private int takenLength;
+    private final Map<String, Boolean> seenPaths = new HashMap<>(); // by path; true for a directory
+    private int seenPathsLength;
     private long position; // bytes consumed from the stream
     private long contentEnd; // offset after the content of the current member
     private boolean endMark;
-    private boolean counts = true;
+    private boolean tracksPaths = true;
 
     /**
-     * A file or a folder.
+     * A file or a directory.
      *
-     * @param size in bytes
-     * @param executable whether its owner may run it
+     * @param size the size in bytes
+     * @param executable whether the owner's execute bit is set
      */
     public record Member(String path, boolean folder, long size, boolean executable) {}
 
@@ -68,36 +68,36 @@ public final class TarReader {
     /**
      * A member of any type, with its extended headers applied.
      *
-     * @param path unchecked, up to 64 KiB
-     * @param link the target of a link, unchecked; otherwise usually empty
-     * @param offset of the first content byte in the archive
-     * @param size bytes of content in the archive
+     * @param path the unvalidated path, up to 64 KiB long
+     * @param link the unvalidated target of a link; usually empty for other types
+     * @param offset the offset of the first content byte in the archive
+     * @param size the size of the content in the archive, in bytes
      */
     public record Entry(String path, Type type, String link, long offset, long size, boolean executable) {}
 
     /**
-     * @param in from the first byte on; what is not asked for is skipped; the caller closes it
-     * @param refusal makes the exception for an archive that is not accepted, of what is wrong with it, such as "ends
-     *     too early"
+     * @param in the archive, positioned at its first byte; the caller closes it
+     * @param refusal creates the exception for a rejected archive from a phrase that describes the problem, such as "is
+     *     truncated"
      */
     public TarReader(InputStream in, Function<String, ? extends IOException> refusal) {
         this(in, refusal, PATH.asMatchPredicate());
     }
 
-    /** @param allowed the paths to accept instead of {@link #PATH}, for a caller that unpacks nothing onto a disk */
+    /** @param allowed replaces the {@link #PATH} check, for a caller that does not unpack to disk */
     public TarReader(InputStream in, Function<String, ? extends IOException> refusal, Predicate<String> allowed) {
         this.in = in;
         this.allowed = allowed;
         this.refusal = refusal;
     }
 
-    /** Accepts any number of members. The caller then has to refuse two members in one place. */
+    /** Removes the limit on the number of members. The caller must then detect duplicate paths itself. */
     public TarReader ofAnyLength() {
-        counts = false;
+        tracksPaths = false;
         return this;
     }
 
-    /** Returns the next file or folder, or empty at the end. Skips any unread content of the previous member. */
+    /** Returns the next file or directory, or empty at the end. Skips any unread content of the previous member. */
     public Optional<Member> next() throws IOException {
         Optional<Entry> next = nextEntry();
         if (next.isEmpty()) {
@@ -113,8 +113,8 @@ public final class TarReader {
                 folder || entry.type() == Type.FILE,
                 "contains an entry that is neither a file nor a directory: " + printable(path));
         require(allowed.test(path), "contains a path that is not allowed: " + printable(path));
-        if (counts) {
-            take(path, folder);
+        if (tracksPaths) {
+            recordPath(path, folder);
         }
         return Optional.of(new Member(path, folder, entry.size(), entry.executable()));
     }
@@ -156,7 +156,7 @@ public final class TarReader {
             case TarHeader.PAX -> readPaxRecords(bytes, extended);
             case TarHeader.LONG_NAME -> extended.put("path", beforeNul(bytes));
             case TarHeader.LONG_LINK -> extended.put("linkpath", beforeNul(bytes));
-            default -> {} // a global pax header has only comments and defaults for owners and times
+            default -> {} // a global pax header contains only comments and default owners and times
         }
     }
 
@@ -181,7 +181,7 @@ public final class TarReader {
             require(record.length == 2, "has a damaged pax header");
             if (record[0].startsWith(SPARSE)) {
                 extended.put(SPARSE, "");
-                if (record[0].equals(SPARSE + "name")) { // the header has a placeholder
+                if (record[0].equals(SPARSE + "name")) { // the ustar header has only a placeholder name
                     extended.put("path", record[1]);
                 }
             } else if (!record[1].isEmpty()) {
@@ -222,33 +222,33 @@ public final class TarReader {
         } while (block[TarHeader.SPARSE_MAP_CONTINUES_AT] != 0);
     }
 
-    /** Two files must not have one path, nor a file and a folder; folders may be named again. */
-    private void take(String path, boolean folder) throws IOException {
+    /** Records a path and its parents. Only a directory may appear more than once. */
+    private void recordPath(String path, boolean folder) throws IOException {
         int slash = path.lastIndexOf('/');
-        if (slash > 0 && !taken.getOrDefault(path.substring(0, slash), false)) {
-            take(path.substring(0, slash), true);
+        if (slash > 0 && !seenPaths.getOrDefault(path.substring(0, slash), false)) {
+            recordPath(path.substring(0, slash), true);
         }
-        Boolean before = taken.put(path, folder);
-        takenLength += before == null ? path.length() : 0;
+        Boolean before = seenPaths.put(path, folder);
+        seenPathsLength += before == null ? path.length() : 0;
         require(before == null || before && folder, "contains a duplicate path: " + printable(path));
-        require(taken.size() <= MAX_MEMBERS, "has more than " + MAX_MEMBERS + " members");
-        require(takenLength <= MAX_PATHS, "contains paths that exceed " + MAX_PATHS + " characters in total");
+        require(seenPaths.size() <= MAX_MEMBERS, "has more than " + MAX_MEMBERS + " members");
+        require(seenPathsLength <= MAX_PATHS, "contains paths that exceed " + MAX_PATHS + " characters in total");
     }
 
     private static String printable(String path) {
-        char[] shown = path.substring(0, Math.min(path.length(), 100)).toCharArray();
-        for (int i = 0; i < shown.length; i++) {
-            shown[i] = shown[i] < ' ' || shown[i] > '~' ? '?' : shown[i];
+        char[] chars = path.substring(0, Math.min(path.length(), 100)).toCharArray();
+        for (int i = 0; i < chars.length; i++) {
+            chars[i] = chars[i] < ' ' || chars[i] > '~' ? '?' : chars[i];
         }
-        return new String(shown);
+        return new String(chars);
     }
 
-    /** Whether the archive has ended with a block of zeros. If not, it may have been cut off between two members. */
+    /** Returns whether the archive ended with a zero block. If not, it may have been truncated between two members. */
     public boolean hasEndMark() {
         return endMark;
     }
 
-    /** Copies the content of the member that was found last. */
+    /** Copies the content of the current member. */
     public void copy(OutputStream out) throws IOException {
         content().transferTo(out);
     }
@@ -261,11 +261,11 @@ public final class TarReader {
     private final class Content extends BulkInputStream {
 
         @Override
-        public int read(byte[] into, int offset, int length) throws IOException {
+        public int read(byte[] buffer, int offset, int length) throws IOException {
             if (length == 0 || position >= contentEnd) {
                 return length == 0 ? 0 : -1;
             }
-            int read = in.read(into, offset, (int) Math.min(contentEnd - position, length));
+            int read = in.read(buffer, offset, (int) Math.min(contentEnd - position, length));
             require(read >= 0, "is truncated");
             position += read;
             return read;
@@ -286,28 +286,28 @@ public final class TarReader {
         position = contentEnd;
     }
 
-    /** Tar fills its last record with zeros; nothing else may be hidden there. */
+    /** Tar pads its last record with zeros. Rejects any other data that is hidden there. */
     private void requireOnlyZeros() throws IOException {
         int length = 0;
-        for (byte[] more = in.readNBytes(TarHeader.BLOCK); more.length > 0; more = in.readNBytes(TarHeader.BLOCK)) {
-            length += more.length;
+        for (byte[] block = in.readNBytes(TarHeader.BLOCK); block.length > 0; block = in.readNBytes(TarHeader.BLOCK)) {
+            length += block.length;
             require(
-                    new TarHeader(more).isEnd() && length <= MAX_TRAILER,
+                    new TarHeader(block).isEnd() && length <= MAX_TRAILER,
                     "has trailing data after the end-of-archive marker");
         }
     }
 
-    private void requireIntact(boolean holds) throws IOException {
-        if (!holds) {
+    private void requireIntact(boolean condition) throws IOException {
+        if (!condition) {
             long header = position - TarHeader.BLOCK;
             throw refusal.apply(
                     header == 0 ? "is not an uncompressed tar archive" : "has a damaged header at byte " + header);
         }
     }
 
-    private void require(boolean holds, String wrong) throws IOException {
-        if (!holds) {
-            throw refusal.apply(wrong);
+    private void require(boolean condition, String problem) throws IOException {
+        if (!condition) {
+            throw refusal.apply(problem);
         }
     }
 }

@@ -1,4 +1,4 @@
-/** Tar archives that strangers may have made. */
+/** Reads and writes tar archives, and limits the resources that an untrusted archive can use. */
 @NullMarked
 package org.bowline.base.archive;
 

@@ -6,8 +6,8 @@ import javax.net.ssl.SSLEngine;
 import javax.net.ssl.X509ExtendedTrustManager;
 
 /**
- * Accepts any certificate. Only for questions that hold no secret, and whose answers are not trusted, such as whether
- * this host's own REST answers.
+ * A trust manager that accepts any certificate. Use it only for requests that contain no secrets and whose responses
+ * are not trusted, such as checking that this host's own REST API responds.
  */
 public final class AcceptAnyCertificate extends X509ExtendedTrustManager {
     @Override

@@ -8,10 +8,10 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 
 /**
- * Limits who may connect to a port: so many connections for each address, and of all {@link HalfOpenConnections} so
- * many together. Safe for use by any thread.
+ * Admission control for a port. Limits both the connections per address and the total number of
+ * {@link HalfOpenConnections}. Thread-safe.
  *
- * @param <C> a connection, equal to none but itself
+ * @param <C> the connection type, which must be compared by identity
  */
 public final class ConnectionAdmission<C> {
     private final int perAddress;
@@ -20,11 +20,11 @@ public final class ConnectionAdmission<C> {
     private final Map<InetAddress, Integer> admitted = new HashMap<>(); // guarded by this
 
     /**
-     * @param halfOpen connections that have not proven who they are; one address may have half of them
-     * @param perAddress connections of one address
-     * @param address of the peer, also after the connection has ended
-     * @param known as {@link HalfOpenConnections} asks it
-     * @param close ends a connection that gives way to a new one
+     * @param halfOpen the maximum number of unauthenticated connections; one address may use half of them
+     * @param perAddress the maximum number of connections per address
+     * @param address returns the peer's address, even after the connection has closed
+     * @param known see {@link HalfOpenConnections}
+     * @param close closes a connection that is evicted for a new one
      */
     public ConnectionAdmission(
             int halfOpen,
@@ -37,7 +37,7 @@ public final class ConnectionAdmission<C> {
         this.halfOpen = new HalfOpenConnections<>(halfOpen, known, close);
     }
 
-    /** Whether a new connection is admitted; then {@link #leave} must follow when it ends. */
+    /** Tries to admit a new connection. If this returns true, call {@link #leave} when the connection closes. */
     public boolean enter(C connection) {
         InetAddress source = address.apply(connection);
         synchronized (this) {
@@ -53,16 +53,16 @@ public final class ConnectionAdmission<C> {
         return entered;
     }
 
-    /** It is known who is there. */
+    /** Marks a connection as authenticated, so that it can no longer be evicted. */
     public void proven(C connection) {
         halfOpen.leave(connection);
     }
 
-    /** The connection has ended. */
+    /** Releases the slot of a connection that has closed. */
     public void leave(C connection) {
         halfOpen.leave(connection);
         synchronized (this) {
-            admitted.computeIfPresent(address.apply(connection), (same, count) -> count == 1 ? null : count - 1);
+            admitted.computeIfPresent(address.apply(connection), (key, count) -> count == 1 ? null : count - 1);
         }
     }
 }

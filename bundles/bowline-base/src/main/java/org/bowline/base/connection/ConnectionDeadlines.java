@@ -15,10 +15,10 @@ import org.bowline.base.thread.NamedThreads;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Closes connections that take too long. A socket's own timeout bounds each read, so a peer that sends a byte now and
- * then could take for ever.
+ * Closes connections that exceed a deadline. A socket timeout applies to each read separately, so a peer could
+ * otherwise keep a connection open indefinitely by sending one byte at a time.
  *
- * <p>Owns one thread, which ends when nothing has waited for a while. Safe for use by any thread.
+ * <p>Thread-safe. Uses one thread, which exits when it is idle.
  */
 public final class ConnectionDeadlines implements Closeable {
     private static final long IDLE_SECONDS = 10;
@@ -32,39 +32,40 @@ public final class ConnectionDeadlines implements Closeable {
         timer.setRemoveOnCancelPolicy(true);
     }
 
-    /** Runs other short tasks too. */
+    /** Returns the timer, which callers may also use for other short tasks. */
     public ScheduledExecutorService timer() {
         return timer;
     }
 
     /**
-     * Closes a connection after that time, unless the deadline is closed before.
+     * Closes a connection after the given time, unless the returned deadline is closed first.
      *
-     * @param close ends every read and write that waits on the connection
-     * @throws IOException if this was closed
+     * @param close closes the connection and aborts any blocked reads and writes
+     * @throws IOException if this object has been closed
      */
     public Deadline closeAfter(Duration time, Runnable close) throws IOException {
         Deadline deadline = new Deadline(close);
-        return started(deadline, () -> timer.schedule(deadline::expire, time.toMillis(), TimeUnit.MILLISECONDS));
+        return start(deadline, () -> timer.schedule(deadline::expire, time.toMillis(), TimeUnit.MILLISECONDS));
     }
 
     /**
-     * Closes a connection once that is due, and looks for it in these intervals until the deadline is closed.
+     * Closes a connection as soon as a condition is true. The condition is polled at the given interval until the
+     * returned deadline is closed.
      *
-     * @throws IOException if this was closed
+     * @throws IOException if this object has been closed
      */
     public Deadline closeOnce(BooleanSupplier due, Duration interval, Runnable close) throws IOException {
         Deadline deadline = new Deadline(close);
-        Runnable look = () -> {
+        Runnable check = () -> {
             if (due.getAsBoolean()) {
                 deadline.expire();
             }
         };
         long millis = interval.toMillis();
-        return started(deadline, () -> timer.scheduleWithFixedDelay(look, millis, millis, TimeUnit.MILLISECONDS));
+        return start(deadline, () -> timer.scheduleWithFixedDelay(check, millis, millis, TimeUnit.MILLISECONDS));
     }
 
-    private static Deadline started(Deadline deadline, Supplier<ScheduledFuture<?>> schedule) throws IOException {
+    private static Deadline start(Deadline deadline, Supplier<ScheduledFuture<?>> schedule) throws IOException {
         try {
             deadline.pending = schedule.get();
             return deadline;
@@ -78,7 +79,7 @@ public final class ConnectionDeadlines implements Closeable {
         timer.shutdownNow();
     }
 
-    /** What the failure of a dial means that had so much time. */
+    /** Returns the exception for a connection attempt that exceeded the given timeout. */
     public static IOException late(Duration timeout, IOException cause) {
         IOException late = new SocketTimeoutException("no response within " + timeout.toMillis() + " ms");
         late.initCause(cause);
@@ -96,20 +97,20 @@ public final class ConnectionDeadlines implements Closeable {
         }
 
         private void expire() {
-            expired = true; // before whoever waits on the connection can see it closed
+            expired = true; // set first, so that a blocked thread sees it when the connection closes
             closeConnection.run();
         }
 
-        /** Whether the time was up, and the connection is closed for that reason. */
+        /** Returns whether the connection was closed because this deadline expired. */
         public boolean expired() {
             return expired;
         }
 
         @Override
         public void close() {
-            ScheduledFuture<?> waiting = pending;
-            if (waiting != null) {
-                waiting.cancel(false);
+            ScheduledFuture<?> task = pending;
+            if (task != null) {
+                task.cancel(false);
             }
         }
     }

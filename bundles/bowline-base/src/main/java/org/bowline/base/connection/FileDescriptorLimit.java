@@ -8,41 +8,41 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * How many files and connections this process may still open. Some are kept for the agent's own work: without a free
- * one it can neither write its log nor reach another host. Where the machine does not tell, there is no limit.
+ * Tracks how many more file descriptors this process can use for connections. Some are reserved, because without them
+ * the agent could neither write its log nor reach other hosts. There is no limit on a system without {@code /proc}.
  */
 final class FileDescriptorLimit {
-    private static final int KEPT = 64;
+    private static final int RESERVED = 64;
     private static final Pattern LIMIT = Pattern.compile("Max open files +(\\d+)");
     private static final Path PROCESS = Path.of("/proc/self");
-    private static final Duration LOOK_AGAIN = Duration.ofMillis(100);
+    private static final Duration CHECK_INTERVAL = Duration.ofMillis(100);
 
-    // One for the process, as the limit is. Guarded by the class.
-    private static int free; // for connections, since the last look
-    private static long looked = System.nanoTime() - LOOK_AGAIN.toNanos();
+    // Static, because the limit applies to the whole process. Guarded by the class lock.
+    private static int free; // descriptors left for connections since the last check
+    private static long lastCheck = System.nanoTime() - CHECK_INTERVAL.toNanos();
 
     private FileDescriptorLimit() {}
 
-    /** Whether one more connection may stay open. Looks at the machine ten times a second at most. */
+    /** Tries to reserve a descriptor for a connection. Reads {@code /proc} at most ten times per second. */
     static synchronized boolean take() {
         long now = System.nanoTime();
-        if (now - looked >= LOOK_AGAIN.toNanos()) {
-            looked = now;
-            free = look(PROCESS);
+        if (now - lastCheck >= CHECK_INTERVAL.toNanos()) {
+            lastCheck = now;
+            free = available(PROCESS);
         }
         return free > 0 && free-- > 0;
     }
 
-    /** Files that are free for connections. */
-    static int look(Path process) {
+    /** Returns the number of file descriptors that are available for connections. */
+    static int available(Path process) {
         String[] open = process.resolve("fd").toFile().list();
         if (open == null) {
-            return Files.isDirectory(process) ? 0 : Integer.MAX_VALUE; // none is free to look with
+            return Files.isDirectory(process) ? 0 : Integer.MAX_VALUE; // listing needs a descriptor too
         }
         try {
             Matcher limit = LIMIT.matcher(Files.readString(process.resolve("limits")));
-            int most = limit.find() ? Integer.parseInt(limit.group(1)) : Integer.MAX_VALUE;
-            return most - open.length - Math.min(KEPT, most / 5);
+            int max = limit.find() ? Integer.parseInt(limit.group(1)) : Integer.MAX_VALUE;
+            return max - open.length - Math.min(RESERVED, max / 5);
         } catch (IOException | NumberFormatException e) {
             return 0;
         }

@@ -13,116 +13,120 @@ import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 
 /**
- * The connections of a port that have not yet proven who is at the other end. Their number is limited, and more so
- * while the process has few files left to open. Beyond the limit a new one takes the place of another, so that nobody
- * keeps others out with connections that say nothing.
+ * Tracks the connections to a port that have not authenticated yet. Their number is limited, and the limit is lower
+ * while the process is short of file descriptors. At the limit, a new connection evicts an existing one, so an attacker
+ * cannot lock others out with idle connections.
  *
- * <p>The oldest one of the address that has most of them gives way, and addresses that are not known give way first.
- * The last one of an address keeps its place for a second, which is enough for an honest handshake: so a crowd that
- * arrives at once, as all hosts do after a power cut, is served in its order.
+ * <p>Connections from unknown addresses are evicted first, starting with the oldest connection of the address that has
+ * the most. The last connection of an address is protected for one second, which is enough for a legitimate handshake.
+ * A burst of connections, such as after a power cut, is therefore served in order of arrival.
  *
- * <p>Safe for use by any thread.
+ * <p>Thread-safe.
  *
- * @param <C> a connection, equal to none but itself
+ * @param <C> the connection type, which must be compared by identity
  */
 public final class HalfOpenConnections<C> {
-    private static final Duration CHANCE = Duration.ofSeconds(1);
+    private static final Duration GRACE_PERIOD = Duration.ofSeconds(1);
 
-    private record Place(InetAddress source, long since) {}
+    private record Slot(InetAddress source, long since) {}
 
     private record Source(int open, boolean known) {}
 
-    /** Whose connections give way first. */
-    private static final Comparator<Source> ORDER =
+    /** Sorts first the sources whose connections should be evicted first. */
+    private static final Comparator<Source> EVICTION_ORDER =
             Comparator.comparing(Source::known).thenComparing(source -> -source.open());
 
-    private final int most;
+    private final int maxConnections;
     private final Predicate<InetAddress> known;
     private final Consumer<C> close;
     private final LongSupplier nanos;
-    private final BooleanSupplier fileIsFree;
-    private final Map<C, Place> places = new LinkedHashMap<>(); // guarded by this, oldest first
+    private final BooleanSupplier descriptorAvailable;
+    private final Map<C, Slot> slots = new LinkedHashMap<>(); // guarded by this, oldest first
 
     /**
-     * @param most connections; one address may have half of them
-     * @param known whether somebody at that address has proven who they are, or is expected there; asked under this
-     *     object's lock, so it must not wait for whoever calls here
-     * @param close ends a connection that gives way, on the thread that brings the new one
+     * @param maxConnections the maximum number of connections; one address may use half of them
+     * @param known tests whether an address has authenticated before or belongs to an expected peer. It is called with
+     *     this object's lock held, so it must not wait for another caller of this object
+     * @param close closes an evicted connection; called on the thread that adds the new one
      */
-    public HalfOpenConnections(int most, Predicate<InetAddress> known, Consumer<C> close) {
-        this(most, known, close, System::nanoTime, FileDescriptorLimit::take);
+    public HalfOpenConnections(int maxConnections, Predicate<InetAddress> known, Consumer<C> close) {
+        this(maxConnections, known, close, System::nanoTime, FileDescriptorLimit::take);
     }
 
     HalfOpenConnections(
-            int most, Predicate<InetAddress> known, Consumer<C> close, LongSupplier nanos, BooleanSupplier fileIsFree) {
-        this.most = most;
+            int maxConnections,
+            Predicate<InetAddress> known,
+            Consumer<C> close,
+            LongSupplier nanos,
+            BooleanSupplier descriptorAvailable) {
+        this.maxConnections = maxConnections;
         this.known = known;
         this.close = close;
         this.nanos = nanos;
-        this.fileIsFree = fileIsFree;
+        this.descriptorAvailable = descriptorAvailable;
     }
 
     /**
-     * Takes a new connection in; another may be closed for it.
+     * Tries to add a new connection, evicting another one if necessary.
      *
-     * @return whether it was taken in; if not, it has to be closed
+     * @return false if the connection was rejected; the caller must then close it
      */
     public boolean enter(C connection, InetAddress source) {
-        Optional<C> gone = Optional.empty();
+        Optional<C> evicted = Optional.empty();
         synchronized (this) {
-            if (isFull(source) || !fileIsFree.getAsBoolean()) {
-                gone = whoGivesWay(source);
-                if (gone.isEmpty()) {
+            if (isFull(source) || !descriptorAvailable.getAsBoolean()) {
+                evicted = selectVictim(source);
+                if (evicted.isEmpty()) {
                     return false;
                 }
-                places.remove(gone.get());
+                slots.remove(evicted.get());
             }
-            places.put(connection, new Place(source, nanos.getAsLong()));
+            slots.put(connection, new Slot(source, nanos.getAsLong()));
         }
-        gone.ifPresent(close); // outside the lock: closing may call back
+        evicted.ifPresent(close); // outside the lock, because closing may call back into this object
         return true;
     }
 
     /**
-     * It is known who is there, or the connection has ended.
+     * Removes a connection because it has authenticated or closed.
      *
-     * @return whether it had its place until now
+     * @return false if the connection had already been removed or evicted
      */
     public synchronized boolean leave(C connection) {
-        return places.remove(connection) != null;
+        return slots.remove(connection) != null;
     }
 
     private boolean isFull(InetAddress source) {
-        return places.size() >= most || open().getOrDefault(source, 0) >= most / 2;
+        return slots.size() >= maxConnections || open().getOrDefault(source, 0) >= maxConnections / 2;
     }
 
     private Map<InetAddress, Integer> open() {
         Map<InetAddress, Integer> open = new HashMap<>();
-        places.values().forEach(place -> open.merge(place.source(), 1, Integer::sum));
+        slots.values().forEach(slot -> open.merge(slot.source(), 1, Integer::sum));
         return open;
     }
 
-    private Optional<C> whoGivesWay(InetAddress source) {
+    private Optional<C> selectVictim(InetAddress source) {
         Map<InetAddress, Source> sources = new HashMap<>();
-        open().forEach((at, count) -> sources.put(at, new Source(count, known.test(at))));
+        open().forEach((address, count) -> sources.put(address, new Source(count, known.test(address))));
         Source own = sources.getOrDefault(source, new Source(0, known.test(source)));
-        boolean ownIsFull = own.open() >= most / 2;
-        return places.entrySet().stream()
-                .filter(one -> !ownIsFull || one.getValue().source().equals(source))
-                .filter(one -> givesWay(one.getValue(), sources, own))
-                .min(Comparator.comparing(one -> sources.get(one.getValue().source()), ORDER))
-                .map(Map.Entry::getKey); // of two equal ones the older
+        boolean ownIsFull = own.open() >= maxConnections / 2;
+        return slots.entrySet().stream()
+                .filter(entry -> !ownIsFull || entry.getValue().source().equals(source))
+                .filter(entry -> isEvictable(entry.getValue(), sources, own))
+                .min(Comparator.comparing(entry -> sources.get(entry.getValue().source()), EVICTION_ORDER))
+                .map(Map.Entry::getKey); // on a tie, the older connection
     }
 
-    private boolean givesWay(Place place, Map<InetAddress, Source> sources, Source own) {
-        Source other = sources.get(place.source());
+    private boolean isEvictable(Slot slot, Map<InetAddress, Source> sources, Source own) {
+        Source other = sources.get(slot.source());
         if (other.open() > own.open() + 1) {
             return true;
         }
         if (other.known() != own.known()) {
             return own.known();
         }
-        boolean hadItsChance = nanos.getAsLong() - place.since() > CHANCE.toNanos();
-        return hadItsChance && other.open() >= own.open();
+        boolean graceExpired = nanos.getAsLong() - slot.since() > GRACE_PERIOD.toNanos();
+        return graceExpired && other.open() >= own.open();
     }
 }

@@ -8,7 +8,7 @@ import java.security.cert.Certificate;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.KeyManagerFactory;
 
-/** Makes JSSE show this host's key. */
+/** Creates JSSE key managers that present this host's key. */
 public final class HostKeyManagers {
 
     private HostKeyManagers() {}
@@ -16,7 +16,7 @@ public final class HostKeyManagers {
     public static KeyManager[] of(PrivateKey key, Certificate certificate) {
         char[] noPassword = {};
         try {
-            KeyStore store = KeyStore.getInstance("JKS"); // never stored; PKCS12 would only take its time to encrypt
+            KeyStore store = KeyStore.getInstance("JKS"); // in memory only; PKCS12 would waste time on encryption
             store.load(null, noPassword);
             store.setKeyEntry("bowline", key, noPassword, new Certificate[] {certificate});
             KeyManagerFactory factory = KeyManagerFactory.getInstance("SunX509");

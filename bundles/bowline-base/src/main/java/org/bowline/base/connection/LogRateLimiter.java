@@ -4,9 +4,9 @@ import java.time.Duration;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
 
-/** Allows one warning a minute, so that other hosts cannot fill the log. Safe for use by any thread. */
+/** Allows one warning per minute, so that other hosts cannot flood the log. Thread-safe. */
 public final class LogRateLimiter {
-    private static final long PAUSE = Duration.ofMinutes(1).toNanos();
+    private static final long INTERVAL = Duration.ofMinutes(1).toNanos();
 
     private final LongSupplier nanos;
     private final AtomicLong last;
@@ -17,13 +17,13 @@ public final class LogRateLimiter {
 
     LogRateLimiter(LongSupplier nanos) {
         this.nanos = nanos;
-        this.last = new AtomicLong(nanos.getAsLong() - PAUSE);
+        this.last = new AtomicLong(nanos.getAsLong() - INTERVAL);
     }
 
-    /** Whether it is time for another warning; only one of several threads is told so. */
+    /** Returns whether a warning may be logged now. Among concurrent callers, only one gets true. */
     public boolean allows() {
         long now = nanos.getAsLong();
         long before = last.get();
-        return now - before >= PAUSE && last.compareAndSet(before, now);
+        return now - before >= INTERVAL && last.compareAndSet(before, now);
     }
 }

@@ -1,4 +1,4 @@
-/** Limits for connections of which nobody knows yet who is at the other end. */
+/** Limits and deadlines for connections that have not authenticated yet. */
 @NullMarked
 package org.bowline.base.connection;
 

@@ -19,8 +19,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes files so that after a power cut the old or the new one is there, never a part. Calls wait for the disk. For a
- * small file of state that must also survive damage, see {@link StateFile}.
+ * Writes files atomically, so that a power cut leaves either the old or the new content. Calls block on disk I/O. For a
+ * small state file that must also survive corruption, see {@link StateFile}.
  */
 public final class AtomicFiles {
     private AtomicFiles() {}
@@ -28,28 +28,28 @@ public final class AtomicFiles {
     /** Writes the content of a file. */
     @FunctionalInterface
     public interface Content {
-        /** Writes all of it; the stream buffers, and is closed afterwards. */
+        /** Writes the entire content. The stream is buffered, and is closed by the caller. */
         void writeTo(OutputStream out) throws IOException;
     }
 
     /**
-     * Replaces a file by way of {@code <name>.tmp} beside it; it is on the disk when this returns.
+     * Replaces a file by writing {@code <name>.tmp} and renaming it. The file is synced to disk before this returns.
      *
-     * @param attributes of the new file, such as its mode
+     * @param attributes the attributes of the new file, such as its permissions
      */
     public static void replace(Path file, Content content, FileAttribute<?>... attributes) throws IOException {
-        Path written = file.resolveSibling(file.getFileName() + ".tmp");
+        Path temporary = file.resolveSibling(file.getFileName() + ".tmp");
         try {
-            write(written, content, true, attributes);
-            move(written, file);
+            write(temporary, content, true, attributes);
+            move(temporary, file);
         } finally {
-            Files.deleteIfExists(written); // a full disk needs the space
+            Files.deleteIfExists(temporary); // frees the space if the disk is full
         }
     }
 
-    /** @param force whether to wait until the content is on the disk */
+    /** @param force whether to sync the content to disk */
     static void write(Path file, Content content, boolean force, FileAttribute<?>... attributes) throws IOException {
-        Files.deleteIfExists(file); // of an agent that was killed, maybe with other rights
+        Files.deleteIfExists(file); // a killed agent may have left it behind, with other permissions
         Set<StandardOpenOption> options = Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE);
         try (FileChannel channel = FileChannel.open(file, options, attributes);
                 OutputStream out = new BufferedOutputStream(Channels.newOutputStream(channel), 64 << 10)) {
@@ -61,31 +61,32 @@ public final class AtomicFiles {
         }
     }
 
-    /** Replaces a file by these bytes; they are on the disk when this returns. */
+    /** Replaces a file with the given bytes. The file is synced to disk before this returns. */
     public static void replace(Path file, byte[] bytes) throws IOException {
         replace(file, out -> out.write(bytes));
     }
 
     /**
-     * Moves a file or folder whose content is on the disk already, in place of a file that may be there; its new name
-     * is on the disk when this returns.
+     * Atomically moves a file or directory, replacing any existing file, and syncs the new name to disk. The content
+     * must already have been synced.
      */
     public static void move(Path from, Path to) throws IOException {
         Files.move(from, to, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
         force(to.toAbsolutePath().getParent());
     }
 
-    /** Waits until the content of a file, or the names in a folder, are on the disk. */
+    /** Syncs a file's content, or a directory's entries, to disk. */
     public static void force(Path path) throws IOException {
-        try (FileChannel opened = FileChannel.open(path, StandardOpenOption.READ)) {
-            opened.force(true);
+        try (FileChannel channel = FileChannel.open(path, StandardOpenOption.READ)) {
+            channel.force(true);
         }
     }
 
     /**
-     * Deletes a file, or a folder with all that is in it; no effect if it is not there. Follows no links.
+     * Deletes a file or a directory tree without following symbolic links. Has no effect if the path does not exist.
      *
-     * @throws IOException also if the folder is or contains a mount point; nothing is deleted then
+     * @throws IOException if deletion fails, or if the directory is or contains a mount point; in the latter case,
+     *     nothing is deleted
      */
     public static void deleteTree(Path path) throws IOException {
         if (!Files.exists(path, LinkOption.NOFOLLOW_LINKS)) {
@@ -104,11 +105,12 @@ public final class AtomicFiles {
             }
 
             @Override
-            public FileVisitResult postVisitDirectory(Path folder, @Nullable IOException failed) throws IOException {
-                if (failed != null) {
-                    throw failed;
+            public FileVisitResult postVisitDirectory(Path directory, @Nullable IOException failure)
+                    throws IOException {
+                if (failure != null) {
+                    throw failure;
                 }
-                Files.deleteIfExists(folder);
+                Files.deleteIfExists(directory);
                 return FileVisitResult.CONTINUE;
             }
         });

@@ -9,26 +9,28 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Finds mount points in the kernel's table. Comparing devices would miss a bind mount from the same disk. */
+/** Finds mount points in the kernel's mount table. Comparing device ids would miss a bind mount from the same disk. */
 public final class MountPoints {
     private static final Path TABLE = Path.of("/proc/self/mounts");
-    /** The table has spaces, tabs, newlines and backslashes as octal numbers; see fstab(5). */
+    /** The table escapes spaces, tabs, newlines and backslashes as octal numbers; see fstab(5). */
     private static final Pattern ESCAPE = Pattern.compile("\\\\([0-7]{3})");
 
     private MountPoints() {}
 
-    /** A mount point at or below an existing directory; empty if there is none, or the system has no {@code /proc}. */
+    /**
+     * Returns a mount point at or below an existing directory, or empty if there is none or {@code /proc} is missing.
+     */
     public static Optional<String> within(Path directory) throws IOException {
         return find(directory.toRealPath() + "/", false);
     }
 
-    /** Like {@link #within}, but the directory itself may be a mount point. */
+    /** Like {@link #within}, but ignores a mount point at the directory itself. */
     public static Optional<String> below(Path directory) throws IOException {
         return find(directory.toRealPath() + "/", true);
     }
 
     private static Optional<String> find(String prefix, boolean strictly) throws IOException {
-        // Not readString, which fails if any mount point's name is not UTF-8.
+        // Files.readString would fail if the name of any mount point is not valid UTF-8.
         String table = Files.exists(TABLE) ? new String(Files.readAllBytes(TABLE), StandardCharsets.UTF_8) : "";
         return find(table, prefix, strictly);
     }

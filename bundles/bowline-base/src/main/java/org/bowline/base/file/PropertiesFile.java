@@ -10,26 +10,26 @@ import java.nio.file.Path;
 import java.util.Optional;
 import java.util.Properties;
 
-/** Small files of keys and values, in UTF-8. */
+/** Reads and writes small properties files in UTF-8. */
 public final class PropertiesFile {
     private PropertiesFile() {}
 
     /**
-     * What is in it; empty if there is no such file.
+     * Returns the properties in a file, or empty if the file does not exist.
      *
-     * @throws IllegalArgumentException if it is damaged
+     * @throws IllegalArgumentException if the file is malformed
      */
     public static Optional<Properties> read(Path file) throws IOException {
         try (Reader in = Files.newBufferedReader(file, StandardCharsets.UTF_8)) {
-            Properties read = new Properties();
-            read.load(in);
-            return Optional.of(read);
+            Properties properties = new Properties();
+            properties.load(in);
+            return Optional.of(properties);
         } catch (NoSuchFileException e) {
             return Optional.empty();
         }
     }
 
-    /** Replaces it, and makes its folder if somebody deleted that; it is on the disk when this returns. */
+    /** Atomically replaces a file and syncs it to disk. Creates the parent directory if it is missing. */
     public static void write(Path file, Properties content) throws IOException {
         StringWriter text = new StringWriter();
         content.store(text, null);

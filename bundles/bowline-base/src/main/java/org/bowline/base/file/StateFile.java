@@ -15,55 +15,55 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A small file of state that its owner alone may read. It is replaced as a whole: after a power cut the old or the new
- * content is there. A copy in {@code <name>.copy} is read when the file itself was damaged all the same. If somebody
- * deletes the file, the copy does not count any more.
+ * A small state file that only its owner can read. It is replaced atomically, so a power cut leaves either the old or
+ * the new content. If the file is damaged anyway, the backup copy in {@code <name>.copy} is used. If the file is
+ * deleted, the copy is discarded too.
  *
- * <p>Calls wait for the disk. One thread at a time may write.
+ * <p>Calls block on disk I/O. Only one thread may write at a time.
  */
 public final class StateFile {
-    /** How the name of a file ends that was set aside because nobody can read it. */
+    /** The suffix of a file that was moved aside because it is unreadable. */
     public static final String DAMAGED = ".damaged";
 
     private static final Logger LOG = LoggerFactory.getLogger(StateFile.class);
-    private static final Set<PosixFilePermission> FILE = PosixFilePermissions.fromString("rw-------");
-    private static final Set<PosixFilePermission> FOLDER = PosixFilePermissions.fromString("rwx------");
+    private static final Set<PosixFilePermission> FILE_PERMISSIONS = PosixFilePermissions.fromString("rw-------");
+    private static final Set<PosixFilePermission> DIRECTORY_PERMISSIONS = PosixFilePermissions.fromString("rwx------");
 
     private final Path path;
     private final Path copy;
 
-    /** @param path of the file; its folder is made when it is first written */
+    /** @param path the path of the file; its directory is created on the first write */
     public StateFile(Path path) {
         this.path = path.toAbsolutePath();
-        this.copy = beside(".copy");
+        this.copy = withSuffix(".copy");
     }
 
-    /** Makes sense of the bytes of a file. */
+    /** Parses the content of a file. */
     @FunctionalInterface
     public interface Parser<T> {
-        /** Throws any exception if the bytes are not those of a whole file. */
+        /** Parses the bytes. Any exception means that the file is damaged. */
         T parse(byte[] bytes) throws Exception;
     }
 
-    /** What to do if files in that folder belong to another user, for people. */
-    public static String ownerFix(Path folder) {
-        return "run as root: chown -R %s %s".formatted(System.getProperty("user.name"), folder);
+    /** Returns the suggested fix for files in the given directory that belong to another user. */
+    public static String ownerFix(Path directory) {
+        return "run as root: chown -R %s %s".formatted(System.getProperty("user.name"), directory);
     }
 
-    /** Where it is. */
+    /** Returns the absolute path of the file. */
     public Path path() {
         return path;
     }
 
     /**
-     * What it holds; empty if there is no such file.
+     * Returns the parsed content, or empty if the file does not exist.
      *
-     * @throws DamagedException if it is damaged, and so is its copy
-     * @throws IOException if it cannot be read; the message names the file
+     * @throws DamagedException if both the file and its copy are damaged
+     * @throws IOException if the file cannot be read; the message names the file
      */
     public <T> Optional<T> read(Parser<T> parser) throws IOException {
         try {
-            if (!Files.exists(path, LinkOption.NOFOLLOW_LINKS)) { // or this user may not enter its folder
+            if (!Files.exists(path, LinkOption.NOFOLLOW_LINKS)) { // also true if the directory is not accessible
                 Files.deleteIfExists(copy);
                 return Optional.empty();
             }
@@ -78,10 +78,10 @@ public final class StateFile {
     }
 
     /**
-     * What it holds; empty if there is no such file, and if nobody can read it any more: then what is left of it is set
-     * aside under a name that ends with {@link #DAMAGED}, and the log says so.
+     * Returns the parsed content, or empty if the file is missing or damaged. A damaged file is renamed with the suffix
+     * {@link #DAMAGED}, and an error is logged.
      *
-     * @throws IOException if the disk fails, or the agent's user may not read the file
+     * @throws IOException on a disk error, or if the agent's user is not allowed to read the file
      */
     public <T> Optional<T> readOrSetAside(Parser<T> parser) throws IOException {
         try {
@@ -94,10 +94,10 @@ public final class StateFile {
     }
 
     /**
-     * What it holds; empty if there is no such file, and if nobody can read it any more, or the agent's user may not:
-     * then it is deleted. For state that can be made or fetched again.
+     * Returns the parsed content, or empty if the file is missing, damaged or not accessible. An unusable file is
+     * deleted, so use this only for state that can be recreated or fetched again.
      *
-     * @throws IOException if the disk fails, or the agent's user may not delete the file either
+     * @throws IOException on a disk error, or if the agent's user is not allowed to delete the file
      */
     public <T> Optional<T> readOrDrop(Parser<T> parser) throws IOException {
         try {
@@ -107,14 +107,14 @@ public final class StateFile {
                 delete();
             } catch (AccessDeniedException denied) {
                 e.addSuppressed(denied);
-                throw e; // it names the fix
+                throw e; // its message includes the fix
             }
             LOG.warn("{}. The file was deleted and will be recreated", e.toString());
             return Optional.empty();
         }
     }
 
-    /** Neither the file nor its copy can be understood. */
+    /** Thrown when neither the file nor its copy can be parsed. */
     public static final class DamagedException extends IOException {
         private static final long serialVersionUID = 1L;
 
@@ -128,7 +128,7 @@ public final class StateFile {
         }
     }
 
-    /** The agent's user may not read it, as after an agent that was run as root once. */
+    /** Thrown when the agent's user cannot read the file, for example because the agent was once run as root. */
     private static final class DeniedException extends IOException {
         private static final long serialVersionUID = 1L;
 
@@ -145,13 +145,13 @@ public final class StateFile {
     private static <T> T parse(Path file, Parser<T> parser) throws IOException {
         try {
             T parsed = parser.parse(Files.readAllBytes(file));
-            if (parsed == null) { // what a parser of JSON makes of the word null
+            if (parsed == null) { // a JSON parser returns null for the literal "null"
                 throw new IOException("the file contains no value");
             }
             return parsed;
         } catch (AccessDeniedException e) {
             throw e;
-        } catch (Exception e) { // whatever a parser makes of bytes that are not its own
+        } catch (Exception e) { // a parser may throw any exception on corrupt input
             throw new DamagedException(file, e);
         }
     }
@@ -173,15 +173,18 @@ public final class StateFile {
         return found;
     }
 
-    /** A copy of the folder or a careless chmod may have let others read it, or kept the owner from it. */
+    /**
+     * Repairs the permissions. Copying the directory or a careless chmod may have exposed the file or locked out its
+     * owner.
+     */
     private static void restrictToOwner(Path file) {
         try {
             if (!Files.exists(file)) {
                 return;
             }
             Set<PosixFilePermission> mode = Files.getPosixFilePermissions(file);
-            if (!FILE.containsAll(mode) || !mode.contains(PosixFilePermission.OWNER_READ)) {
-                Files.setPosixFilePermissions(file, FILE);
+            if (!FILE_PERMISSIONS.containsAll(mode) || !mode.contains(PosixFilePermission.OWNER_READ)) {
+                Files.setPosixFilePermissions(file, FILE_PERMISSIONS);
                 LOG.warn(
                         "{} had the permissions {}; it is now readable only by its owner",
                         file,
@@ -193,41 +196,42 @@ public final class StateFile {
     }
 
     private Path setAside() throws IOException {
-        Path aside = beside(DAMAGED);
+        Path aside = withSuffix(DAMAGED);
         for (int i = 2; Files.exists(aside); i++) {
-            aside = beside("-" + i + DAMAGED);
+            aside = withSuffix("-" + i + DAMAGED);
         }
         Files.move(path, aside, StandardCopyOption.ATOMIC_MOVE);
         Files.deleteIfExists(copy);
         return aside;
     }
 
-    /** Replaces it; it is on the disk when this returns. */
+    /** Atomically replaces the file, and syncs it to disk before returning. */
     public void write(byte[] bytes) throws IOException {
-        Files.createDirectories(folder(), PosixFilePermissions.asFileAttribute(FOLDER));
-        FileAttribute<?> mode = PosixFilePermissions.asFileAttribute(FILE);
+        Files.createDirectories(directory(), PosixFilePermissions.asFileAttribute(DIRECTORY_PERMISSIONS));
+        FileAttribute<?> mode = PosixFilePermissions.asFileAttribute(FILE_PERMISSIONS);
         AtomicFiles.replace(path, out -> out.write(bytes), mode);
         try {
-            AtomicFiles.write(copy, out -> out.write(bytes), false, mode); // on the disk long before it is needed
+            AtomicFiles.write(
+                    copy, out -> out.write(bytes), false, mode); // no sync: the copy is needed only much later
         } catch (IOException e) {
             LOG.debug("Cannot write the backup copy of {}", path, e);
-            Files.deleteIfExists(copy); // an old one must not come back
+            Files.deleteIfExists(copy); // an outdated copy must never be restored
         }
     }
 
-    /** Deletes it; no effect if it is not there. */
+    /** Deletes the file and its copy. Has no effect if they do not exist. */
     public void delete() throws IOException {
         Files.deleteIfExists(copy);
         if (Files.deleteIfExists(path)) {
-            AtomicFiles.force(folder());
+            AtomicFiles.force(directory());
         }
     }
 
-    private Path folder() {
+    private Path directory() {
         return path.resolveSibling("");
     }
 
-    private Path beside(String end) {
-        return path.resolveSibling(path.getFileName() + end);
+    private Path withSuffix(String suffix) {
+        return path.resolveSibling(path.getFileName() + suffix);
     }
 }

@@ -1,4 +1,4 @@
-/** Files that a power cut leaves whole. */
+/** Crash-safe file operations. */
 @NullMarked
 package org.bowline.base.file;
 

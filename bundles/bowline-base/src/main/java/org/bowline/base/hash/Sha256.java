@@ -10,11 +10,11 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 
-/** SHA-256, which every Java platform has. */
+/** Helpers for SHA-256 hashes. */
 public final class Sha256 {
     private Sha256() {}
 
-    /** A new digest, for what comes in pieces. */
+    /** Returns a new digest for incremental hashing. */
     public static MessageDigest digest() {
         try {
             return MessageDigest.getInstance("SHA-256");
@@ -23,17 +23,17 @@ public final class Sha256 {
         }
     }
 
-    /** The hash of these bytes, as hex. */
+    /** Returns the hex-encoded hash of the given bytes. */
     public static String hex(byte[] bytes) {
         return hex(digest(), bytes);
     }
 
-    /** The hash of what the digest was given and then these bytes, as hex. */
+    /** Completes the digest with the given final bytes, and returns the hex-encoded hash. */
     public static String hex(MessageDigest digest, byte... last) {
         return HexFormat.of().formatHex(digest.digest(last));
     }
 
-    /** The hash of that file, as hex; reads all of it. */
+    /** Reads a whole file and returns its hex-encoded hash. */
     public static String hex(Path file) throws IOException {
         try (InputStream in = Files.newInputStream(file)) {
             return copy(in, Long.MAX_VALUE, OutputStream.nullOutputStream());
@@ -41,21 +41,21 @@ public final class Sha256 {
     }
 
     /**
-     * Copies bytes and answers their hash, as hex.
+     * Copies bytes from one stream to another, and returns their hex-encoded hash.
      *
-     * @param most bytes to copy; fewer if the stream ends before
+     * @param maxBytes the number of bytes to copy, unless the stream ends first
      */
-    public static String copy(InputStream in, long most, OutputStream out) throws IOException {
+    public static String copy(InputStream in, long maxBytes, OutputStream out) throws IOException {
         DigestOutputStream hashed = new DigestOutputStream(out, digest());
         byte[] buffer = new byte[64 << 10];
-        long left = most;
-        while (left > 0) {
-            int read = in.read(buffer, 0, (int) Math.min(left, buffer.length));
+        long remaining = maxBytes;
+        while (remaining > 0) {
+            int read = in.read(buffer, 0, (int) Math.min(remaining, buffer.length));
             if (read < 0) {
                 break;
             }
             hashed.write(buffer, 0, read);
-            left -= read;
+            remaining -= read;
         }
         return hex(hashed.getMessageDigest());
     }

@@ -1,4 +1,4 @@
-/** Hashes of what is stored or sent. */
+/** SHA-256 hashing. */
 @NullMarked
 package org.bowline.base.hash;
 

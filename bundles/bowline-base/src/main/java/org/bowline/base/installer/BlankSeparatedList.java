@@ -6,7 +6,7 @@ import java.util.Collections;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** Lists in one value of a properties file, separated by blanks. */
+/** Parses and formats space-separated lists in the values of a properties file. */
 public final class BlankSeparatedList {
     private BlankSeparatedList() {}
 

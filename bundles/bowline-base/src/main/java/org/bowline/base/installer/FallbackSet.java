@@ -4,11 +4,11 @@ import java.util.Properties;
 import java.util.Set;
 
 /**
- * The set that the agent comes back to.
+ * The last known good set of features, which the installer restores on a rollback.
  *
- * @param product version of the product that it belongs to: another product starts anew
- * @param bundles those that are active when it is well
- * @param repositories besides the product's own, that have its features
+ * @param product the agent version that the set belongs to; a different version starts with a new set
+ * @param bundles the OSGi bundles that are active when the agent is healthy
+ * @param repositories the additional feature repositories that provide these features
  */
 public record FallbackSet(String product, FeatureVersions features, FeatureVersions bundles, Set<String> repositories) {
     public FallbackSet {

@@ -8,9 +8,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * Features or bundles, each with its one version; written {@code name/version name/version}.
+ * A set of features or OSGi bundles with one version each, written as {@code name/version name/version}.
  *
- * @param versions version by name
+ * @param versions the versions by name
  */
 public record FeatureVersions(SortedMap<String, String> versions) {
     public static final FeatureVersions NONE = new FeatureVersions(Map.of());
@@ -25,7 +25,7 @@ public record FeatureVersions(SortedMap<String, String> versions) {
         this(new TreeMap<>(versions));
     }
 
-    /** @throws IllegalArgumentException if the text is no such list, or names a part twice */
+    /** @throws IllegalArgumentException if the text is malformed or contains a name twice */
     public static FeatureVersions parse(String text) {
         Map<String, String> parts = new TreeMap<>();
         for (String word : text.strip().split("\\s+")) {
@@ -47,14 +47,14 @@ public record FeatureVersions(SortedMap<String, String> versions) {
         return versions.isEmpty();
     }
 
-    /** Those that the other list does not have, or has in another version. */
+    /** Returns the entries that are missing from the other set or have a different version in it. */
     public FeatureVersions without(FeatureVersions other) {
         SortedMap<String, String> rest = new TreeMap<>(versions);
         rest.entrySet().removeAll(other.versions.entrySet());
         return new FeatureVersions(rest);
     }
 
-    /** These and the others; what both have is in the others' version. */
+    /** Returns the union of both sets. If a name is in both, the other set's version wins. */
     public FeatureVersions and(FeatureVersions others) {
         SortedMap<String, String> all = new TreeMap<>(versions);
         all.putAll(others.versions);

@@ -3,7 +3,7 @@ package org.bowline.base.installer;
 import java.util.Locale;
 
 /**
- * How far an order is.
+ * The phase of an install request.
  *
  * <pre>
  * IDLE ──▶ INSTALLING ──▶ GATE ──▶ INSTALLED ──▶ WATCHED
@@ -13,24 +13,24 @@ import java.util.Locale;
  * </pre>
  */
 public enum InstallPhase {
-    /** Nothing was ever ordered. */
+    /** No installation has ever been requested. */
     IDLE,
-    /** The features service is at work, or the agent starts from another home. */
+    /** Karaf is installing the features, or the agent is restarting from a new installation directory. */
     INSTALLING,
-    /** It is installed, and must prove to be well. */
+    /** The features are installed and must pass the health gate. */
     GATE,
-    /** It is well, and waits for the verdict, or has it and is watched. */
+    /** The health gate has passed. The installer is waiting for the verdict, or is monitoring the accepted update. */
     INSTALLED,
-    /** It was kept, and the watch is over: this is what the agent comes back to from now on. */
+    /** The update was accepted and monitoring has ended. It is now the fallback for future rollbacks. */
     WATCHED,
-    /** What was kept last is being put back. */
+    /** The installer is rolling back to the fallback set. */
     RETURNING,
-    /** What was kept last is there again. */
+    /** The rollback to the fallback set is complete. */
     RETURNED,
-    /** What was kept last could not be put back: the agent runs what its product brought. */
+    /** The rollback failed, so the agent runs the features that it was shipped with. */
     FAILED;
 
-    /** Whether the agent must go on with it after a crash. */
+    /** Returns whether the request is unfinished and must be resumed after a crash. */
     public boolean open() {
         return switch (this) {
             case INSTALLING, GATE, INSTALLED, RETURNING -> true;
@@ -38,7 +38,7 @@ public enum InstallPhase {
         };
     }
 
-    /** Whether modules may be missing because of the order. */
+    /** Returns whether modules may be unavailable in this phase. */
     public boolean replacesModules() {
         return open() && this != INSTALLED;
     }

@@ -6,14 +6,14 @@ import java.util.Set;
 import java.util.regex.Pattern;
 
 /**
- * What the agent shall have, as {@code bowline-update} orders it: the file {@link #FILE}.
+ * The desired state that {@code bowline-update} passes to the installer in the file {@link #FILE}.
  *
- * @param id names the order; empty: there is none
- * @param features all that the agent shall have of what the installer looks after
- * @param repositories {@code mvn:} URLs of all feature repositories besides the product's own that have these features
- * @param bundles those that must be active afterwards
- * @param home from which the agent shall run; empty: from any
- * @param trial for which another home may be started without being well
+ * @param id the request id; empty if there is no request
+ * @param features the complete set of installer-managed features that the agent should have
+ * @param repositories the {@code mvn:} URLs of the additional feature repositories that provide these features
+ * @param bundles the OSGi bundles that must be active afterwards
+ * @param home the installation directory that the agent should run from; empty for any
+ * @param trial how long a new installation may take to become healthy
  */
 public record InstallRequest(
         String id,
@@ -23,10 +23,10 @@ public record InstallRequest(
         InstallerTimeouts limits,
         String home,
         Duration trial) {
-    /** The file's name. */
+    /** The file name. */
     public static final String FILE = "order.properties";
 
-    private static final Duration USUAL_TRIAL = Duration.ofSeconds(90);
+    private static final Duration DEFAULT_TRIAL = Duration.ofSeconds(90);
     private static final Pattern HOME = Pattern.compile("|[A-Za-z0-9][A-Za-z0-9._+-]*");
 
     public InstallRequest {
@@ -39,21 +39,21 @@ public record InstallRequest(
         }
     }
 
-    /** @throws IllegalArgumentException if it cannot be carried out, saying what is wrong with it */
+    /** @throws IllegalArgumentException if the request is invalid; the message describes the problem */
     public static InstallRequest read(Properties file) {
-        InstallerTimeouts usual = InstallerTimeouts.USUAL;
+        InstallerTimeouts defaults = InstallerTimeouts.USUAL;
         return new InstallRequest(
                 idOf(file),
                 FeatureVersions.parse(file.getProperty("features", "")),
                 repositoriesOf(file),
                 FeatureVersions.parse(file.getProperty("bundles", "")),
                 new InstallerTimeouts(
-                        seconds(file, "install.seconds", usual.install()),
-                        seconds(file, "steady.seconds", usual.steady()),
-                        seconds(file, "verdict.seconds", usual.verdict()),
-                        seconds(file, "watch.seconds", usual.watch())),
+                        seconds(file, "install.seconds", defaults.install()),
+                        seconds(file, "steady.seconds", defaults.steady()),
+                        seconds(file, "verdict.seconds", defaults.verdict()),
+                        seconds(file, "watch.seconds", defaults.watch())),
                 homeOf(file),
-                seconds(file, "trial.seconds", USUAL_TRIAL));
+                seconds(file, "trial.seconds", DEFAULT_TRIAL));
     }
 
     public Properties write() {
@@ -73,25 +73,25 @@ public record InstallRequest(
         return file;
     }
 
-    /** The id of an order, whatever else it says. */
+    /** Returns the id of a request, even if the rest of it is invalid. */
     public static String idOf(Properties file) {
         return file.getProperty("id", "").strip();
     }
 
-    /** The home that an order is for, whatever else it says. */
+    /** Returns the installation directory of a request, even if the rest of it is invalid. */
     public static String homeOf(Properties file) {
         return file.getProperty("home", "").strip();
     }
 
-    /** The repositories that an order names, whatever else it says. */
+    /** Returns the repositories of a request, even if the rest of it is invalid. */
     public static Set<String> repositoriesOf(Properties file) {
         return BlankSeparatedList.of(file.getProperty("repositories", ""));
     }
 
-    private static Duration seconds(Properties file, String key, Duration usual) {
+    private static Duration seconds(Properties file, String key, Duration defaultValue) {
         String text = file.getProperty(key, "").strip();
         if (text.isEmpty()) {
-            return usual;
+            return defaultValue;
         }
         if (!text.matches("\\d{1,5}")) {
             throw new IllegalArgumentException(key + " is \"" + text + "\", expected a number of seconds");

@@ -4,14 +4,14 @@ import java.time.Instant;
 import java.util.Properties;
 
 /**
- * What the installer says of itself, and all that it has to know again after a crash: the file {@link #FILE}.
+ * The installer's status, stored in the file {@link #FILE}. It contains everything needed to resume after a crash.
  *
- * @param order the id of the last order; empty if there was none
- * @param reason why it was not kept; empty if all is well
- * @param since when this phase began
- * @param features what is installed now
- * @param kept what was committed last
- * @param tries how often what is under way was begun
+ * @param order the id of the last request; empty if there was none
+ * @param reason why the request was rolled back; empty if there is no problem
+ * @param since when the current phase started
+ * @param features the features that are currently installed
+ * @param kept the last committed set of features
+ * @param tries the number of times that the current work has been started
  */
 public record InstallerState(
         String order,
@@ -21,11 +21,11 @@ public record InstallerState(
         FeatureVersions features,
         FallbackSet kept,
         int tries) {
-    /** The file's name. */
+    /** The file name. */
     public static final String FILE = "state.properties";
 
-    public InstallerState to(InstallPhase next, String why, Instant now) {
-        return new InstallerState(order, next, why, now, features, kept, tries);
+    public InstallerState to(InstallPhase next, String newReason, Instant now) {
+        return new InstallerState(order, next, newReason, now, features, kept, tries);
     }
 
     public InstallerState of(String id) {
@@ -45,8 +45,8 @@ public record InstallerState(
     }
 
     /**
-     * Whether the installer changes something now. After a start without Karaf's cache it does until it has brought
-     * back what was kept.
+     * Returns whether the installer is currently making changes. After a start without Karaf's cache, this is true
+     * until the committed features have been reinstalled.
      */
     public boolean busy() {
         return switch (phase) {
@@ -68,7 +68,7 @@ public record InstallerState(
         return file;
     }
 
-    /** @throws IllegalArgumentException if the file is not of this installer's making */
+    /** @throws IllegalArgumentException if the file is not in the expected format */
     public static InstallerState read(Properties file) {
         return new InstallerState(
                 file.getProperty("order", ""),

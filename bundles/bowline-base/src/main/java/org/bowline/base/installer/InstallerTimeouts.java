@@ -3,12 +3,12 @@ package org.bowline.base.installer;
 import java.time.Duration;
 
 /**
- * How long things may take.
+ * The installer's time limits.
  *
- * @param install for one call to the features service, and for all to be well after it
- * @param steady how long everything must work, or a fault must last, before it counts
- * @param verdict for bowline-update to say whether to keep it
- * @param watch how long it is looked after once it is installed
+ * @param install the limit for one call to the features service, and for the agent to become healthy afterwards
+ * @param steady how long the agent must stay healthy or unhealthy before that state is accepted
+ * @param verdict how long to wait for the verdict of bowline-update
+ * @param watch how long the agent is monitored after an installation
  */
 public record InstallerTimeouts(Duration install, Duration steady, Duration verdict, Duration watch) {
     public static final InstallerTimeouts USUAL = new InstallerTimeouts(

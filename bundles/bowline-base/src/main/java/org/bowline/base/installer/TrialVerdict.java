@@ -3,14 +3,14 @@ package org.bowline.base.installer;
 import java.util.Properties;
 
 /**
- * Whether {@code bowline-update} finds that an order works: the file {@link #FILE}.
+ * The decision of {@code bowline-update} on whether an installed update works, stored in the file {@link #FILE}.
  *
- * @param order its id
- * @param keep whether to keep it
- * @param reason why not, for people
+ * @param order the id of the install request
+ * @param keep whether to keep the update
+ * @param reason a human-readable reason for rejecting the update
  */
 public record TrialVerdict(String order, boolean keep, String reason) {
-    /** The file's name. */
+    /** The file name. */
     public static final String FILE = "verdict.properties";
 
     public static TrialVerdict read(Properties file) {

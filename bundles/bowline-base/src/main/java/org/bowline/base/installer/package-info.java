@@ -1,7 +1,7 @@
 /**
  * The files in {@code data/update} through which {@code bowline-update} and {@code bowline-installer} communicate. Each
- * has one writer, and is replaced as a whole. Both modules have their own copy of this package, so that the installer
- * works when all other modules are gone.
+ * file has a single writer and is replaced atomically. Both modules have their own copy of this package, so the
+ * installer works even when no other module is available.
  */
 @NullMarked
 package org.bowline.base.installer;

@@ -3,7 +3,7 @@ package org.bowline.base.io;
 import java.io.IOException;
 import java.io.InputStream;
 
-/** A stream that implements only the read into an array. */
+/** A base class for input streams that implement only the bulk read method. */
 public abstract class BulkInputStream extends InputStream {
     @Override
     public final int read() throws IOException {
@@ -12,5 +12,5 @@ public abstract class BulkInputStream extends InputStream {
     }
 
     @Override
-    public abstract int read(byte[] into, int offset, int length) throws IOException;
+    public abstract int read(byte[] buffer, int offset, int length) throws IOException;
 }

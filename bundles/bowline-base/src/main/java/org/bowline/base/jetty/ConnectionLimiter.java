@@ -22,12 +22,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Limits the connections of a Jetty server, because an open one takes some 100 KiB of a small heap and costs its sender
- * nothing. Until a connection is {@linkplain #protect protected}, it is one of the {@link HalfOpenConnections} and can
- * be evicted for a new one. Register it with both the connector and its selector manager.
+ * Limits the connections of a Jetty server, because each open connection uses about 100 KiB of a small heap and costs
+ * the client nothing. Until a connection is {@linkplain #protect protected}, it is one of the
+ * {@link HalfOpenConnections} and can be evicted for a new one. Register the limiter with both the connector and its
+ * selector manager.
  *
- * <p>Jetty's {@code NetworkConnectionLimit} counts only for connectors that have yet to start, and Felix starts them
- * before it asks. Thread-safe.
+ * <p>Jetty's {@code NetworkConnectionLimit} cannot be used: it applies only to connectors that have not started yet,
+ * and Felix starts them before they can be customised. Thread-safe.
  */
 public final class ConnectionLimiter implements SelectorManager.AcceptListener, Connection.Listener {
     private static final int MAX_KNOWN = 1000; // addresses; the least recently used is forgotten
@@ -38,7 +39,7 @@ public final class ConnectionLimiter implements SelectorManager.AcceptListener, 
     private final Set<InetAddress> known = Collections.synchronizedSet(new LinkedHashSet<>());
     private final HalfOpenConnections<SelectableChannel> anonymous;
     private final Map<SelectableChannel, EndPoint> open = new ConcurrentHashMap<>();
-    private final Map<SelectableChannel, String> owners = new HashMap<>(); // of the protected ones; guarded by this
+    private final Map<SelectableChannel, String> owners = new HashMap<>(); // protected connections; guarded by this
 
     /** Connections beyond {@code maxProtected} and {@code maxPerOwner} stay anonymous. */
     public ConnectionLimiter(int maxAnonymous, int maxProtected, int maxPerOwner) {
@@ -47,7 +48,7 @@ public final class ConnectionLimiter implements SelectorManager.AcceptListener, 
         this.maxPerOwner = maxPerOwner;
     }
 
-    /** The TCP connection under a request. */
+    /** Returns the TCP connection that carries a request. */
     public static Optional<SocketChannelEndPoint> socket(Request request) {
         EndPoint end = request.getConnectionMetaData().getConnection().getEndPoint();
         while (end instanceof EndPoint.Wrapper tls) {
@@ -56,7 +57,7 @@ public final class ConnectionLimiter implements SelectorManager.AcceptListener, 
         return end instanceof SocketChannelEndPoint socket ? Optional.of(socket) : Optional.empty();
     }
 
-    /** Called before Jetty allocates anything: too many connections would take the agent's last file descriptors. */
+    /** Runs before Jetty allocates anything, so that a connection flood cannot exhaust the file descriptors. */
     @Override
     public void onAccepting(SelectableChannel channel) {
         try {
@@ -110,7 +111,7 @@ public final class ConnectionLimiter implements SelectorManager.AcceptListener, 
         }
     }
 
-    /** Protects a connection until the result is run, which makes it the newest anonymous one again. */
+    /** Protects a connection temporarily. Running the returned task makes it the newest anonymous connection. */
     public Runnable keepOpen(SelectableChannel channel, InetAddress source) {
         return anonymous.leave(channel) ? () -> enterAgain(channel, source) : () -> {};
     }
@@ -118,7 +119,7 @@ public final class ConnectionLimiter implements SelectorManager.AcceptListener, 
     private void enterAgain(SelectableChannel channel, InetAddress source) {
         if (!anonymous.enter(channel, source)) {
             close(channel);
-        } else if (!channel.isOpen()) { // onClosed may have come before
+        } else if (!channel.isOpen()) { // onClosed may already have been called
             anonymous.leave(channel);
         }
     }

@@ -4,8 +4,8 @@ import com.fasterxml.jackson.annotation.JsonCreator;
 import com.fasterxml.jackson.databind.JsonNode;
 
 /**
- * Any JSON value, of which nothing is kept. Use it for a slice of which only keys and revisions are needed: a slice
- * caches its values, and as trees those of 20 000 items take 40 MB.
+ * A placeholder that accepts and discards any JSON value. Use it to read only the keys and revisions of a slice. A
+ * slice caches its values, and 20,000 items would take 40 MB as JSON trees.
  */
 public record IgnoredJson() {
     private static final IgnoredJson INSTANCE = new IgnoredJson();

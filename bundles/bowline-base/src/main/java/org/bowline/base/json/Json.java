@@ -16,9 +16,15 @@ import java.time.Instant;
 import java.util.Optional;
 import java.util.function.Function;
 
-/** JSON on disks and between hosts: unknown fields are ignored, null is left out, times are ISO 8601 text. */
+/**
+ * The JSON format for files and for messages between hosts. Unknown fields are ignored, nulls are omitted, and times
+ * are written as ISO 8601 strings.
+ */
 public final class Json {
-    /** For types of the module itself and the api. It would keep the class loaders of others: copy it for them. */
+    /**
+     * Use this mapper only for types from this module and the API. Use a copy for other types, because the mapper would
+     * retain their class loaders.
+     */
     public static final ObjectMapper MAPPER = JsonMapper.builder()
             .addModule(new SimpleModule("times")
                     .addSerializer(Instant.class, ToStringSerializer.instance)
@@ -33,7 +39,7 @@ public final class Json {
 
     private Json() {}
 
-    /** The JSON of a value that always has one, such as a record of strings and numbers. */
+    /** Serialises a value that is known to be serialisable, such as a record of strings and numbers. */
     public static byte[] bytes(Object value) {
         try {
             return MAPPER.writeValueAsBytes(value);
@@ -43,9 +49,9 @@ public final class Json {
     }
 
     /**
-     * Reads what another host sent.
+     * Parses a message from another host.
      *
-     * @throws IOException if it is not of that type, or null; the message does not quote the input
+     * @throws IOException if the message is null or is not of the given type; the exception does not quote the input
      */
     public static <T> T read(byte[] json, Class<T> type) throws IOException {
         try {
@@ -56,7 +62,10 @@ public final class Json {
         }
     }
 
-    /** Reads what another host reports; empty if it is not of that type, as it may be after an update of that host. */
+    /**
+     * Parses a report from another host. Returns empty if it is not of the given type, which can happen after that host
+     * has been updated.
+     */
     public static <T> Optional<T> parse(String json, Class<T> type) {
         try {
             return Optional.ofNullable(MAPPER.readValue(json, type));
@@ -75,7 +84,7 @@ public final class Json {
         }
 
         @Override
-        protected T _deserialize(String text, DeserializationContext with) {
+        protected T _deserialize(String text, DeserializationContext context) {
             return parse.apply(text);
         }
     }

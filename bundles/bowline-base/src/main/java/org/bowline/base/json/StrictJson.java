@@ -8,14 +8,16 @@ import com.fasterxml.jackson.databind.MapperFeature;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 
 /**
- * JSON that anybody may have made, such as releases and pasted tokens: bounded in length and depth, no field missing,
- * null or given twice, nothing after the end. Unknown fields are ignored.
+ * A strict parser for untrusted JSON, such as releases and pasted tokens. It limits length and depth, and rejects
+ * missing, null and duplicate fields as well as trailing data. Unknown fields are ignored.
  */
 public final class StrictJson {
-    /** Bytes that a document may have. */
+    /** The maximum size of a document in bytes. */
     public static final int LONGEST = 4 << 20;
 
-    /** A file in a manifest takes 8. Without a limit, 4 MiB of distinct field names take over 40 MiB of heap. */
+    /**
+     * Each file in a manifest takes 8 tokens. Without a limit, 4 MiB of distinct field names take over 40 MiB of heap.
+     */
     private static final int MAX_TOKENS = 100_000;
 
     public static final JsonMapper MAPPER = JsonMapper.builder(JsonFactory.builder()

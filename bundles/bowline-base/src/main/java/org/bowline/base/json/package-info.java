@@ -1,4 +1,4 @@
-/** JSON as Bowline writes it. */
+/** Shared JSON configuration. */
 @NullMarked
 package org.bowline.base.json;
 

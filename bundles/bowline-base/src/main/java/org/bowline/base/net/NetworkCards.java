@@ -19,39 +19,42 @@ import org.slf4j.LoggerFactory;
  * Decides which of this machine's addresses may be advertised to other hosts. The address of a container bridge is
  * usually the same on every host, and a floating address moves between hosts, so neither identifies this one.
  *
- * <p>Thread-safe. Reads {@code /sys/class/net}, and sends nothing.
+ * <p>Thread-safe. Reads {@code /sys/class/net} and causes no network traffic.
  */
 public final class NetworkCards {
     private static final Logger LOG = LoggerFactory.getLogger(NetworkCards.class);
     private static final Path SYSFS = Path.of("/sys/class/net");
 
-    /** The default names of container engines, CNI plug-ins, libvirt and keepalived. */
+    /** The default interface names used by container engines, CNI plug-ins, libvirt and keepalived. */
     private static final Pattern INTERNAL_NAME =
             Pattern.compile("docker(\\d+|_gwbridge)|br-\\p{XDigit}{12}|cni\\d+|cni-.+"
                     + "|(podman|nerdctl|virbr|lxcbr|lxdbr|incusbr|cbr)\\d+|kube-.+|flannel.+|cali\\p{XDigit}{11}|.+\\.calico|tunl0"
                     + "|cilium_.+|weave|ovn-k8s-.+|antrea-.+|nodelocaldns|vrrp6?\\..+");
 
-    /** Usually the host's end of a container's link, or the holder of a service address. */
+    /** These interfaces are usually the host's end of a container's link, or hold a service address. */
     private static final Pattern VIRTUAL_NAME = Pattern.compile("(veth|dummy).*");
 
-    /** On a host that is itself a container, the uplink is a veth, which only its name distinguishes. */
+    /** If the host is itself a container, its uplink is a veth that can be recognised only by its name. */
     private static final Pattern UPLINK_NAME = Pattern.compile("(eth|en|bond|team|host).*");
 
     private static final int MAX_DEPTH = 4; // bridge, VLAN, bond, card
 
     private NetworkCards() {}
 
-    /** Where an interface leads. */
+    /** The network that an interface connects to. */
     public enum Scope {
-        /** To other machines. */
+        /** The interface connects to other machines. */
         LAN,
-        /** Probably only to guests, such as a bridge without an uplink. Advertise it only if there is nothing else. */
+        /**
+         * The interface probably connects only to guests, like a bridge without an uplink. Advertise it as a last
+         * resort.
+         */
         UNCERTAIN,
-        /** To containers or virtual machines on this host. Never advertise it. */
+        /** The interface connects to containers or virtual machines on this host. Never advertise it. */
         INTERNAL
     }
 
-    /** @param prefix the length of the subnet's prefix, in bits */
+    /** @param prefix the subnet prefix length in bits */
     record Address(InetAddress ip, int prefix) {
         boolean isSingle() {
             return prefix == ip.getAddress().length * Byte.SIZE;
@@ -72,7 +75,7 @@ public final class NetworkCards {
         }
     }
 
-    /** Where that interface leads. */
+    /** Returns the scope of the given interface. */
     public static Scope scope(NetworkInterface card) {
         return scope(SYSFS, card.getName());
     }
@@ -89,7 +92,7 @@ public final class NetworkCards {
         return bridge || VIRTUAL_NAME.matcher(name).matches() ? Scope.UNCERTAIN : Scope.LAN;
     }
 
-    /** The kernel links the ports of a bridge or bond, and the parent of a VLAN, as {@code lower_NAME}. */
+    /** The kernel exposes the ports of a bridge or bond, and the parent of a VLAN, as {@code lower_NAME} links. */
     private static boolean hasUplink(Path card, int depth) {
         try (Stream<Path> entries = Files.list(card)) {
             return entries.map(entry -> entry.getFileName().toString())
@@ -105,36 +108,36 @@ public final class NetworkCards {
     }
 
     /**
-     * The addresses that identify this host on an interface, oldest first. Loopback, link-local and floating addresses
-     * are left out, and so are all addresses of an {@link Scope#INTERNAL} interface.
+     * Returns the addresses that identify this host on an interface, oldest first. Loopback, link-local and floating
+     * addresses are omitted, and so are all addresses of an {@link Scope#INTERNAL} interface.
      */
     public static List<InetAddress> addresses(NetworkInterface card) {
         List<Address> all = new ArrayList<>();
         card.getInterfaceAddresses()
-                .forEach(one -> all.add(new Address(one.getAddress(), one.getNetworkPrefixLength())));
+                .forEach(address -> all.add(new Address(address.getAddress(), address.getNetworkPrefixLength())));
         Collections.reverse(all); // Java lists the newest first
         List<InetAddress> fixed = fixed(all);
         return fixed.isEmpty() || scope(card) == Scope.INTERNAL ? List.of() : fixed;
     }
 
     /**
-     * Linux does not mark floating addresses. keepalived and kube-vip add a /32 or /128 next to the card's own address;
-     * Pacemaker adds a secondary address in the same subnet.
+     * Filters out floating addresses, which Linux does not mark. keepalived and kube-vip add a /32 or /128 address next
+     * to the interface's own, and Pacemaker adds a secondary address in the same subnet.
      */
     static List<InetAddress> fixed(List<Address> oldestFirst) {
         List<Address> unicast = oldestFirst.stream()
-                .filter(one -> !one.ip().isLinkLocalAddress()
-                        && !one.ip().isLoopbackAddress()
-                        && !one.ip().isMulticastAddress())
+                .filter(address -> !address.ip().isLinkLocalAddress()
+                        && !address.ip().isLoopbackAddress()
+                        && !address.ip().isMulticastAddress())
                 .toList();
         List<Address> fixed = new ArrayList<>();
-        for (Address one : unicast) {
-            boolean floating = one.isSingle()
-                    ? fixed.stream().anyMatch(one::isSameFamily)
-                            || unicast.stream().anyMatch(other -> one.isSameFamily(other) && !other.isSingle())
-                    : fixed.stream().anyMatch(one::isSameIpv4Subnet);
+        for (Address address : unicast) {
+            boolean floating = address.isSingle()
+                    ? fixed.stream().anyMatch(address::isSameFamily)
+                            || unicast.stream().anyMatch(other -> address.isSameFamily(other) && !other.isSingle())
+                    : fixed.stream().anyMatch(address::isSameIpv4Subnet);
             if (!floating) {
-                fixed.add(one);
+                fixed.add(address);
             }
         }
         return fixed.stream().map(Address::ip).toList();

@@ -4,14 +4,15 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Stream;
 
-/** Tells an agent that is being stopped from one that restarts: only the first ends its programs. */
+/** Distinguishes a restart of the agent from a shutdown. Only a shutdown stops the programs that the agent runs. */
 public final class AgentRestart {
     private AgentRestart() {}
 
     /**
-     * Whether the launcher starts the agent again as soon as it has ended: on trial, back from one, or on request.
+     * Returns whether the launcher will start the agent again as soon as it exits: to try a new version, to roll one
+     * back, or because a restart was requested.
      *
-     * @param data the agent's folder
+     * @param data the agent's data directory
      */
     public static boolean isPending(Path data) {
         return Stream.of("next", "unwell", "restart").anyMatch(file -> Files.exists(data.resolve("releases/" + file)));

@@ -7,27 +7,28 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.bowline.base.file.AtomicFiles;
 
-/** Folders in which the processes of a cluster may have mounted something. */
+/** Safely deletes directories in which a cluster's processes may have mounted file systems. */
 public final class FileTree {
     private FileTree() {}
 
     /**
-     * Deletes a folder, if it is there. Links in it are deleted, not followed.
+     * Deletes a directory if it exists. Symbolic links are deleted, not followed.
      *
-     * @throws IOException also if something is mounted on or in it: that is not emptied
+     * @throws IOException if deletion fails, or if the directory is or contains a mount point; mounted data is never
+     *     deleted
      */
-    public static void delete(Path folder) throws IOException {
-        AtomicFiles.deleteTree(folder);
+    public static void delete(Path directory) throws IOException {
+        AtomicFiles.deleteTree(directory);
     }
 
-    /** Deletes all that is {@link #beside} it. */
-    public static void deleteOthers(Path kept) throws IOException {
-        for (Path other : beside(kept)) {
+    /** Deletes all {@linkplain #beside siblings} of the given path. */
+    public static void deleteOthers(Path retained) throws IOException {
+        for (Path other : beside(retained)) {
             delete(other);
         }
     }
 
-    /** What else is in the folder of that path; nothing if the folder is not there. */
+    /** Returns the other entries in the path's parent directory, or an empty list if that directory does not exist. */
     public static List<Path> beside(Path path) throws IOException {
         if (!Files.isDirectory(path.getParent())) {
             return List.of();

@@ -9,14 +9,14 @@ import java.nio.channels.NetworkChannel;
 import java.nio.channels.ServerSocketChannel;
 import java.util.Optional;
 
-/** Finds out whether a program could open a port, by opening it for a moment. Does not wait. */
+/** Checks whether a local port is available by briefly binding it. Does not block. */
 public final class LocalPorts {
     private LocalPorts() {}
 
-    /** Why it cannot be opened, in the words of the operating system; empty if it can. */
+    /** Returns the operating system's error message if the port cannot be bound, or empty if it is available. */
     public static Optional<String> problem(InetSocketAddress address, boolean udp) throws IOException {
         try (NetworkChannel channel = udp ? DatagramChannel.open() : ServerSocketChannel.open()) {
-            channel.setOption(StandardSocketOptions.SO_REUSEADDR, !udp); // connections that have ended do not count
+            channel.setOption(StandardSocketOptions.SO_REUSEADDR, !udp); // ignores connections in TIME_WAIT
             channel.bind(address);
             return Optional.empty();
         } catch (BindException e) {

@@ -11,22 +11,21 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The kernel's table of processes, as {@code /proc} shows it. {@link ProcessHandle} says neither to which session a
- * process belongs nor whether it is dead and only not buried yet, and tells the time of its start by a clock that may
- * be set.
+ * Reads the kernel's process table from {@code /proc}. {@link ProcessHandle} is not sufficient: it reports neither a
+ * process's session nor whether it is a zombie, and its start time depends on the wall clock.
  */
 public final class ProcessTable {
     private static final Path PROC = Path.of("/proc");
-    private static final Path BOOT = PROC.resolve("sys/kernel/random/boot_id");
-    private static final int STARTED = 19; // fields behind the name, as in proc(5), less 3
+    private static final Path BOOT_ID = PROC.resolve("sys/kernel/random/boot_id");
+    private static final int START_TIME_FIELD = 19; // starttime is field 22 in proc(5); parsing starts at field 3
 
     private ProcessTable() {}
 
     /**
      * A process.
      *
-     * @param state one letter
-     * @param started clock ticks since the machine's start
+     * @param state the one-letter state from proc(5)
+     * @param started the start time in clock ticks since boot
      */
     public record Row(long pid, char state, long parent, long session, long started) {
         public boolean alive() {
@@ -34,25 +33,25 @@ public final class ProcessTable {
         }
     }
 
-    /** Names the time since the machine's start. */
+    /** Returns the kernel's boot id, which changes with every boot. */
     public static String boot() throws IOException {
-        return Files.readString(BOOT).strip();
+        return Files.readString(BOOT_ID).strip();
     }
 
-    /** That process, if there is one. */
+    /** Returns the process with the given PID, if it exists. */
     public static Optional<Row> row(long pid) {
         try {
             return Optional.of(parse(pid, Files.readString(PROC.resolve(pid + "/stat"), StandardCharsets.ISO_8859_1)));
         } catch (IOException e) {
-            return Optional.empty(); // it has ended, maybe while it was read
+            return Optional.empty(); // the process has exited, possibly during the read
         }
     }
 
     public static List<Row> all() throws IOException {
         List<Row> rows = new ArrayList<>();
-        try (DirectoryStream<Path> numbers = Files.newDirectoryStream(PROC, "[0-9]*")) {
-            for (Path each : numbers) {
-                row(Long.parseLong(each.getFileName().toString())).ifPresent(rows::add);
+        try (DirectoryStream<Path> directories = Files.newDirectoryStream(PROC, "[0-9]*")) {
+            for (Path directory : directories) {
+                row(Long.parseLong(directory.getFileName().toString())).ifPresent(rows::add);
             }
         } catch (DirectoryIteratorException e) {
             throw e.getCause();
@@ -60,23 +59,24 @@ public final class ProcessTable {
         return rows;
     }
 
-    /** Those of the processes that were given that variable, as {@code NAME=value}. */
+    /** Returns the PIDs of those processes whose environment contains the variable, given as {@code NAME=value}. */
     public static List<Long> with(String variable, List<Row> rows) {
         List<Long> found = new ArrayList<>();
         for (Row row : rows) {
             try {
-                String given = Files.readString(PROC.resolve(row.pid() + "/environ"), StandardCharsets.ISO_8859_1);
-                if (("\0" + given).contains("\0" + variable + "\0")) {
+                String environment =
+                        Files.readString(PROC.resolve(row.pid() + "/environ"), StandardCharsets.ISO_8859_1);
+                if (("\0" + environment).contains("\0" + variable + "\0")) {
                     found.add(row.pid());
                 }
             } catch (IOException e) {
-                continue; // it has ended, or is another user's and none of ours
+                continue; // the process has exited or belongs to another user
             }
         }
         return found;
     }
 
-    /** The name of a program may contain anything, a parenthesis too; behind the last are fields. */
+    /** The program name can contain any character, including ')', so the fields start after the last parenthesis. */
     private static Row parse(long pid, String stat) {
         String[] fields = stat.substring(stat.lastIndexOf(')') + 2).split(" ");
         return new Row(
@@ -84,6 +84,6 @@ public final class ProcessTable {
                 fields[0].charAt(0),
                 Long.parseLong(fields[1]),
                 Long.parseLong(fields[3]),
-                Long.parseLong(fields[STARTED]));
+                Long.parseLong(fields[START_TIME_FIELD]));
     }
 }

@@ -8,23 +8,24 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.IntPredicate;
 
-/** Runs short-lived programs of the operating system. */
+/** Runs short-lived operating system commands. */
 public final class SystemProgram {
     private static final int TIMEOUT = 60; // seconds
 
     private SystemProgram() {}
 
     /**
-     * Runs a program and waits for it, for a minute at most.
+     * Runs a program and waits up to a minute for it to exit.
      *
-     * @param command what a failure calls it
-     * @param harmless the exit codes besides 0 that are no failure
-     * @throws IOException with the last line of its output if it fails
+     * @param command the name to use in error messages
+     * @param commandLine the program and its arguments
+     * @param ignoredExitCode matches the non-zero exit codes that count as success
+     * @throws IOException if the program fails; the message contains the last line of its output
      */
-    public static void run(String command, List<String> line, IntPredicate harmless) throws IOException {
+    public static void run(String command, List<String> commandLine, IntPredicate ignoredExitCode) throws IOException {
         Path output = Files.createTempFile("bowline-command", null);
         try {
-            Process process = new ProcessBuilder(line)
+            Process process = new ProcessBuilder(commandLine)
                     .redirectErrorStream(true)
                     .redirectOutput(output.toFile())
                     .start();
@@ -33,8 +34,8 @@ public final class SystemProgram {
                 throw new IOException(command + " timed out after " + TIMEOUT + " s");
             }
             int code = process.exitValue();
-            if (code != 0 && !harmless.test(code)) {
-                throw new IOException(command + " failed: " + last(output));
+            if (code != 0 && !ignoredExitCode.test(code)) {
+                throw new IOException(command + " failed: " + lastLine(output));
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -44,7 +45,7 @@ public final class SystemProgram {
         }
     }
 
-    private static String last(Path output) throws IOException {
+    private static String lastLine(Path output) throws IOException {
         List<String> lines = Files.readAllLines(output, StandardCharsets.ISO_8859_1);
         return lines.isEmpty()
                 ? "the program produced no output"

@@ -1,4 +1,4 @@
-/** What drivers need to run programs on a Linux host. */
+/** Helpers for drivers that run programs on a Linux host. */
 @NullMarked
 package org.bowline.base.process;
 

@@ -4,28 +4,28 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 
 /**
- * A DSSE version 1 envelope around a manifest.
+ * A DSSE version 1 envelope that contains a release manifest.
  *
- * @param payloadType {@link #TYPE}
- * @param payload the manifest's bytes, which are what is signed
- * @param signatures none as long as nobody signed
+ * @param payloadType must be {@link #TYPE}
+ * @param payload the signed bytes of the manifest
+ * @param signatures the signatures; empty for an unsigned release
  */
 public record Envelope(String payloadType, byte[] payload, List<Signed> signatures) {
-    /** The type of a manifest. */
+    /** The payload type of a release manifest. */
     public static final String TYPE = "application/vnd.bowline.release.v1+json";
-    /** Bytes of JSON. */
-    public static final int LARGEST = ReleaseJson.LONGEST;
+    /** The maximum size of the envelope's JSON in bytes. */
+    public static final int LARGEST = ReleaseJson.MAX_SIZE;
 
-    private static final int MOST_SIGNATURES = 16;
+    private static final int MAX_SIGNATURES = 16;
 
     public Envelope {
         if (!payloadType.equals(TYPE)) {
             throw new IllegalArgumentException("the envelope's payloadType is not " + TYPE);
         }
         signatures = List.copyOf(signatures);
-        if (signatures.size() > MOST_SIGNATURES) {
+        if (signatures.size() > MAX_SIGNATURES) {
             throw new IllegalArgumentException(
-                    "the envelope has " + signatures.size() + " signatures, expected at most " + MOST_SIGNATURES);
+                    "the envelope has " + signatures.size() + " signatures, expected at most " + MAX_SIGNATURES);
         }
     }
 
@@ -36,8 +36,8 @@ public record Envelope(String payloadType, byte[] payload, List<Signed> signatur
     /**
      * One signature.
      *
-     * @param keyid id of the key that it claims to be made with
-     * @param sig over {@link #toSign}
+     * @param keyid the id of the key that claims to have made the signature
+     * @param sig the signature of {@link #toSign}
      */
     public record Signed(String keyid, byte[] sig) {
         public Signed {
@@ -47,40 +47,41 @@ public record Envelope(String payloadType, byte[] payload, List<Signed> signatur
         }
     }
 
-    /** @throws ReleaseFormatException if it is no envelope */
+    /** @throws ReleaseFormatException if the JSON is not a valid envelope */
     public static Envelope parse(byte[] json) throws ReleaseFormatException {
         return ReleaseJson.read(json, Envelope.class);
     }
 
-    /** The bytes of the file {@link ReleaseReader#ENVELOPE}. */
+    /** Returns the content of the file {@link ReleaseReader#ENVELOPE}. */
     public byte[] json() {
         return ReleaseJson.write(this);
     }
 
-    /** What it holds; believe it only once a publisher's signature was verified. */
+    /** Parses the manifest. Do not trust it until a publisher's signature has been verified. */
     public ReleaseManifest manifest() throws ReleaseFormatException {
         return ReleaseManifest.parse(payload);
     }
 
-    /** Ids of the keys that it claims to be signed with. */
+    /** Returns the ids of the keys that the envelope claims to be signed with. */
     public List<String> keys() {
         return signatures.stream().map(Signed::keyid).distinct().toList();
     }
 
-    /** Whether all signatures that claim to be of that key are, and there is one. */
+    /** Returns whether the envelope has at least one signature for the given key, and all such signatures are valid. */
     public boolean signedBy(PublisherKey key) {
-        List<Signed> own =
-                signatures.stream().filter(one -> one.keyid().equals(key.id())).toList();
-        return !own.isEmpty() && own.stream().allMatch(one -> key.signed(toSign(), one.sig()));
+        List<Signed> matching = signatures.stream()
+                .filter(signature -> signature.keyid().equals(key.id()))
+                .toList();
+        return !matching.isEmpty() && matching.stream().allMatch(signature -> key.signed(toSign(), signature.sig()));
     }
 
-    /** What is signed. */
+    /** Returns the bytes that a publisher signs. */
     public byte[] toSign() {
-        return authenticated(payloadType, payload);
+        return preAuthenticationEncoding(payloadType, payload);
     }
 
-    /** DSSE's pre-authentication encoding: the type and the payload, each with its length before it. */
-    static byte[] authenticated(String type, byte[] payload) {
+    /** Returns DSSE's pre-authentication encoding: the type and the payload, each preceded by its length. */
+    static byte[] preAuthenticationEncoding(String type, byte[] payload) {
         byte[] head =
                 ("DSSEv1 " + type.length() + " " + type + " " + payload.length + " ").getBytes(StandardCharsets.UTF_8);
         byte[] all = new byte[head.length + payload.length];

@@ -32,9 +32,9 @@ public final class JarHeaders {
     private JarHeaders() {}
 
     /**
-     * The headers; empty if the jar has no manifest. No other entry is decompressed.
+     * Returns the main attributes, or empty if the jar has no manifest. No other entry is decompressed.
      *
-     * @throws IOException if the file is not a jar, or exceeds a limit
+     * @throws IOException if the file is not a jar or exceeds a limit
      */
     public static Optional<Attributes> read(Path jar) throws IOException {
         requireSmallDirectory(jar);
@@ -52,7 +52,7 @@ public final class JarHeaders {
         }
     }
 
-    /** Up to the first empty line. In a signed jar, a section for each file follows. */
+    /** Returns the bytes up to the first empty line. In a signed jar, a section for each file follows. */
     private static byte[] mainSection(byte[] manifest) throws IOException {
         for (int i = 1; i < manifest.length; i++) {
             if (manifest[i - 1] == '\n' && (manifest[i] == '\n' || manifest[i] == '\r')) {
@@ -65,7 +65,10 @@ public final class JarHeaders {
         return manifest;
     }
 
-    /** ZipFile uses the last end record, or an earlier one if the last does not end the file; so that is required. */
+    /**
+     * Limits the size of the central directory. The last end record must end the file, because ZipFile could otherwise
+     * use an earlier record that was not checked.
+     */
     private static void requireSmallDirectory(Path jar) throws IOException {
         byte[] tail;
         try (RandomAccessFile file = new RandomAccessFile(jar.toFile(), "r")) {

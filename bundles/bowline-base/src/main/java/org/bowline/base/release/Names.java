@@ -4,10 +4,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** What names, versions and paths in a release may look like; nothing in them needs escaping. */
+/** Validates the names, versions and paths in a release. Valid values never need escaping. */
 public final class Names {
-    private static final int LONGEST_PATH = 255;
-    private static final int LONGEST_NAME = 64;
+    private static final int MAX_PATH_LENGTH = 255;
+    private static final int MAX_NAME_LENGTH = 64;
     private static final Pattern NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]*");
     private static final Pattern PATH = Pattern.compile("[A-Za-z0-9._+-]+(?:/[A-Za-z0-9._+-]+)*");
     private static final Pattern DOTS = Pattern.compile("(?:.*/)?\\.\\.?(?:/.*)?");
@@ -18,29 +18,29 @@ public final class Names {
     private Names() {}
 
     /**
-     * A name of a release, a feature or a bundle.
+     * Validates and returns the name of a release, a feature or an OSGi bundle.
      *
-     * @throws IllegalArgumentException if it is none
+     * @throws IllegalArgumentException if the name is not valid
      */
-    public static String name(String what, String name) {
-        if (name.length() > LONGEST_NAME || !NAME.matcher(name).matches()) {
+    public static String name(String label, String name) {
+        if (name.length() > MAX_NAME_LENGTH || !NAME.matcher(name).matches()) {
             throw new IllegalArgumentException(
                     "%s \"%s\" is not a valid name: use 1 to %d of A-Z a-z 0-9 . _ -, starting with a letter or digit"
-                            .formatted(what, name, LONGEST_NAME));
+                            .formatted(label, name, MAX_NAME_LENGTH));
         }
         return name;
     }
 
     /**
-     * An OSGi version with all its three numbers.
+     * Validates an OSGi version, and returns it with all three numbers.
      *
-     * @throws IllegalArgumentException if it is none
+     * @throws IllegalArgumentException if the version is not valid
      */
-    public static String version(String what, String version) {
+    public static String version(String label, String version) {
         Matcher parts = VERSION.matcher(version);
-        if (version.length() > LONGEST_NAME || !parts.matches()) {
+        if (version.length() > MAX_NAME_LENGTH || !parts.matches()) {
             throw new IllegalArgumentException(
-                    what + " \"" + version + "\" is not an OSGi version such as 1.2.3 or 1.2.3.rc1");
+                    label + " \"" + version + "\" is not an OSGi version such as 1.2.3 or 1.2.3.rc1");
         }
         String qualifier = parts.group(4) == null ? "" : parts.group(4);
         return number(parts.group(1)) + "." + number(parts.group(2)) + "." + number(parts.group(3)) + qualifier;
@@ -51,30 +51,30 @@ public final class Names {
     }
 
     /**
-     * A path in a release.
+     * Validates and returns a path within a release.
      *
-     * @throws IllegalArgumentException if it is none
+     * @throws IllegalArgumentException if the path is not valid
      */
     public static String path(String path) {
-        if (path.length() > LONGEST_PATH
+        if (path.length() > MAX_PATH_LENGTH
                 || !PATH.matcher(path).matches()
                 || DOTS.matcher(path).matches()) {
             throw new IllegalArgumentException(
                     "\"%s\" is not a valid release path: use up to %d of A-Z a-z 0-9 . _ + - / and no . or .. segments"
-                            .formatted(path, LONGEST_PATH));
+                            .formatted(path, MAX_PATH_LENGTH));
         }
         return path;
     }
 
     /**
-     * Where the artifact of an {@code mvn:} URL is in a release.
+     * Returns the path within a release of the artifact that an {@code mvn:} URL refers to.
      *
      * @param url {@code mvn:group/artifact/version[/type[/classifier]]}
-     * @throws IllegalArgumentException if it is another kind of URL
+     * @throws IllegalArgumentException if the URL does not have that form
      */
     public static String pathOf(String url) {
         Matcher parts = URL.matcher(url);
-        if (url.length() > LONGEST_PATH || !parts.matches()) {
+        if (url.length() > MAX_PATH_LENGTH || !parts.matches()) {
             throw new IllegalArgumentException("not a valid mvn: artifact URL: " + url);
         }
         return path("%s%s/%s/%s/%3$s-%4$s%s.%s"

@@ -7,13 +7,13 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One package of the header {@code Import-Package} or {@code Export-Package} (OSGi Core 8, 3.2.4).
+ * One package in an {@code Import-Package} or {@code Export-Package} header (OSGi Core 8, 3.2.4).
  *
- * @param version a version if it is exported, a range if it is imported; {@code 0.0.0} if the header has none
- * @param optional whether the bundle resolves without that import
+ * @param version the version of an export or the version range of an import; {@code 0.0.0} if not specified
+ * @param optional whether the OSGi bundle can resolve without this import
  */
 public record PackageClause(String name, String version, boolean optional) {
-    /** @param header null if the manifest has none */
+    /** @param header the header value, or null if the manifest does not have the header */
     public static List<PackageClause> parse(@Nullable String header) {
         List<PackageClause> packages = new ArrayList<>();
         for (String clause : split(header == null ? "" : header, ',')) {
@@ -33,7 +33,7 @@ public record PackageClause(String name, String version, boolean optional) {
         return packages;
     }
 
-    /** A separator between quotes does not count. */
+    /** Splits the text, ignoring separators inside quotes. */
     private static List<String> split(String text, char separator) {
         return Pattern.compile("(?:[^\"" + separator + "]++|\"[^\"]*+\")++")
                 .matcher(text)

@@ -5,21 +5,21 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Base64;
 
-/** Keys as text. */
+/** Reads and writes keys in PEM format. */
 public final class Pem {
-    private static final int LARGEST = 64 << 10; // bytes
+    private static final int MAX_FILE_SIZE = 64 << 10; // bytes
 
     private Pem() {}
 
-    /** The lines of one key. */
+    /** Returns the PEM encoding of a key. */
     public static String text(String label, byte[] der) {
         String lines = Base64.getMimeEncoder(64, new byte[] {'\n'}).encodeToString(der);
         return "-----BEGIN %1$s-----\n%2$s\n-----END %1$s-----\n".formatted(label, lines);
     }
 
-    /** The DER between the first lines of that label in a file. */
+    /** Returns the DER bytes of the first block with the given label in a file. */
     public static byte[] read(Path file, String label) throws IOException {
-        String text = new String(SmallFile.read(file, LARGEST), StandardCharsets.ISO_8859_1);
+        String text = new String(SmallFile.read(file, MAX_FILE_SIZE), StandardCharsets.ISO_8859_1);
         String begin = "-----BEGIN " + label + "-----";
         int from = text.indexOf(begin);
         int to = text.indexOf("-----END " + label + "-----", Math.max(from, 0));

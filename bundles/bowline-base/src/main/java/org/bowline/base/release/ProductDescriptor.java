@@ -12,16 +12,16 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * What the home of an agent says of itself in Karaf's own configuration.
+ * The version and features of an agent installation, read from its Karaf configuration.
  *
- * @param version of the product
- * @param features version by name, those of Bowline alone, without the installer: it does not change itself
+ * @param version the agent version
+ * @param features the versions of Bowline's features by name, excluding the installer, which never updates itself
  */
 public record ProductDescriptor(String version, Map<String, String> features) {
-    /** Its path in a home. */
+    /** The path of the configuration file in an installation directory. */
     public static final String FILE = "etc/org.apache.karaf.features.cfg";
 
-    private static final int LARGEST = 1 << 20; // bytes
+    private static final int MAX_FILE_SIZE = 1 << 20; // bytes
     private static final Pattern FEATURE = Pattern.compile("(bowline-[^/\\s,()]+)/([^\\s,()]+)");
     private static final Pattern REPOSITORY =
             Pattern.compile("mvn:org\\.bowline/bowline-features/([^/,\\s]+)/xml/features");
@@ -30,11 +30,11 @@ public record ProductDescriptor(String version, Map<String, String> features) {
         features = Map.copyOf(features);
     }
 
-    /** @throws IOException if that is no configuration of an agent */
+    /** @throws IOException if the file cannot be read or is not an agent's configuration */
     public static ProductDescriptor read(Path file) throws IOException {
         Properties config = new Properties();
         try {
-            byte[] bytes = SmallFile.read(file, LARGEST);
+            byte[] bytes = SmallFile.read(file, MAX_FILE_SIZE);
             config.load(new InputStreamReader(new ByteArrayInputStream(bytes), StandardCharsets.UTF_8));
         } catch (IllegalArgumentException e) {
             throw new IOException(file + " cannot be read", e);

@@ -10,10 +10,10 @@ import java.security.spec.X509EncodedKeySpec;
 import org.bowline.base.hash.Sha256;
 
 /**
- * The public half of a publisher's key.
+ * A publisher's public key.
  *
- * @param key of Ed25519
- * @param id SHA-256 of the key's DER SubjectPublicKeyInfo, hex
+ * @param key the Ed25519 key
+ * @param id the hex-encoded SHA-256 hash of the key's DER SubjectPublicKeyInfo
  */
 public record PublisherKey(PublicKey key, String id) {
     private static final String LABEL = "PUBLIC KEY";
@@ -22,7 +22,7 @@ public record PublisherKey(PublicKey key, String id) {
         this(key, Sha256.hex(key.getEncoded()));
     }
 
-    /** Reads a file as it is in {@code etc/publishers/} of a host. */
+    /** Reads a PEM key file, such as those in {@code etc/publishers/}. */
     public static PublisherKey read(Path file) throws IOException {
         byte[] der = Pem.read(file, LABEL);
         try {
@@ -32,12 +32,12 @@ public record PublisherKey(PublicKey key, String id) {
         }
     }
 
-    /** The text of such a file. */
+    /** Returns the key in PEM format. */
     public String pem() {
         return Pem.text(LABEL, key.getEncoded());
     }
 
-    /** Whether that is this key's signature of those bytes. */
+    /** Returns whether the signature of the given bytes was made with this key. */
     public boolean signed(byte[] bytes, byte[] signature) {
         try {
             Signature verifier = Signature.getInstance("Ed25519");
@@ -45,7 +45,7 @@ public record PublisherKey(PublicKey key, String id) {
             verifier.update(bytes);
             return verifier.verify(signature);
         } catch (GeneralSecurityException e) {
-            return false; // also a signature of another length
+            return false; // for example, the signature has the wrong length
         }
     }
 }

@@ -3,13 +3,14 @@ package org.bowline.base.release;
 import java.io.IOException;
 
 /**
- * A file is no release, or is not what its publisher signed. The message goes on after the file's name: "is cut off".
+ * Thrown when a file is not a release, or does not match what its publisher signed. The message is a phrase that
+ * follows the file name, such as "is truncated".
  */
 public final class ReleaseFormatException extends IOException {
     private static final long serialVersionUID = 1;
-    private static final int LONGEST = 500; // characters; anybody may have made the file
+    private static final int MAX_MESSAGE_LENGTH = 500; // characters; the message may quote untrusted input
 
     public ReleaseFormatException(String message) {
-        super(message.length() <= LONGEST ? message : message.substring(0, LONGEST) + "…");
+        super(message.length() <= MAX_MESSAGE_LENGTH ? message : message.substring(0, MAX_MESSAGE_LENGTH) + "…");
     }
 }

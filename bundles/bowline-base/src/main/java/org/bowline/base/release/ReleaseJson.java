@@ -5,10 +5,10 @@ import java.io.CharConversionException;
 import java.io.IOException;
 import org.bowline.base.json.StrictJson;
 
-/** Reads and writes the JSON in releases, which anybody may have made. */
+/** Reads and writes the JSON in releases, treating it as untrusted. */
 final class ReleaseJson {
-    /** Bytes that an envelope, and so all that is in it, may have. */
-    static final int LONGEST = StrictJson.LONGEST;
+    /** The maximum size in bytes of an envelope, and therefore of its manifest. */
+    static final int MAX_SIZE = StrictJson.LONGEST;
 
     private static final int MAX_MESSAGE = 300; // characters
 
@@ -22,20 +22,23 @@ final class ReleaseJson {
             }
             return value;
         } catch (JsonProcessingException e) {
-            boolean refused = e.getCause() instanceof IllegalArgumentException; // by the constructor of a record
-            String why = refused ? String.valueOf(e.getCause().getMessage()) : e.getOriginalMessage();
+            boolean invalidValue = e.getCause() instanceof IllegalArgumentException; // thrown by a record's constructor
+            String reason = invalidValue ? String.valueOf(e.getCause().getMessage()) : e.getOriginalMessage();
             throw new ReleaseFormatException(
-                    "is not a release: " + printable(why.lines().findFirst().orElse("")));
+                    "is not a release: " + printable(reason.lines().findFirst().orElse("")));
         } catch (ReleaseFormatException e) {
             throw e;
-        } catch (CharConversionException e) { // Jackson took it for UTF-32
+        } catch (CharConversionException e) { // Jackson detected the encoding as UTF-32
             throw new ReleaseFormatException("is not a release: its JSON is not valid text");
         } catch (IOException e) {
             throw new IllegalStateException("unexpected I/O error while parsing a byte array", e);
         }
     }
 
-    /** A message quotes the input, and is kept in memory and printed to terminals. */
+    /**
+     * Shortens and sanitises a message, because it quotes untrusted input, is kept in memory, and is printed to
+     * terminals.
+     */
     private static String printable(String message) {
         String shortened = message.length() <= MAX_MESSAGE
                 ? message

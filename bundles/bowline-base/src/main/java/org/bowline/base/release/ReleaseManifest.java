@@ -22,18 +22,18 @@ import org.bowline.base.archive.TarHeader;
 import org.bowline.base.hash.Sha256;
 
 /**
- * What a publisher signed: every byte of a release follows from it.
+ * The document that a publisher signs. It determines every byte of the release.
  *
- * @param format {@link #FORMAT}
- * @param name the line of releases
- * @param version of this one
- * @param sequence rises within the line
- * @param older whether it may be ordered after one with a higher sequence
- * @param wayBack whether the version before can read what this one writes
- * @param product the version of the whole agent that it brings; empty, and then not in the JSON, if it brings none
- * @param repository URL of its feature repository, {@code mvn:}; empty if it brings no features
- * @param features one for each part that can be replaced by itself
- * @param files all its files, in their order in the archive
+ * @param format must be {@link #FORMAT}
+ * @param name the name of the release line
+ * @param version the version of this release
+ * @param sequence a number that increases with each release in the line
+ * @param older whether this release may be rolled out after one with a higher sequence number
+ * @param wayBack whether the previous version can read the data that this one writes
+ * @param product the version of the complete agent in the release; empty, and omitted from the JSON, if there is none
+ * @param repository the {@code mvn:} URL of the feature repository; empty if the release has no features
+ * @param features one feature for each independently replaceable part
+ * @param files all files, in archive order
  */
 public record ReleaseManifest(
         int format,
@@ -49,19 +49,19 @@ public record ReleaseManifest(
         String repository,
         List<Feature> features,
         List<Entry> files) {
-    /** The one format there is. */
+    /** The only supported format version. */
     public static final int FORMAT = 1;
-    /** Where the files of the Maven repository are. */
+    /** The path prefix of the Maven repository. */
     public static final String REPOSITORY = "repository/";
-    /** Where the files of a whole agent are. */
+    /** The path prefix of a complete agent. */
     public static final String HOME = "home/";
-    /** What the launcher starts of a whole agent. */
+    /** The script that the launcher runs to start an agent. */
     public static final String START = "bin/bowline-jvm";
 
-    /** Without these no launcher starts an agent, and no host knows its version. */
-    private static final List<String> NEEDED_AT_HOME = List.of(HOME + START, HOME + ProductDescriptor.FILE);
+    /** The files that are required to start an agent and to determine its version. */
+    private static final List<String> REQUIRED_AGENT_FILES = List.of(HOME + START, HOME + ProductDescriptor.FILE);
 
-    private static final int MOST_BRIEF = 30; // features; the product has fewer
+    private static final int MAX_BRIEF_FEATURES = 30; // more than the agent has
 
     public ReleaseManifest {
         require(format == FORMAT, "its format is " + format + ", but only format " + FORMAT + " is supported");
@@ -75,7 +75,7 @@ public record ReleaseManifest(
         files = List.copyOf(files);
         requireDistinct("feature", features.stream().map(Feature::name));
         Set<String> paths = files.stream().map(Entry::path).collect(Collectors.toSet());
-        requireApart(files);
+        requireNoPathConflicts(files);
         requireBundles(features, paths);
         require(
                 repository.isEmpty() == features.isEmpty(),
@@ -87,14 +87,14 @@ public record ReleaseManifest(
             require(!features.isEmpty(), "the manifest lists neither features nor an agent");
             require(files.stream().noneMatch(Entry::ofHome), "the manifest lists agent files but no agent version");
         } else {
-            NEEDED_AT_HOME.forEach(needed -> requireFile(needed, paths));
+            REQUIRED_AGENT_FILES.forEach(needed -> requireFile(needed, paths));
         }
     }
 
     /**
      * One feature.
      *
-     * @param replaces the feature whose place it takes; empty if none
+     * @param replaces the name of the feature that this one replaces; empty if there is none
      */
     public record Feature(String name, String version, String replaces, List<BundleFile> bundles) {
         public Feature {
@@ -112,7 +112,7 @@ public record ReleaseManifest(
     /**
      * One OSGi bundle of a feature.
      *
-     * @param path of its jar among the files
+     * @param path the path of its jar in the release
      */
     public record BundleFile(String symbolicName, String version, String path) {
         public BundleFile {
@@ -125,27 +125,27 @@ public record ReleaseManifest(
     /**
      * One file.
      *
-     * @param size in bytes
-     * @param sha256 in hex
+     * @param size the size in bytes
+     * @param sha256 the hex-encoded SHA-256 hash
      */
     public record Entry(String path, long size, String sha256) {
         public Entry {
-            TarHeader.of(Names.path(path), size); // it must have one
+            TarHeader.of(Names.path(path), size); // checks that the file fits in a tar header
             require(path.startsWith(REPOSITORY) || path.startsWith(HOME), path + " is outside " + REPOSITORY);
             require(sha256.matches("[0-9a-f]{64}"), path + " has no valid SHA-256 digest");
         }
 
-        /** Whether it is in the Maven repository. */
+        /** Returns whether the file is in the Maven repository. */
         public boolean ofRepository() {
             return path.startsWith(REPOSITORY);
         }
 
-        /** Whether it is a part of a whole agent. */
+        /** Returns whether the file is part of a complete agent. */
         public boolean ofHome() {
             return path.startsWith(HOME);
         }
 
-        /** Whether that file on the disk is this one; reads all of it if its size fits. */
+        /** Returns whether a file on disk has this size and hash. Reads the whole file if the size matches. */
         public boolean matches(Path file) throws IOException {
             return Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS)
                     && Files.size(file) == size
@@ -153,19 +153,19 @@ public record ReleaseManifest(
         }
     }
 
-    /** @throws ReleaseFormatException if it is no manifest */
+    /** @throws ReleaseFormatException if the JSON is not a valid manifest */
     public static ReleaseManifest parse(byte[] json) throws ReleaseFormatException {
         return ReleaseJson.read(json, ReleaseManifest.class);
     }
 
-    /** The bytes to sign. */
+    /** Returns the JSON that becomes the envelope's payload. */
     public byte[] json() {
         return ReleaseJson.write(this);
     }
 
-    /** Enough to say what it is: a few features without bundles, and the files that it must name. */
+    /** Returns a small summary, with a limited number of features, no OSGi bundles, and only the required files. */
     public ReleaseManifest brief() {
-        Set<String> needed = new HashSet<>(NEEDED_AT_HOME);
+        Set<String> needed = new HashSet<>(REQUIRED_AGENT_FILES);
         if (!features.isEmpty()) {
             needed.add(Names.pathOf(repository));
         }
@@ -179,40 +179,40 @@ public record ReleaseManifest(
                 product,
                 repository,
                 features.stream()
-                        .limit(MOST_BRIEF)
-                        .map(one -> new Feature(one.name, one.version, one.replaces, List.of()))
+                        .limit(MAX_BRIEF_FEATURES)
+                        .map(feature -> new Feature(feature.name, feature.version, feature.replaces, List.of()))
                         .toList(),
                 files.stream().filter(file -> needed.contains(file.path())).toList());
     }
 
-    /** For people, such as {@code bowline 0.1.1}. */
+    /** Returns a human-readable title, such as {@code bowline 0.1.1}. */
     public String title() {
         return name + " " + version;
     }
 
-    /** Whether it brings a whole agent. */
+    /** Returns whether the release contains a complete agent. */
     public boolean bringsAgent() {
         return !product.isEmpty();
     }
 
-    /** How many bytes those of its files have. */
-    public long size(Predicate<Entry> which) {
-        return files.stream().filter(which).mapToLong(Entry::size).sum();
+    /** Returns the total size in bytes of the files that match the filter. */
+    public long size(Predicate<Entry> filter) {
+        return files.stream().filter(filter).mapToLong(Entry::size).sum();
     }
 
-    /** Its files by path. */
+    /** Returns the files, keyed by path. */
     public Map<String, Entry> filesByPath() {
         return files.stream().collect(Collectors.toMap(Entry::path, Function.identity()));
     }
 
-    /** The feature of that name. */
-    public Optional<Feature> feature(String wanted) {
+    /** Returns the feature with the given name. */
+    public Optional<Feature> feature(String featureName) {
         return features.stream()
-                .filter(feature -> feature.name().equals(wanted))
+                .filter(feature -> feature.name().equals(featureName))
                 .findFirst();
     }
 
-    /** Each bundle has a file, and none comes in two versions. */
+    /** Checks that every OSGi bundle has a file and appears in only one version. */
     private static void requireBundles(List<Feature> features, Set<String> paths) {
         Map<String, String> versions = new HashMap<>();
         for (Feature feature : features) {
@@ -231,8 +231,8 @@ public record ReleaseManifest(
         require(paths.contains(path), "the manifest does not list the file " + path);
     }
 
-    /** No path is that of another file, or leads through one. */
-    private static void requireApart(List<Entry> files) {
+    /** Checks that all paths are unique, and that no path has a file as its parent. */
+    private static void requireNoPathConflicts(List<Entry> files) {
         Set<String> paths = requireDistinct("file", files.stream().map(Entry::path));
         for (String path : paths) {
             for (int slash = path.indexOf('/'); slash > 0; slash = path.indexOf('/', slash + 1)) {
@@ -241,17 +241,17 @@ public record ReleaseManifest(
         }
     }
 
-    /** On some disks two names are one that differ by case alone. */
-    private static Set<String> requireDistinct(String what, Stream<String> names) {
+    /** Ignores case, because some file systems are case-insensitive. */
+    private static Set<String> requireDistinct(String label, Stream<String> names) {
         Set<String> seen = new HashSet<>();
         names.forEach(name ->
-                require(seen.add(name.toLowerCase(Locale.ROOT)), "the " + what + " " + name + " is listed twice"));
+                require(seen.add(name.toLowerCase(Locale.ROOT)), "the " + label + " " + name + " is listed twice"));
         return seen;
     }
 
-    private static void require(boolean holds, String otherwise) {
-        if (!holds) {
-            throw new IllegalArgumentException(otherwise);
+    private static void require(boolean condition, String message) {
+        if (!condition) {
+            throw new IllegalArgumentException(message);
         }
     }
 }

@@ -8,27 +8,27 @@ import org.bowline.base.archive.TarHeader;
 import org.bowline.base.hash.Sha256;
 
 /**
- * Reads a release file from front to end, once. Only the size of the first member is taken from the archive; every byte
- * after that member is compared with what the manifest says it must be.
+ * Reads a release file in a single pass. Only the size of the first member is taken from the archive. Every byte after
+ * that member is verified against the manifest.
  */
 public final class ReleaseReader {
-    /** The first member. */
+    /** The name of the first member, which contains the signed envelope. */
     public static final String ENVELOPE = "bowline-release.json";
 
     private final InputStream in;
 
-    /** @param in from the first byte on; the caller closes it */
+    /** @param in the release, positioned at its first byte; the caller closes it */
     public ReleaseReader(InputStream in) {
         this.in = in;
     }
 
-    /** Whether a file that begins with this block is meant to be a release. */
-    public static boolean looksLike(byte[] begin) {
-        return begin.length == TarHeader.BLOCK
-                && Arrays.equals(begin, 0, TarHeader.NAME, TarHeader.of(ENVELOPE, 0), 0, TarHeader.NAME);
+    /** Returns whether a file that starts with the given block appears to be a release. */
+    public static boolean looksLike(byte[] firstBlock) {
+        return firstBlock.length == TarHeader.BLOCK
+                && Arrays.equals(firstBlock, 0, TarHeader.NAME, TarHeader.of(ENVELOPE, 0), 0, TarHeader.NAME);
     }
 
-    /** Reads the first member. */
+    /** Reads the envelope, which is the first member. */
     public Envelope envelope() throws IOException {
         byte[] header = in.readNBytes(TarHeader.BLOCK);
         long size = header.length < TarHeader.BLOCK ? -1 : new TarHeader(header).size();
@@ -43,18 +43,18 @@ public final class ReleaseReader {
         return Envelope.parse(json);
     }
 
-    /** Takes the files. */
+    /** Receives the files of a release. */
     @FunctionalInterface
     public interface Target {
-        /** Where the bytes of that file go; the reader closes it. */
+        /** Returns the stream that the file is written to. The reader closes it. */
         OutputStream open(ReleaseManifest.Entry file) throws IOException;
     }
 
     /**
-     * Reads everything after the first member.
+     * Reads and verifies everything after the first member.
      *
-     * @param target what it was given is not verified if this throws
-     * @throws ReleaseFormatException if any byte is not as the manifest says
+     * @param target receives the files, which must not be trusted if this method throws
+     * @throws ReleaseFormatException if any byte does not match the manifest
      */
     public void files(ReleaseManifest manifest, Target target) throws IOException {
         for (ReleaseManifest.Entry file : manifest.files()) {

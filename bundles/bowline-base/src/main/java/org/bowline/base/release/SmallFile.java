@@ -5,21 +5,21 @@ import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** Files that are read into memory as a whole, and must not fill it. */
+/** Reads a whole file into memory, with a size limit. */
 public final class SmallFile {
     private SmallFile() {}
 
     /**
-     * Reads it.
+     * Returns the content of a file.
      *
-     * @param most bytes
-     * @throws IOException also if it has more
+     * @param maxSize the maximum size in bytes
+     * @throws IOException if the file cannot be read or exceeds the limit
      */
-    public static byte[] read(Path file, int most) throws IOException {
+    public static byte[] read(Path file, int maxSize) throws IOException {
         try (InputStream in = Files.newInputStream(file)) {
-            byte[] bytes = in.readNBytes(most + 1);
-            if (bytes.length > most) {
-                throw new IOException(file.getFileName() + " is larger than " + most + " bytes");
+            byte[] bytes = in.readNBytes(maxSize + 1);
+            if (bytes.length > maxSize) {
+                throw new IOException(file.getFileName() + " is larger than " + maxSize + " bytes");
             }
             return bytes;
         }

@@ -9,62 +9,63 @@ import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 
 /**
- * One message between {@code bin/bowline} and the shell server: a letter, four bytes of length (big-endian), the bytes.
- * There is no negotiation; a client on another machine may be of another release, so letters keep their meaning.
+ * A message between {@code bin/bowline} and the shell server: a type letter, a four-byte big-endian length, and the
+ * payload. There is no version negotiation and a remote client may run another release, so the meaning of a letter must
+ * never change.
  *
- * @param type one of the letters below
- * @param bytes what it carries; never changed after
+ * @param type one of the constants in this class
+ * @param bytes the payload, which must not be modified
  */
 public record ShellFrame(char type, byte[] bytes) {
-    /** From the client, first and once: its terminal, its files and its command, as JSON. */
+    /** The client's first frame, which describes its terminal, files and command as JSON. */
     public static final char HELLO = 'H';
 
-    /** From the client: bytes typed or piped in; none of them means the end of input. */
+    /** Typed or piped input from the client. An empty payload marks the end of the input. */
     public static final char DATA = 'D';
 
-    /** From the client: the terminal's size, two bytes of columns and two of rows. */
+    /** The size of the client's terminal: two bytes for the columns and two for the rows. */
     public static final char WINDOW = 'W';
 
-    /** From a client on another machine, at any time: nothing, so that its connection is not closed as idle. */
+    /** An empty frame that a remote client can send at any time to prevent an idle timeout. */
     public static final char KEEP_ALIVE = 'K';
 
-    /** From the server: bytes for standard output. */
+    /** Standard output from the server. */
     public static final char OUT = 'O';
 
-    /** From the server: bytes for standard error. */
+    /** Standard error output from the server. */
     public static final char ERROR = 'E';
 
     /**
-     * From the server to a client with one command: send standard input up to the next {@link #DATA}. So a command that
-     * reads nothing takes nothing from the script that called it.
+     * Asks a single-command client to send the next {@link #DATA} frame. Input is sent only on request, so a command
+     * that reads nothing does not consume the calling script's input.
      */
     public static final char READ = 'R';
 
-    /** From the server: answer {@link #READ} from now on with this file, which the hello has offered. */
+    /** Asks the client to serve subsequent {@link #READ} requests from a file that it offered in its hello frame. */
     public static final char FILE = 'F';
 
-    /** From the server to a client with one command: a secret is about to be typed, so turn off the echo. */
+    /** Asks a single-command client to turn off the echo because the user is about to type a secret. */
     public static final char QUIET = 'Q';
 
-    /** From the server, last: the exit code, four bytes. */
+    /** The server's last frame, which contains the four-byte exit code. */
     public static final char EXIT = 'X';
 
-    /** The longest payload, in bytes. It limits a command line with its arguments. */
+    /** The maximum payload size in bytes. It also limits the length of a command line. */
     public static final int MAX_LENGTH = 1 << 20;
 
     private static final int HEADER = 5; // bytes
 
-    /** A frame with that text in UTF-8. */
+    /** Returns a frame that contains the text in UTF-8. */
     public static ShellFrame of(char type, String text) {
         return new ShellFrame(type, text.getBytes(StandardCharsets.UTF_8));
     }
 
-    /** The last frame of a server. */
+    /** Returns the frame that ends a session with the given exit code. */
     public static ShellFrame exit(int code) {
         return new ShellFrame(EXIT, ByteBuffer.allocate(4).putInt(code).array());
     }
 
-    /** Waits for the next frame; empty once the other end has closed. */
+    /** Reads the next frame, skipping keep-alives. Returns empty once the peer has closed the connection. */
     public static Optional<ShellFrame> read(ReadableByteChannel socket) throws IOException {
         Optional<ShellFrame> frame;
         do {
@@ -90,7 +91,7 @@ public record ShellFrame(char type, byte[] bytes) {
         return Optional.of(new ShellFrame(type, payload.array()));
     }
 
-    /** Writes it whole; waits while the other end does not read. */
+    /** Writes the whole frame. Blocks while the peer is not reading. */
     public void write(WritableByteChannel socket) throws IOException {
         ByteBuffer all = ByteBuffer.allocate(HEADER + bytes.length);
         all.put((byte) type).putInt(bytes.length).put(bytes).flip();

@@ -3,24 +3,24 @@ package org.bowline.base.thread;
 import java.time.Duration;
 import java.util.function.LongSupplier;
 
-/** When to try again what failed: soon at first, then after pauses that double up to a limit. Used by one thread. */
+/** Exponential backoff: the delay between retries doubles after each failure, up to a limit. Not thread-safe. */
 public final class Backoff {
     private final LongSupplier nanos;
-    private final Duration first;
-    private final Duration longest;
-    private Duration pause;
+    private final Duration initialDelay;
+    private final Duration maxDelay;
+    private Duration delay;
     private long dueAt;
     private int failures;
 
-    /** @param nanos a clock that only goes forward */
-    public Backoff(LongSupplier nanos, Duration first, Duration longest) {
+    /** @param nanos a monotonic clock */
+    public Backoff(LongSupplier nanos, Duration initialDelay, Duration maxDelay) {
         this.nanos = nanos;
-        this.first = first;
-        this.longest = longest;
+        this.initialDelay = initialDelay;
+        this.maxDelay = maxDelay;
         reset();
     }
 
-    /** Time until the next try; zero if it is due. */
+    /** Returns the time until the next attempt, or zero if it is due. */
     public Duration left() {
         return Duration.ofNanos(Math.max(0, dueAt - nanos.getAsLong()));
     }
@@ -29,34 +29,34 @@ public final class Backoff {
         return left().isZero();
     }
 
-    /** Counts a try that failed; answers the pause before the next. */
+    /** Records a failed attempt, and returns the delay before the next one. */
     public Duration failed() {
-        Duration now = pause;
-        Duration doubled = pause.multipliedBy(2);
-        pause = doubled.compareTo(longest) > 0 ? longest : doubled;
+        Duration current = delay;
+        Duration doubled = delay.multipliedBy(2);
+        delay = doubled.compareTo(maxDelay) > 0 ? maxDelay : doubled;
         failures++;
-        return pauseFor(now);
+        return pauseFor(current);
     }
 
-    /** Nothing is tried for so long; answers that. */
+    /** Postpones the next attempt by the given delay, and returns that delay. */
     public Duration pauseFor(Duration time) {
         dueAt = nanos.getAsLong() + time.toNanos();
         return time;
     }
 
-    /** The pause that follows the next failure. */
+    /** Returns the delay that would follow the next failure. */
     public Duration next() {
-        return pause;
+        return delay;
     }
 
-    /** How many tries have failed since the last {@link #reset}. */
+    /** Returns the number of failed attempts since the last {@link #reset}. */
     public int failures() {
         return failures;
     }
 
-    /** A try is due now, and the next failure leads to the first pause again. */
+    /** Makes the next attempt due immediately, and restores the initial delay. */
     public void reset() {
-        pause = first;
+        delay = initialDelay;
         dueAt = nanos.getAsLong();
         failures = 0;
     }

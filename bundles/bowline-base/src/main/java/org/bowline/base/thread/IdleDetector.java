@@ -4,26 +4,26 @@ import java.time.Duration;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
 
-/** Tells whether nothing has happened for a while, so that a loop can poll less often. Safe for use by any thread. */
+/** Detects a period of inactivity, so that a loop can poll less often. Thread-safe. */
 public final class IdleDetector {
-    private final long after; // ns
+    private final long idleAfter; // ns
     private final LongSupplier nanos;
     private final AtomicLong activeAt;
 
-    /** It is not idle at first. */
-    public IdleDetector(Duration after, LongSupplier nanos) {
-        this.after = after.toNanos();
+    /** Creates a detector that is initially active. */
+    public IdleDetector(Duration idleAfter, LongSupplier nanos) {
+        this.idleAfter = idleAfter.toNanos();
         this.nanos = nanos;
         activeAt = new AtomicLong(nanos.getAsLong());
     }
 
-    /** Notes that something happened, and answers whether it was idle until now. */
+    /** Records activity, and returns whether the detector was idle before this call. */
     public boolean touch() {
         long now = nanos.getAsLong();
-        return now - activeAt.getAndSet(now) >= after;
+        return now - activeAt.getAndSet(now) >= idleAfter;
     }
 
     public boolean isIdle() {
-        return nanos.getAsLong() - activeAt.get() >= after;
+        return nanos.getAsLong() - activeAt.get() >= idleAfter;
     }
 }

@@ -4,41 +4,41 @@ import java.time.Duration;
 import java.util.concurrent.ThreadFactory;
 
 /**
- * Daemon threads of one name.
+ * Creates daemon threads with a fixed name.
  *
- * @param name such as {@code bowline-peers-watch}
- * @param stack bytes that each may use; 0 for what the JVM gives
+ * @param name the thread name, such as {@code bowline-peers-watch}
+ * @param stack the stack size in bytes, or 0 for the JVM's default
  */
 public record NamedThreads(String name, long stack) implements ThreadFactory {
-    /** Bytes; enough for a handshake and a JSON parser, and a thousand of them are no burden. */
+    /** A stack size in bytes that is enough for a handshake and a JSON parser, yet small enough for 1000 threads. */
     public static final long SMALL_STACK = 512 << 10;
 
     public NamedThreads(String name) {
         this(name, SMALL_STACK);
     }
 
-    /** Starts a thread with the stack that the JVM gives. */
-    public static Thread start(String name, Runnable work) {
-        Thread thread = new NamedThreads(name, 0).newThread(work);
+    /** Starts a thread with the JVM's default stack size. */
+    public static Thread start(String name, Runnable task) {
+        Thread thread = new NamedThreads(name, 0).newThread(task);
         thread.start();
         return thread;
     }
 
-    /** Waits until that thread has ended, so long at most; not at all if it is this one. */
-    public static void join(Thread thread, Duration limit) {
+    /** Waits up to the timeout for a thread to exit. Returns immediately if it is the current thread. */
+    public static void join(Thread thread, Duration timeout) {
         if (thread == Thread.currentThread()) {
             return;
         }
         try {
-            thread.join(limit.toMillis());
+            thread.join(timeout.toMillis());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
     }
 
     @Override
-    public Thread newThread(Runnable work) {
-        Thread thread = new Thread(null, work, name, stack);
+    public Thread newThread(Runnable task) {
+        Thread thread = new Thread(null, task, name, stack);
         thread.setDaemon(true);
         return thread;
     }

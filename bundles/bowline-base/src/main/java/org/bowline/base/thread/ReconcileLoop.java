@@ -7,18 +7,18 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Brings this host round to what is wanted, again and again on a thread of its own: after each wake-up, and at the
- * latest after the pause that the last round asked for. Wake-ups during a round lead to one more round. A round that
- * fails is logged, and tried again in ten seconds.
+ * Runs a reconciliation function repeatedly on a dedicated thread. A round runs after each wake-up, and at the latest
+ * after the delay that the previous round returned. Wake-ups during a round trigger one more round. A failed round is
+ * logged and retried after ten seconds.
  *
- * <p>Whoever makes it closes it. Safe for use by any thread.
+ * <p>Thread-safe. The owner must close the loop.
  */
 public final class ReconcileLoop implements Closeable {
-    /** The pause when nothing is pending. */
+    /** The delay for a round to return when no work is pending. */
     public static final Duration IDLE = Duration.ofHours(1);
 
     private static final Logger LOG = LoggerFactory.getLogger(ReconcileLoop.class);
-    private static final Duration AFTER_A_FAULT = Duration.ofSeconds(10);
+    private static final Duration RETRY_DELAY = Duration.ofSeconds(10);
 
     private final Supplier<Duration> round;
     private final Thread thread;
@@ -27,9 +27,9 @@ public final class ReconcileLoop implements Closeable {
     private boolean closed;
 
     /**
-     * Wiring only.
+     * Creates the loop without starting it.
      *
-     * @param round does what is due and answers the time until the next is
+     * @param round performs the work that is due, and returns the delay until the next round
      */
     public ReconcileLoop(String threadName, Supplier<Duration> round) {
         this.round = round;
@@ -37,44 +37,46 @@ public final class ReconcileLoop implements Closeable {
         thread.setDaemon(true);
     }
 
-    /** The shorter of two pauses. */
+    /** Returns the shorter of two delays. */
     public static Duration sooner(Duration one, Duration other) {
         return one.compareTo(other) < 0 ? one : other;
     }
 
-    /** Begins with a round at once; no effect if it has begun. */
+    /** Starts the loop, and runs the first round immediately. Has no effect if the loop is already running. */
     public void start() {
         if (!thread.isAlive()) {
             thread.start();
         }
     }
 
-    /** Something changed: another round is due. Does not wait. */
+    /** Requests another round. Does not block. */
     public synchronized void wake() {
         woken = true;
         notifyAll();
     }
 
     private void run() {
-        boolean more = true;
-        while (more) {
-            Duration pause;
+        boolean running = true;
+        while (running) {
+            Duration delay;
             try {
-                pause = round.get();
-            } catch (RuntimeException | Error e) { // or no thread can be made for a moment
-                LOG.error("Reconciliation failed; retrying in {} s", AFTER_A_FAULT.toSeconds(), e);
-                pause = AFTER_A_FAULT;
+                delay = round.get();
+            } catch (RuntimeException | Error e) { // includes a temporary failure to create a thread
+                LOG.error("Reconciliation failed; retrying in {} s", RETRY_DELAY.toSeconds(), e);
+                delay = RETRY_DELAY;
             }
-            more = rest(pause);
+            running = awaitNextRound(delay);
         }
     }
 
-    /** Waits for a wake-up or the end of the pause; whether there is to be another round. */
-    private synchronized boolean rest(Duration pause) {
-        long end = System.nanoTime() + pause.toNanos();
+    /** Waits for a wake-up or for the delay to elapse. Returns false if the loop has been closed. */
+    private synchronized boolean awaitNextRound(Duration delay) {
+        long deadline = System.nanoTime() + delay.toNanos();
         try {
-            for (long left = pause.toNanos(); left > 0 && !woken && !closed; left = end - System.nanoTime()) {
-                wait(left / 1_000_000 + 1);
+            for (long remaining = delay.toNanos();
+                    remaining > 0 && !woken && !closed;
+                    remaining = deadline - System.nanoTime()) {
+                wait(remaining / 1_000_000 + 1);
             }
         } catch (InterruptedException e) {
             closed = true;
@@ -83,18 +85,18 @@ public final class ReconcileLoop implements Closeable {
         return !closed;
     }
 
-    /** Ends the thread, after the round that runs; waits 2 s for it at most. */
+    /** Stops the loop, and waits up to 2 s for the current round to finish. */
     @Override
     public void close() {
         close(Duration.ofSeconds(2));
     }
 
-    /** Ends the thread, after the round that runs; waits so long for it at most. */
-    public void close(Duration limit) {
+    /** Stops the loop, and waits up to the timeout for the current round to finish. */
+    public void close(Duration timeout) {
         synchronized (this) {
             closed = true;
             notifyAll();
         }
-        NamedThreads.join(thread, limit);
+        NamedThreads.join(thread, timeout);
     }
 }

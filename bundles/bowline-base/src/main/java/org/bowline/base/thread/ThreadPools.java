@@ -6,28 +6,33 @@ import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
-/** Makes the kinds of thread pools that modules need, with {@link NamedThreads}. Their idle threads end. */
+/** Creates thread pools that use {@link NamedThreads}. Idle worker threads exit. */
 public final class ThreadPools {
     private static final long IDLE_SECONDS = 5;
 
     private ThreadPools() {}
 
-    /** So many threads at most; more work waits in a queue. What comes after the shutdown is dropped. */
-    public static ThreadPoolExecutor queued(String name, int most) {
+    /** Returns a bounded pool with an unbounded queue. Tasks that are submitted after shutdown are discarded. */
+    public static ThreadPoolExecutor queued(String name, int maxThreads) {
         ThreadPoolExecutor pool = new ThreadPoolExecutor(
-                most, most, IDLE_SECONDS, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), new NamedThreads(name));
+                maxThreads,
+                maxThreads,
+                IDLE_SECONDS,
+                TimeUnit.SECONDS,
+                new LinkedBlockingQueue<>(),
+                new NamedThreads(name));
         pool.allowCoreThreadTimeOut(true);
         pool.setRejectedExecutionHandler(new ThreadPoolExecutor.DiscardPolicy());
         return pool;
     }
 
-    /** A thread for each piece of work, so many at most; more work is rejected, as all is after the shutdown. */
-    public static ThreadPoolExecutor direct(String name, int most) {
+    /** Returns a bounded pool without a queue. Tasks are rejected if all threads are busy or the pool is shut down. */
+    public static ThreadPoolExecutor direct(String name, int maxThreads) {
         return new ThreadPoolExecutor(
-                0, most, IDLE_SECONDS, TimeUnit.SECONDS, new SynchronousQueue<>(), new NamedThreads(name));
+                0, maxThreads, IDLE_SECONDS, TimeUnit.SECONDS, new SynchronousQueue<>(), new NamedThreads(name));
     }
 
-    /** One thread that does work later. What is due or comes after the shutdown is dropped. */
+    /** Returns a single-threaded scheduler. Delayed tasks and new tasks are discarded after shutdown. */
     public static ScheduledThreadPoolExecutor timer(String name) {
         ScheduledThreadPoolExecutor timer = new ScheduledThreadPoolExecutor(1, new NamedThreads(name));
         timer.setRemoveOnCancelPolicy(true);

@@ -1,4 +1,4 @@
-/** Threads with names, and rounds that bring a host to what is wanted. */
+/** Named threads, thread pools, backoff and reconciliation loops. */
 @NullMarked
 package org.bowline.base.thread;
 

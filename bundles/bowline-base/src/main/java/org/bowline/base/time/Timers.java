@@ -7,12 +7,12 @@ public final class Timers {
     private Timers() {}
 
     /**
-     * Returns the seconds in the system property {@code bowline.timer.<name>}.
+     * Returns the duration that the system property {@code bowline.timer.<name>} specifies in seconds.
      *
-     * @param usual returned if the property is missing or is not a whole number
+     * @param defaultValue returned if the property is missing or is not an integer
      */
-    public static Duration of(String name, Duration usual) {
+    public static Duration of(String name, Duration defaultValue) {
         Long seconds = Long.getLong("bowline.timer." + name);
-        return seconds == null ? usual : Duration.ofSeconds(seconds);
+        return seconds == null ? defaultValue : Duration.ofSeconds(seconds);
     }
 }

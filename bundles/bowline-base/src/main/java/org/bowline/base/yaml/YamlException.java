@@ -4,11 +4,11 @@ import org.yaml.snakeyaml.DumperOptions.ScalarStyle;
 import org.yaml.snakeyaml.nodes.Node;
 import org.yaml.snakeyaml.nodes.ScalarNode;
 
-/** A mistake in a YAML document. The message begins with its line; the caller adds the name of the file. */
+/** An error in a YAML document. The message starts with the line number, and the caller adds the file name. */
 public final class YamlException extends IllegalArgumentException {
     private static final long serialVersionUID = 1L;
 
-    /** @param line counted from 0 */
+    /** @param line the zero-based line number */
     YamlException(long line, String problem) {
         super("line " + (line + 1) + ": " + problem);
     }
@@ -17,7 +17,7 @@ public final class YamlException extends IllegalArgumentException {
         this(node.getStartMark().getLine(), problem);
     }
 
-    /** @param offset within the text, which may have several lines */
+    /** @param offset the position of the error within the scalar, which may span several lines */
     public static YamlException at(ScalarNode text, int offset, String problem) {
         long within = text.getScalarStyle() == ScalarStyle.LITERAL ? 1 + lineAt(text.getValue(), offset) : 0;
         return new YamlException(text.getStartMark().getLine() + within, problem);

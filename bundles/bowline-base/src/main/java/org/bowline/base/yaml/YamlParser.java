@@ -18,17 +18,17 @@ import org.yaml.snakeyaml.events.ScalarEvent;
 import org.yaml.snakeyaml.nodes.Node;
 import org.yaml.snakeyaml.nodes.Tag;
 
-/** Parses untrusted YAML into SnakeYAML's nodes, which know their lines. Memory is bounded whatever the input is. */
+/** Parses untrusted YAML into SnakeYAML nodes, which keep their line numbers. Memory use is bounded for any input. */
 public final class YamlParser {
-    private static final int MAX_EVENTS = 5000; // of the YAML parser; the largest example provider has a few hundred
+    private static final int MAX_EVENTS = 5000; // parser events; the largest example provider has a few hundred
     private static final int MAX_EXPANDED = 1 << 20; // characters, with aliases replaced by their values
 
     private YamlParser() {}
 
     /**
-     * Parses one document in UTF-8; empty if it has no content.
+     * Parses one UTF-8 document. Returns empty if the document has no content.
      *
-     * @throws YamlException if it is not YAML, is too large, or has an alias of a list or mapping
+     * @throws YamlException if the document is malformed, is too large, or contains an alias to a list or mapping
      */
     public static Optional<Node> parse(byte[] bytes) {
         String text = decode(bytes);
@@ -38,7 +38,7 @@ public final class YamlParser {
         try {
             requireSmall(yaml.parse(new StringReader(text)));
             return Optional.ofNullable(yaml.compose(new StringReader(text))).filter(root -> !isNull(root));
-        } catch (MarkedYAMLException e) { // not the cause: its message quotes the file, which may hold secrets
+        } catch (MarkedYAMLException e) { // omit the cause: it quotes the file, which may contain secrets
             String hint = e.getProblem().endsWith("got {")
                     ? "; inside [ ] and { }, a string that contains ${ must be quoted"
                     : "";

@@ -16,13 +16,13 @@ import org.yaml.snakeyaml.nodes.ScalarNode;
 import org.yaml.snakeyaml.nodes.SequenceNode;
 
 /**
- * A YAML mapping that records which keys were read, because an unknown key is usually misspelt. All methods throw a
- * {@link YamlException} for a wrong value. No message shows a value, which may be a secret. Not thread-safe.
+ * A YAML mapping that records which keys were read, because an unknown key is usually a typo. All methods throw a
+ * {@link YamlException} for an invalid value. Messages never include values, which may be secret. Not thread-safe.
  */
 public final class YamlSection {
-    private static final int MAX_DEPTH = 4; // of dotted keys
+    private static final int MAX_DEPTH = 4; // segments in a dotted key
 
-    /** Anything else in the place of a key may be part of a value that lacks its quotes. */
+    /** A key that does not match this pattern may be part of an unquoted value, so it must not be shown. */
     private static final Pattern KEY = Pattern.compile("[A-Za-z0-9._-]{1,64}");
 
     private final String name;
@@ -33,9 +33,9 @@ public final class YamlSection {
     private final Set<String> known = new LinkedHashSet<>();
 
     /**
-     * A section in which every key must have a value.
+     * Creates a section in which every key must have a value.
      *
-     * @param name for messages
+     * @param name the section name to use in messages
      */
     public YamlSection(String name, Node node) {
         this(name, node, false);
@@ -56,8 +56,8 @@ public final class YamlSection {
     }
 
     /**
-     * A section whose nested keys are joined by dots, such as {@code ports.ui}. A key without a value counts as absent,
-     * and texts are stripped.
+     * Creates a section whose nested keys are joined by dots, such as {@code ports.ui}. A key without a value is
+     * treated as absent, and whitespace around strings is removed.
      */
     public static YamlSection dotted(String name, Node node) {
         return new YamlSection(name, node, true);
@@ -91,27 +91,27 @@ public final class YamlSection {
         return name;
     }
 
-    /** The keys in the order of the file, without those that may be part of a value. */
+    /** Returns the keys in file order, omitting any that may be part of an unquoted value. */
     public List<String> keys() {
         return values.keySet().stream().filter(KEY.asMatchPredicate()).toList();
     }
 
-    /** Whether the key is there, with or without a value. */
+    /** Returns whether the key is present, with or without a value. */
     public boolean has(String key) {
         return values.containsKey(key);
     }
 
-    /** What is wrong with the value of that key, or with its absence. */
-    public YamlException fault(String key, String wrong) {
-        return new YamlException(values.getOrDefault(key, node), key + ": " + wrong);
+    /** Returns an exception that reports an invalid or missing value for the given key. */
+    public YamlException fault(String key, String problem) {
+        return new YamlException(values.getOrDefault(key, node), key + ": " + problem);
     }
 
-    /** What is wrong with the section as a whole. */
-    public YamlException fault(String wrong) {
-        return new YamlException(node, name + ": " + wrong);
+    /** Returns an exception that reports a problem with the whole section. */
+    public YamlException fault(String problem) {
+        return new YamlException(node, name + ": " + problem);
     }
 
-    /** The value of that key, if it is there. */
+    /** Returns the value for the key, if present, and marks the key as read. */
     public Optional<Node> find(String key) {
         known.add(key);
         unread.remove(key);
@@ -126,7 +126,9 @@ public final class YamlSection {
         return find(key).map(value -> new YamlSection(key, value));
     }
 
-    /** The same; a value that is no mapping counts as that of the only key {@code inner}. */
+    /**
+     * Like {@link #section(String)}, but treats a value that is not a mapping as shorthand for {@code inner: value}.
+     */
     public Optional<YamlSection> section(String key, String inner) {
         return find(key)
                 .map(value -> value instanceof MappingNode
@@ -134,7 +136,7 @@ public final class YamlSection {
                         : new YamlSection(key, inner, value));
     }
 
-    /** All of them by keys that the author chooses. */
+    /** Returns all entries of a section with user-defined keys. Every key must match the pattern. */
     public Map<String, Node> all(Pattern keys) {
         unread.clear();
         values.forEach((key, value) -> {
@@ -145,7 +147,7 @@ public final class YamlSection {
         return values;
     }
 
-    /** A single value. */
+    /** Returns the value as a scalar, and throws if it is a list or a mapping. */
     public static ScalarNode scalar(String key, Node value) {
         if (value instanceof ScalarNode scalar) {
             return scalar;
@@ -162,28 +164,30 @@ public final class YamlSection {
         return dotted ? text.strip() : text;
     }
 
-    /** A text that has to be there and look like that. */
-    public String text(String key, Pattern shape, String expected) {
+    /** Returns a required string that must match the pattern. */
+    public String text(String key, Pattern format, String expected) {
         String text = text(key, require(key));
-        if (!shape.matcher(text).matches()) {
+        if (!format.matcher(text).matches()) {
             throw fault(key, "expected " + expected);
         }
         return text;
     }
 
-    /** The items of a list; a single value counts as a list of one. Empty if the key is not there. */
+    /**
+     * Returns the items of a list, or an empty list if the key is absent. A single value is treated as a list of one.
+     */
     public List<Node> items(String key) {
         return find(key)
                 .map(value -> value instanceof SequenceNode list ? list.getValue() : List.of(value))
                 .orElse(List.of());
     }
 
-    /** The {@link #items}, which must be texts of that shape. */
-    public List<String> texts(String key, Predicate<String> shape, String expected) {
+    /** Returns the {@link #items} as strings, each of which must satisfy the predicate. */
+    public List<String> texts(String key, Predicate<String> format, String expected) {
         List<String> texts = new ArrayList<>();
         for (Node item : items(key)) {
             String text = text(key, item);
-            if (!shape.test(text)) {
+            if (!format.test(text)) {
                 throw new YamlException(item, key + ": expected " + expected);
             }
             texts.add(text);
@@ -191,7 +195,7 @@ public final class YamlSection {
         return texts;
     }
 
-    /** A message with the line for each key that was never read. */
+    /** Returns a message, including the line number, for each key that was never read. */
     public List<String> unknown() {
         return unread.entrySet().stream()
                 .map(key -> new YamlException(
@@ -201,12 +205,12 @@ public final class YamlSection {
                 .toList();
     }
 
-    /** What was made of the section, if no key of it is left. */
-    public <T> T end(T read) {
+    /** Returns the given result, or throws if the section has a key that was never read. */
+    public <T> T end(T result) {
         unread.forEach((key, node) -> {
             throw new YamlException(
                     node, "%s: unknown key %s; valid keys are %s".formatted(name, key, String.join(", ", known)));
         });
-        return read;
+        return result;
     }
 }

@@ -1,4 +1,4 @@
-/** Reads YAML that people write, with the line of each mistake. */
+/** Reads hand-written YAML, and reports each error with its line number. */
 @NullMarked
 package org.bowline.base.yaml;
 

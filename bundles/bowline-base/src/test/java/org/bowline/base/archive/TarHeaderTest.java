@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 
 class TarHeaderTest {
     @Test
-    void aHeaderIsTheseBytes() {
+    void writesTheExactUstarLayout() {
         String header = text(TarHeader.of("repository/a.jar", 1234));
 
         assertThat(header)
@@ -34,7 +34,7 @@ class TarHeaderTest {
     }
 
     @Test
-    void aLongPathIsCutAtItsFirstSlashThatLeavesAName() {
+    void splitsALongPathAtTheFirstSlashThatMakesItFit() {
         String path = "home/" + "a".repeat(60) + "/" + "b".repeat(60) + "/" + "c".repeat(39);
 
         String header = text(TarHeader.of(path, 0));
@@ -44,26 +44,26 @@ class TarHeaderTest {
     }
 
     @Test
-    void whatFitsNoHeaderIsRefused() {
+    void rejectsAPathOrSizeThatDoesNotFit() {
         assertThatThrownBy(() -> TarHeader.of("a/" + "b".repeat(101), 1)).hasMessageContaining("is too long");
         assertThatThrownBy(() -> TarHeader.of("a", 1L << 33)).hasMessageContaining("at most");
     }
 
     @Test
-    void theSizeIsReadBack() {
+    void readsBackTheSize() {
         assertThat(new TarHeader(TarHeader.of("a", TarHeader.LARGEST)).size()).isEqualTo(TarHeader.LARGEST);
         assertThat(new TarHeader(new byte[512]).size()).isEqualTo(-1);
     }
 
     @Test
-    void aSizeOf8GibOrMoreIsWrittenAndReadAsGnuTarDoes() {
+    void usesGnuBase256ForSizesOf8GibOrMore() {
         byte[] header = Arrays.copyOfRange(TarHeader.ofAnyPath("a", 9L << 30), 1024, 1536);
 
         assertThat(HexFormat.of().formatHex(header, 124, 136)).isEqualTo("800000000000000240000000");
         assertThat(new TarHeader(header).isValid()).isTrue();
         assertThat(new TarHeader(header).size()).isEqualTo(9L << 30);
 
-        header[128] = 0x7f; // more than any disk has
+        header[128] = 0x7f; // larger than any disk
         assertThat(new TarHeader(header).size()).isEqualTo(-1);
     }
 

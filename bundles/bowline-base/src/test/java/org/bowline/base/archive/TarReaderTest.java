@@ -11,12 +11,12 @@ import java.util.Arrays;
 import org.bowline.base.archive.TarReader.Member;
 import org.junit.jupiter.api.Test;
 
-/** What is refused is tested where it is unpacked. */
+/** Invalid archives are tested in the modules that unpack them. */
 class TarReaderTest {
     private static final String LONG = "folder/".repeat(20) + "name";
 
     @Test
-    void readsMembersWithTheHeadersThatAreMadeHere() throws Exception {
+    void readsMembersWrittenWithTarHeader() throws Exception {
         ByteArrayOutputStream archive = new ByteArrayOutputStream();
         archive.writeBytes(TarHeader.of("a", 3));
         archive.writeBytes(Arrays.copyOf("abc".getBytes(StandardCharsets.US_ASCII), 3 + TarHeader.padding(3)));
@@ -45,7 +45,7 @@ class TarReaderTest {
     }
 
     @Test
-    void noHeaderIsMadeForWhatDoesNotFit() {
+    void rejectsAHeaderForAnOversizedPathOrFile() {
         assertThatThrownBy(() -> TarHeader.of("a/" + "b".repeat(101), 1)).hasMessageContaining("tar header");
         assertThatThrownBy(() -> TarHeader.of("a", 1L << 33)).hasMessageContaining("tar header");
     }

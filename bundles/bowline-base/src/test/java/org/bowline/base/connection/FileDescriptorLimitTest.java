@@ -11,7 +11,7 @@ class FileDescriptorLimitTest {
     @TempDir
     Path process;
 
-    private int freeOf(String limit, int open) throws Exception {
+    private int availableWith(String limit, int open) throws Exception {
         Files.createDirectory(process.resolve("fd"));
         for (int i = 0; i < open; i++) {
             Files.createFile(process.resolve("fd/" + i));
@@ -20,27 +20,27 @@ class FileDescriptorLimitTest {
                 process.resolve("limits"),
                 "Max processes             1000                 1000                 processes\n"
                         + ("Max open files            " + limit + "    " + limit + "    files\n"));
-        return FileDescriptorLimit.look(process);
+        return FileDescriptorLimit.available(process);
     }
 
     @Test
-    void keepsSomeForTheAgentItself() throws Exception {
-        assertThat(freeOf("200", 120)).isEqualTo(40);
+    void reservesDescriptorsForTheAgent() throws Exception {
+        assertThat(availableWith("200", 120)).isEqualTo(40);
     }
 
     @Test
-    void keepsNoMoreWhereThereAreMany() throws Exception {
-        assertThat(freeOf("20000", 100)).isEqualTo(19836);
+    void capsTheReserveWhenTheLimitIsHigh() throws Exception {
+        assertThat(availableWith("20000", 100)).isEqualTo(19836);
     }
 
     @Test
-    void aMachineWithoutALimitTakesEveryConnection() throws Exception {
-        assertThat(freeOf("unlimited", 3)).isGreaterThan(1_000_000);
-        assertThat(FileDescriptorLimit.look(process.resolve("none"))).isGreaterThan(1_000_000);
+    void acceptsEveryConnectionWhenThereIsNoLimit() throws Exception {
+        assertThat(availableWith("unlimited", 3)).isGreaterThan(1_000_000);
+        assertThat(FileDescriptorLimit.available(process.resolve("none"))).isGreaterThan(1_000_000);
     }
 
     @Test
-    void noneIsFreeWhereNoneIsFreeToLook() {
-        assertThat(FileDescriptorLimit.look(process)).isZero();
+    void reportsNoneAvailableWhenDescriptorsCannotBeListed() {
+        assertThat(FileDescriptorLimit.available(process)).isZero();
     }
 }

@@ -12,35 +12,35 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 
 class HalfOpenConnectionsTest {
-    private static final int MOST = 8;
+    private static final int MAX_CONNECTIONS = 8;
     private static final InetAddress MEMBER = address(200);
 
     private final AtomicLong nanos = new AtomicLong();
     private final AtomicInteger files = new AtomicInteger(1000);
     private final List<String> closed = new ArrayList<>();
-    private final HalfOpenConnections<String> connections =
-            new HalfOpenConnections<>(MOST, MEMBER::equals, closed::add, nanos::get, () -> files.getAndDecrement() > 0);
+    private final HalfOpenConnections<String> connections = new HalfOpenConnections<>(
+            MAX_CONNECTIONS, MEMBER::equals, closed::add, nanos::get, () -> files.getAndDecrement() > 0);
 
     private static InetAddress address(int last) {
         try {
             return InetAddress.getByAddress(new byte[] {(byte) 192, 0, 2, (byte) last});
         } catch (UnknownHostException e) {
-            throw new AssertionError(e); // four bytes always are an address
+            throw new AssertionError(e); // four bytes are always a valid address
         }
     }
 
-    private void pass(long ms) {
+    private void advanceClock(long ms) {
         nanos.addAndGet(TimeUnit.MILLISECONDS.toNanos(ms));
     }
 
     private void fillFrom(int addresses) {
-        for (int i = 0; i < MOST; i++) {
+        for (int i = 0; i < MAX_CONNECTIONS; i++) {
             assertThat(connections.enter("silent-" + i, address(i % addresses))).isTrue();
         }
     }
 
     @Test
-    void whoHasManyGivesWayAtOnce() {
+    void anAddressWithManyConnectionsIsEvictedImmediately() {
         fillFrom(2);
 
         assertThat(connections.enter("honest", address(100))).isTrue();
@@ -49,13 +49,13 @@ class HalfOpenConnectionsTest {
     }
 
     @Test
-    void aFloodThatIsOpenedAgainAllTheTimeKeepsNobodyOut() {
+    void aContinuousFloodDoesNotEvictALegitimateClient() {
         fillFrom(2);
         assertThat(connections.enter("honest", address(100))).isTrue();
 
         for (int i = 0; i < 1000; i++) {
             connections.enter("again-" + i, address(i % 2));
-            pass(2);
+            advanceClock(2);
         }
 
         assertThat(closed).doesNotContain("honest");
@@ -63,30 +63,30 @@ class HalfOpenConnectionsTest {
     }
 
     @Test
-    void aCrowdIsServedInItsOrder() {
-        fillFrom(MOST);
+    void aBurstIsServedInOrderOfArrival() {
+        fillFrom(MAX_CONNECTIONS);
 
         assertThat(connections.enter("next", address(100))).isFalse();
-        pass(1001);
+        advanceClock(1001);
         assertThat(connections.enter("next", address(100))).isTrue();
 
         assertThat(closed).containsExactly("silent-0");
     }
 
     @Test
-    void aKnownAddressGoesBeforeStrangers() {
-        fillFrom(MOST);
+    void aKnownAddressHasPriorityOverUnknownOnes() {
+        fillFrom(MAX_CONNECTIONS);
 
         assertThat(connections.enter("member", MEMBER)).isTrue();
-        pass(1001);
+        advanceClock(1001);
         assertThat(connections.enter("stranger", address(100))).isTrue();
 
         assertThat(closed).containsExactly("silent-0", "silent-1");
     }
 
     @Test
-    void aKnownAddressThatHasManyKeepsNobodyOut() {
-        for (int i = 0; i < MOST / 2; i++) {
+    void aKnownAddressWithManyConnectionsCannotLockOthersOut() {
+        for (int i = 0; i < MAX_CONNECTIONS / 2; i++) {
             connections.enter("member-" + i, MEMBER);
             connections.enter("silent-" + i, address(i));
         }
@@ -97,20 +97,20 @@ class HalfOpenConnectionsTest {
     }
 
     @Test
-    void oneAddressTakesNoMoreThanHalf() {
-        for (int i = 0; i < MOST / 2; i++) {
+    void oneAddressUsesAtMostHalfOfTheSlots() {
+        for (int i = 0; i < MAX_CONNECTIONS / 2; i++) {
             assertThat(connections.enter("silent-" + i, address(1))).isTrue();
         }
 
         assertThat(connections.enter("more", address(1))).isFalse();
-        pass(1001);
+        advanceClock(1001);
         assertThat(connections.enter("more", address(1))).isTrue();
 
         assertThat(closed).containsExactly("silent-0");
     }
 
     @Test
-    void withoutFreeFilesNewOnesTakeThePlacesOfOld() {
+    void newConnectionsEvictOldOnesWhenDescriptorsRunOut() {
         files.set(2);
         assertThat(connections.enter("first", address(1))).isTrue();
         assertThat(connections.enter("second", address(1))).isTrue();

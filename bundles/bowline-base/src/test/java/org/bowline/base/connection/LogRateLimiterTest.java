@@ -11,7 +11,7 @@ class LogRateLimiterTest {
     private final LogRateLimiter limiter = new LogRateLimiter(nanos::get);
 
     @Test
-    void allowsOneWarningAMinute() {
+    void allowsOneWarningPerMinute() {
         assertThat(limiter.allows()).isTrue();
         assertThat(limiter.allows()).isFalse();
 

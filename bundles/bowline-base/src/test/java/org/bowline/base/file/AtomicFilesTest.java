@@ -11,11 +11,11 @@ import org.junit.jupiter.api.io.TempDir;
 
 class AtomicFilesTest {
     @TempDir
-    Path folder;
+    Path directory;
 
     @Test
-    void aFileThatCannotBeWrittenStaysAsItWas() throws IOException {
-        Path file = folder.resolve("state");
+    void aFailedWriteLeavesTheFileUnchanged() throws IOException {
+        Path file = directory.resolve("state");
         AtomicFiles.replace(file, new byte[] {1});
 
         assertThatThrownBy(() -> AtomicFiles.replace(file, out -> {
@@ -25,18 +25,18 @@ class AtomicFilesTest {
                 .hasMessage("disk full");
 
         assertThat(file).hasBinaryContent(new byte[] {1});
-        assertThat(folder).isDirectoryContaining(file::equals).isDirectoryNotContaining("glob:**.tmp");
+        assertThat(directory).isDirectoryContaining(file::equals).isDirectoryNotContaining("glob:**.tmp");
     }
 
     @Test
-    void deletesLinksAndNotWhatTheyPointTo() throws IOException {
-        Path kept = Files.writeString(folder.resolve("kept"), "kept");
-        Path tree = Files.createDirectories(folder.resolve("tree/below")).getParent();
-        Files.createSymbolicLink(tree.resolve("below/link"), kept);
+    void deletesSymbolicLinksButNotTheirTargets() throws IOException {
+        Path target = Files.writeString(directory.resolve("kept"), "kept");
+        Path tree = Files.createDirectories(directory.resolve("tree/below")).getParent();
+        Files.createSymbolicLink(tree.resolve("below/link"), target);
 
         AtomicFiles.deleteTree(tree);
 
         assertThat(tree).doesNotExist();
-        assertThat(kept).hasContent("kept");
+        assertThat(target).hasContent("kept");
     }
 }

@@ -18,19 +18,19 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class StateFileTest {
     @TempDir
-    Path folder;
+    Path directory;
 
     private Path path;
     private StateFile file;
 
     @BeforeEach
     void write() throws IOException {
-        path = folder.resolve("state/members");
+        path = directory.resolve("state/members");
         file = new StateFile(path);
         file.write("[edge-1]".getBytes(StandardCharsets.UTF_8));
     }
 
-    /** Takes texts in brackets alone. */
+    /** Accepts only text in square brackets. */
     private static String parse(byte[] bytes) {
         String text = new String(bytes, StandardCharsets.UTF_8);
         if (!text.startsWith("[") || !text.endsWith("]")) {
@@ -39,19 +39,19 @@ class StateFileTest {
         return text;
     }
 
-    private static void damage(Path file, String how) throws IOException {
-        byte[] whole = Files.readAllBytes(file);
-        switch (how) {
+    private static void damage(Path file, String mode) throws IOException {
+        byte[] original = Files.readAllBytes(file);
+        switch (mode) {
             case "empty" -> Files.write(file, new byte[0]);
-            case "half" -> Files.write(file, Arrays.copyOf(whole, whole.length / 2));
-            default -> Files.write(file, new byte[whole.length]);
+            case "half" -> Files.write(file, Arrays.copyOf(original, original.length / 2));
+            default -> Files.write(file, new byte[original.length]);
         }
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"empty", "half", "zeros"})
-    void readsItsCopyWhereItIsDamaged(String how) throws IOException {
-        damage(path, how);
+    void readsTheCopyWhenTheFileIsDamaged(String mode) throws IOException {
+        damage(path, mode);
 
         assertThat(file.read(StateFileTest::parse)).contains("[edge-1]");
         assertThat(path).hasContent("[edge-1]");
@@ -59,10 +59,10 @@ class StateFileTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"empty", "half", "zeros"})
-    void setsAsideWhatNobodyCanReadAnyMore(String how) throws IOException {
-        damage(path, how);
-        damage(folder.resolve("state/members.copy"), how);
-        byte[] left = Files.readAllBytes(path);
+    void movesTheFileAsideWhenBothCopiesAreDamaged(String mode) throws IOException {
+        damage(path, mode);
+        damage(directory.resolve("state/members.copy"), mode);
+        byte[] damaged = Files.readAllBytes(path);
 
         assertThatThrownBy(() -> file.read(StateFileTest::parse))
                 .isInstanceOf(IOException.class)
@@ -70,31 +70,31 @@ class StateFileTest {
         assertThat(file.readOrSetAside(StateFileTest::parse)).isEmpty();
 
         assertThat(path).doesNotExist();
-        assertThat(folder.resolve("state/members.damaged")).hasBinaryContent(left);
+        assertThat(directory.resolve("state/members.damaged")).hasBinaryContent(damaged);
     }
 
     @Test
-    void losesNothingThatWasSetAsideBefore() throws IOException {
+    void keepsEarlierDamagedFiles() throws IOException {
         for (int i = 0; i < 2; i++) {
             file.write(new byte[] {(byte) i});
             assertThat(file.readOrSetAside(StateFileTest::parse)).isEmpty();
         }
 
-        assertThat(folder.resolve("state/members.damaged")).hasBinaryContent(new byte[] {0});
-        assertThat(folder.resolve("state/members-2.damaged")).hasBinaryContent(new byte[] {1});
+        assertThat(directory.resolve("state/members.damaged")).hasBinaryContent(new byte[] {0});
+        assertThat(directory.resolve("state/members-2.damaged")).hasBinaryContent(new byte[] {1});
     }
 
     @Test
-    void isGoneWhenSomebodyDeletesIt() throws IOException {
+    void discardsTheCopyWhenTheFileIsDeleted() throws IOException {
         Files.delete(path);
 
         assertThat(file.read(StateFileTest::parse)).isEqualTo(Optional.empty());
-        assertThat(folder.resolve("state")).isEmptyDirectory();
+        assertThat(directory.resolve("state")).isEmptyDirectory();
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"rw-r--r--", "---------"})
-    void isOpenToItsOwnerAlone(String mode) throws IOException {
+    void restrictsPermissionsToTheOwner(String mode) throws IOException {
         Files.setPosixFilePermissions(path, PosixFilePermissions.fromString(mode));
 
         assertThat(file.read(StateFileTest::parse)).contains("[edge-1]");

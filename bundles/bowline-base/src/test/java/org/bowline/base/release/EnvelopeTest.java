@@ -9,16 +9,16 @@ import org.junit.jupiter.api.Test;
 
 class EnvelopeTest {
     @Test
-    void whatIsSignedIsWhatTheDsseSpecificationSays() {
-        byte[] signed =
-                Envelope.authenticated("http://example.com/HelloWorld", "hello world".getBytes(StandardCharsets.UTF_8));
+    void theSignedBytesMatchTheDsseSpecification() {
+        byte[] signed = Envelope.preAuthenticationEncoding(
+                "http://example.com/HelloWorld", "hello world".getBytes(StandardCharsets.UTF_8));
 
         assertThat(new String(signed, StandardCharsets.UTF_8))
                 .isEqualTo("DSSEv1 29 http://example.com/HelloWorld 11 hello world");
     }
 
     @Test
-    void anUnsignedEnvelopeIsTheseBytes() {
+    void serialisesAnUnsignedEnvelope() {
         byte[] payload = "{\"a\":1}".getBytes(StandardCharsets.UTF_8);
 
         assertThat(new String(new Envelope(payload, List.of()).json(), StandardCharsets.UTF_8))
@@ -27,7 +27,7 @@ class EnvelopeTest {
     }
 
     @Test
-    void envelopesOfOtherThingsAreRefused() {
+    void rejectsInvalidEnvelopes() {
         assertThatThrownBy(() -> parse("{\"payloadType\":\"x\",\"payload\":\"\",\"signatures\":[]}"))
                 .hasMessageContaining("payloadType");
         assertThatThrownBy(() -> parse("[]")).isInstanceOf(ReleaseFormatException.class);

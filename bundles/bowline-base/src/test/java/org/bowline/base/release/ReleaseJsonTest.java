@@ -10,7 +10,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class ReleaseJsonTest {
-    /** Of the kinds that releases are made of. */
+    /** Uses the same field types as a release manifest. */
     record Sample(List<Long> a, boolean b, String c) {}
 
     private static Sample read(String json) throws ReleaseFormatException {
@@ -18,7 +18,7 @@ class ReleaseJsonTest {
     }
 
     @Test
-    void readsWhatReleasesAreMadeOf() throws Exception {
+    void parsesTheTypesUsedInReleases() throws Exception {
         assertThat(read(" {\"a\" : [1, 2],\n\"b\":true,\"other\":{},\"c\":\"x\\\"\\\\\\/\\n\\u00e9é\"} "))
                 .isEqualTo(new Sample(List.of(1L, 2L), true, "x\"\\/\n\u00e9é"));
     }
@@ -51,20 +51,20 @@ class ReleaseJsonTest {
                 "{\"a\":[],\"b\":true,\"c\":\"\"}x",
                 "{\"a\":[],\"b\":true,\"c\":\"\",\"d\":[[[[[[[[[[[[[[[[[[]]]]]]]]]]]]]]]]]]}"
             })
-    void refusesEverythingElse(String json) {
+    void rejectsMalformedOrAmbiguousJson(String json) {
         assertThatThrownBy(() -> read(json)).isInstanceOf(ReleaseFormatException.class);
     }
 
     @Test
-    void refusesBytesThatAreNoText() {
+    void rejectsInvalidUtf8() {
         assertThatThrownBy(() -> ReleaseJson.read(new byte[] {'"', (byte) 0xff, '"'}, String.class))
                 .isInstanceOf(ReleaseFormatException.class);
     }
 
     @Test
-    void whatIsWrittenIsReadBack() throws Exception {
-        Sample odd = new Sample(List.of(), false, "\"\\\n\u0001 é");
+    void specialCharactersSurviveARoundTrip() throws Exception {
+        Sample sample = new Sample(List.of(), false, "\"\\\n\u0001 é");
 
-        assertThat(ReleaseJson.read(ReleaseJson.write(odd), Sample.class)).isEqualTo(odd);
+        assertThat(ReleaseJson.read(ReleaseJson.write(sample), Sample.class)).isEqualTo(sample);
     }
 }

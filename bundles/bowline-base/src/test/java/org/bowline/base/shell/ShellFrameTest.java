@@ -19,53 +19,53 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class ShellFrameTest {
-    private SocketChannel here;
-    private SocketChannel there;
+    private SocketChannel sender;
+    private SocketChannel receiver;
 
     @BeforeEach
     void connect(@TempDir Path directory) throws IOException {
         UnixDomainSocketAddress address = UnixDomainSocketAddress.of(directory.resolve("s"));
         try (ServerSocketChannel server = ServerSocketChannel.open(StandardProtocolFamily.UNIX)) {
             server.bind(address);
-            here = SocketChannel.open(address);
-            there = server.accept();
+            sender = SocketChannel.open(address);
+            receiver = server.accept();
         }
     }
 
     @AfterEach
     void disconnect() throws IOException {
-        here.close();
-        there.close();
+        sender.close();
+        receiver.close();
     }
 
     @Test
-    void arrivesAsItWasSent() throws IOException {
-        new ShellFrame(ShellFrame.OUT, "hällo".getBytes(StandardCharsets.UTF_8)).write(here);
-        new ShellFrame(ShellFrame.DATA, new byte[0]).write(here);
-        ShellFrame.exit(130).write(here);
-        here.close();
+    void framesSurviveARoundTrip() throws IOException {
+        new ShellFrame(ShellFrame.OUT, "hällo".getBytes(StandardCharsets.UTF_8)).write(sender);
+        new ShellFrame(ShellFrame.DATA, new byte[0]).write(sender);
+        ShellFrame.exit(130).write(sender);
+        sender.close();
 
-        ShellFrame first = ShellFrame.read(there).orElseThrow();
+        ShellFrame first = ShellFrame.read(receiver).orElseThrow();
         assertThat(first.type()).isEqualTo('O');
         assertThat(first.bytes()).asString(StandardCharsets.UTF_8).isEqualTo("hällo");
-        assertThat(ShellFrame.read(there).orElseThrow().bytes()).isEmpty();
-        assertThat(ShellFrame.read(there).orElseThrow().bytes()).containsExactly(0, 0, 0, 130);
-        assertThat(ShellFrame.read(there)).isEqualTo(Optional.empty());
+        assertThat(ShellFrame.read(receiver).orElseThrow().bytes()).isEmpty();
+        assertThat(ShellFrame.read(receiver).orElseThrow().bytes()).containsExactly(0, 0, 0, 130);
+        assertThat(ShellFrame.read(receiver)).isEqualTo(Optional.empty());
     }
 
     @Test
-    void anEndInTheMiddleIsNoOrdinaryEnd() throws IOException {
-        here.write(ByteBuffer.wrap(new byte[] {'D', 0, 0, 0, 9, 1, 2}));
-        here.close();
+    void aTruncatedFrameIsAnError() throws IOException {
+        sender.write(ByteBuffer.wrap(new byte[] {'D', 0, 0, 0, 9, 1, 2}));
+        sender.close();
 
-        assertThatThrownBy(() -> ShellFrame.read(there)).isInstanceOf(EOFException.class);
+        assertThatThrownBy(() -> ShellFrame.read(receiver)).isInstanceOf(EOFException.class);
     }
 
     @Test
-    void aLengthBeyondTheLimitTakesNoMemory() throws IOException {
-        here.write(ByteBuffer.wrap(new byte[] {'D', 127, 0, 0, 0}));
+    void anOversizedLengthIsRejectedBeforeAllocating() throws IOException {
+        sender.write(ByteBuffer.wrap(new byte[] {'D', 127, 0, 0, 0}));
 
-        assertThatThrownBy(() -> ShellFrame.read(there))
+        assertThatThrownBy(() -> ShellFrame.read(receiver))
                 .isInstanceOf(IOException.class)
                 .hasMessageContaining("expected at most");
     }

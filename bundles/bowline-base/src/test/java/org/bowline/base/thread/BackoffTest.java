@@ -10,7 +10,7 @@ class BackoffTest {
     private final Backoff backoff = new Backoff(() -> now, Duration.ofSeconds(1), Duration.ofSeconds(3));
 
     @Test
-    void pausesDoubleUpToTheLimitUntilAReset() {
+    void theDelayDoublesUpToTheLimitUntilReset() {
         assertThat(backoff.isDue()).isTrue();
         assertThat(backoff.failed()).isEqualTo(Duration.ofSeconds(1));
         assertThat(backoff.failed()).isEqualTo(Duration.ofSeconds(2));

@@ -8,39 +8,39 @@ import org.junit.jupiter.api.Test;
 
 class ReconcileLoopTest {
     @Test
-    void thereIsARoundAtTheStartAfterEachPauseAndAfterEachWakeUp() {
-        AtomicInteger many = new AtomicInteger();
-        AtomicInteger few = new AtomicInteger();
-        try (ReconcileLoop often = rounds(many, Duration.ofMillis(1));
-                ReconcileLoop seldom = rounds(few, Duration.ofHours(1))) {
-            often.start();
-            await().until(() -> many.get() > 3);
+    void runsAtStartAfterEachDelayAndAfterEachWakeUp() {
+        AtomicInteger fastRounds = new AtomicInteger();
+        AtomicInteger slowRounds = new AtomicInteger();
+        try (ReconcileLoop fast = loop(fastRounds, Duration.ofMillis(1));
+                ReconcileLoop slow = loop(slowRounds, Duration.ofHours(1))) {
+            fast.start();
+            await().until(() -> fastRounds.get() > 3);
 
-            seldom.start();
-            await().until(() -> few.get() == 1);
-            seldom.wake();
-            await().until(() -> few.get() == 2);
+            slow.start();
+            await().until(() -> slowRounds.get() == 1);
+            slow.wake();
+            await().until(() -> slowRounds.get() == 2);
         }
     }
 
     @Test
-    void aRoundThatFailsIsNotTheLast() {
-        AtomicInteger tried = new AtomicInteger();
-        try (ReconcileLoop rounds = new ReconcileLoop("bowline-test", () -> {
-            tried.incrementAndGet();
+    void keepsRunningAfterARoundFails() {
+        AtomicInteger attempts = new AtomicInteger();
+        try (ReconcileLoop loop = new ReconcileLoop("bowline-test", () -> {
+            attempts.incrementAndGet();
             throw new IllegalStateException("broken");
         })) {
-            rounds.start();
-            await().until(() -> tried.get() == 1);
-            rounds.wake();
-            await().until(() -> tried.get() == 2);
+            loop.start();
+            await().until(() -> attempts.get() == 1);
+            loop.wake();
+            await().until(() -> attempts.get() == 2);
         }
     }
 
-    private ReconcileLoop rounds(AtomicInteger done, Duration pause) {
+    private ReconcileLoop loop(AtomicInteger counter, Duration delay) {
         return new ReconcileLoop("bowline-test", () -> {
-            done.incrementAndGet();
-            return pause;
+            counter.incrementAndGet();
+            return delay;
         });
     }
 }

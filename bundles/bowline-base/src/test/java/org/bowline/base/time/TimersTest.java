@@ -6,15 +6,15 @@ import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
 class TimersTest {
-    private static final Duration USUAL = Duration.ofMinutes(1);
+    private static final Duration DEFAULT = Duration.ofMinutes(1);
 
     @Test
-    void onlyAPropertyWithANumberChangesATimer() {
+    void onlyANumericPropertyOverridesATimer() {
         System.setProperty("bowline.timer.short", "3");
         System.setProperty("bowline.timer.empty", "");
 
-        assertThat(Timers.of("short", USUAL)).hasSeconds(3);
-        assertThat(Timers.of("empty", USUAL)).isEqualTo(USUAL);
-        assertThat(Timers.of("missing", USUAL)).isEqualTo(USUAL);
+        assertThat(Timers.of("short", DEFAULT)).hasSeconds(3);
+        assertThat(Timers.of("empty", DEFAULT)).isEqualTo(DEFAULT);
+        assertThat(Timers.of("missing", DEFAULT)).isEqualTo(DEFAULT);
     }
 }
