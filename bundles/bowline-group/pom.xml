@@ -30,7 +30,7 @@
       <artifactId>osgi.core</artifactId>
       <scope>provided</scope>
     </dependency>
-    <!-- Embedded by bnd.bnd, so nobody else may see it. -->
+    <!-- Embedded by bnd.bnd, so it must not become a transitive dependency. -->
     <dependency>
       <groupId>org.apache.ratis</groupId>
       <artifactId>ratis-server</artifactId>
@@ -53,11 +53,11 @@
       <plugin>
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
-          <!-- They wait more than they work: for silence, for a vote. -->
+          <!-- These tests spend most of their time waiting for timeouts and elections. -->
           <forkCount>5</forkCount>
-          <!-- The longest classes, Voter* and Take*, begin first. -->
+          <!-- Start the slowest classes, Voter* and Take*, first. -->
           <runOrder>reversealphabetical</runOrder>
-          <!-- Tests run on the part of Ratis that is packed, not on the whole of it. -->
+          <!-- Test against the subset of Ratis that is embedded, not the full library. -->
           <classpathDependencyExcludes>
             <exclude>org.apache.ratis:*</exclude>
           </classpathDependencyExcludes>

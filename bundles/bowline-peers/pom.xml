@@ -10,7 +10,7 @@
   </parent>
   <artifactId>bowline-peers</artifactId>
   <name>Bowline :: peers</name>
-  <description>Named streams to any trusted peer, and what each host says of itself.</description>
+  <description>Named streams to any trusted peer, and the status that each host reports.</description>
 
   <dependencies>
     <dependency>

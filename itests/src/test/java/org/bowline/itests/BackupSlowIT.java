@@ -147,7 +147,7 @@ class BackupSlowIT {
         awaitVoters(newB, 3);
         assertThat(Files.readString(a.base().resolve("log/bowline.log"))
                         + Files.readString(c.base().resolve("log/bowline.log")))
-                .contains(id + " was restored or has lost its Raft log, and is no voter");
+                .contains(id + " was restored or has lost its Raft log");
         Site.awaitHosts(a, 3, Site::synced, "three Synced hosts", Site.SOON);
         assertThat(Site.digestOf(newB, digest)).isEqualTo(digest);
         assertThat(newB.rest().get("/audit").findValuesAsText("action")).contains("host.restore", "link.join");

@@ -10,13 +10,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Tells that something of the group changed: to threads of this module that wait for it, and to watchers of other
- * modules. Those are called on a thread of their own, {@code bowline-group-watch}, so that a slow one delays neither
- * consensus nor feed.
+ * Signals group changes to waiting threads in this module and to watchers in other modules. Watchers are called on a
+ * dedicated thread, {@code bowline-group-watch}, so that a slow watcher cannot delay consensus or the feed.
  */
 final class ChangeSignal implements Closeable {
     private static final Logger LOG = LoggerFactory.getLogger(ChangeSignal.class);
-    private static final long RECHECK = 20; // ms: not all that is waited for says that it changed
+    private static final long RECHECK = 20; // ms; some conditions change without a signal
 
     private final Runnable reconcile;
     private final ChangeListeners watchers = new ChangeListeners();
@@ -27,12 +26,12 @@ final class ChangeSignal implements Closeable {
         this.reconcile = reconcile;
     }
 
-    /** Begins to call the watchers. */
+    /** Starts notifying the watchers. */
     void start() {
         calls.start();
     }
 
-    /** Something changed. */
+    /** Signals a change. */
     void wake() {
         synchronized (this) {
             notifyAll();
@@ -41,7 +40,7 @@ final class ChangeSignal implements Closeable {
         calls.wake();
     }
 
-    /** Waits for the next change, but not long. */
+    /** Waits briefly for the next change. */
     synchronized void pause(Duration limit) {
         try {
             wait(Math.max(1, Math.min(limit.toMillis(), RECHECK)));
@@ -50,7 +49,7 @@ final class ChangeSignal implements Closeable {
         }
     }
 
-    /** Waits until the condition holds; false if it does not in time. */
+    /** Waits until the condition is true. Returns false on timeout. */
     boolean await(BooleanSupplier condition, Duration limit) {
         long deadline = System.nanoTime() + limit.toNanos();
         while (!condition.getAsBoolean()) {
@@ -68,7 +67,7 @@ final class ChangeSignal implements Closeable {
             try {
                 changed.run();
             } catch (RuntimeException e) {
-                LOG.warn("A watcher of the group failed; it is told of the next change", e);
+                LOG.warn("A group watcher failed; it will be called again on the next change", e);
             }
         });
     }
@@ -78,7 +77,7 @@ final class ChangeSignal implements Closeable {
         return ReconcileLoop.IDLE;
     }
 
-    /** Ends the thread; no watcher is called any more. */
+    /** Stops the thread. No watchers are called afterwards. */
     @Override
     public void close() {
         calls.close(Duration.ofSeconds(5));

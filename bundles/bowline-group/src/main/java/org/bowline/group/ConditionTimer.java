@@ -4,26 +4,26 @@ import java.time.Duration;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** For how long something has been so. One thread looks, any may ask. */
+/** Measures how long a condition has been true. One thread updates it; any thread may read it. */
 final class ConditionTimer {
     private volatile @Nullable Long since; // nanoTime
 
-    /** What it is now. */
-    void see(boolean so) {
-        if (!so) {
+    /** Records the current value of the condition. */
+    void update(boolean holds) {
+        if (!holds) {
             since = null;
         } else if (since == null) {
             since = System.nanoTime();
         }
     }
 
-    /** Whether it has been so for longer than that. */
+    /** Whether the condition has been true for longer than the given time. */
     boolean exceeds(Duration time) {
-        return lasts().filter(lasted -> lasted.compareTo(time) > 0).isPresent();
+        return elapsed().filter(lasted -> lasted.compareTo(time) > 0).isPresent();
     }
 
-    /** Empty if it is not so. */
-    Optional<Duration> lasts() {
+    /** Returns how long the condition has been true, or empty if it is false. */
+    Optional<Duration> elapsed() {
         Long begun = since;
         return begun == null ? Optional.empty() : Optional.of(Duration.ofNanos(System.nanoTime() - begun));
     }

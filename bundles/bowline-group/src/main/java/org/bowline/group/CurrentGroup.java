@@ -16,7 +16,7 @@ import org.bowline.group.state.GroupState;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which group this host belongs to, and as what: {@code group/current}, one JSON object.
+ * This host's group and its role in that group, stored as one JSON object in {@code group/current}.
  *
  * <pre>{@code
  * {"format":1,"group":"k3x7…","generation":1,"voter":false,"voters":["aaaa…"],"link":12,
@@ -24,15 +24,15 @@ import org.jspecify.annotations.Nullable;
  *  "origin":{…},"left":["a4c2…"],"challenge":{…}}
  * }</pre>
  *
- * @param format 1
- * @param group 16 letters of base32, random
- * @param generation 1 at birth, one more with every takeover
- * @param voter whether it takes part in decisions
- * @param voters those who do, as last known
+ * @param format the file format version, currently 1
+ * @param group the group id: 16 random base32 characters
+ * @param generation starts at 1 and increases with every takeover
+ * @param voter whether this host is a voter
+ * @param voters the last known voters
  * @param link this host's link number; 0 before its first entry
- * @param members as last known; shown until the state itself is read
- * @param origin the takeover by which this group came to be; null if it was founded or is not known
- * @param left the groups that this host left because they were taken over, the oldest first
+ * @param members the last known members, shown until the group state has been loaded
+ * @param origin the takeover that created this group; null if there was none or it is unknown
+ * @param left the groups that this host left because they were taken over, oldest first
  * @param challenge a takeover of this group that this voter does not follow; null if there is none
  */
 record CurrentGroup(
@@ -54,33 +54,33 @@ record CurrentGroup(
     CurrentGroup {
         voters = Collections.unmodifiableSet(new TreeSet<>(voters));
         members = List.copyOf(members);
-        left = List.copyOf(Objects.requireNonNullElse(left, List.of())); // absent in most files
+        left = List.copyOf(Objects.requireNonNullElse(left, List.of())); // omitted from the JSON when empty
         if (format != FORMAT) {
-            throw new IllegalArgumentException("group/current of format " + format);
+            throw new IllegalArgumentException("group/current has unsupported format " + format);
         }
         if (!isId(group)) {
             throw new IllegalArgumentException("not a group id: " + group);
         }
     }
 
-    /** Whether that may name a group. */
+    /** Whether the string is a valid group id. */
     static boolean isId(String group) {
         return group.matches("[a-z2-7]{16}");
     }
 
-    /** Names a new group. */
+    /** Generates a random group id. */
     static String newId() {
         StringBuilder id = new StringBuilder();
         new SecureRandom().ints(ID_LENGTH, 0, ALPHABET.length()).forEach(letter -> id.append(ALPHABET.charAt(letter)));
         return id.toString();
     }
 
-    /** A new group of that host alone. */
+    /** Creates a new group with the given host as its only member. */
     static CurrentGroup founded(Member self) {
         return new CurrentGroup(FORMAT, newId(), 1, true, Set.of(self.id()), 0, List.of(self), null, List.of(), null);
     }
 
-    /** The group that this host is invited to follow. */
+    /** Returns the group that this host is invited to follow. */
     static CurrentGroup following(Invitation invitation) {
         return new CurrentGroup(
                 FORMAT,
@@ -95,8 +95,8 @@ record CurrentGroup(
                 null);
     }
 
-    /** The group of that takeover, which this host goes to from the present one. */
-    CurrentGroup succeededBy(Takeover takeover, long nowLink, List<Member> nowMembers, HostId self) {
+    /** Returns the group that this host moves to as a result of the takeover. */
+    CurrentGroup succeededBy(Takeover takeover, long newLink, List<Member> newMembers, HostId self) {
         List<String> all = new ArrayList<>(left);
         all.add(group);
         return new CurrentGroup(
@@ -105,14 +105,14 @@ record CurrentGroup(
                 takeover.generation(),
                 takeover.by().equals(self),
                 Set.of(takeover.by()),
-                nowLink,
-                nowMembers,
+                newLink,
+                newMembers,
                 takeover,
                 all,
                 null);
     }
 
-    /** What is shown until the state itself is there; its revision is 0. */
+    /** Returns a placeholder state with revision 0, which is shown until the real state is available. */
     GroupState seed() {
         GroupState seed = GroupState.EMPTY;
         for (Member member : members) {
@@ -121,13 +121,16 @@ record CurrentGroup(
         return seed;
     }
 
-    /** Whether that host has a place in it. */
+    /** Whether the host is a member or a voter of this group. */
     boolean knows(HostId host) {
         return voters.contains(host)
                 || members.stream().anyMatch(member -> member.id().equals(host));
     }
 
-    /** Who hears that voter itself: the others that vote, or those that follow it alone. */
+    /**
+     * Returns the hosts that receive heartbeats directly from the voter: the other voters or, if there are none, all
+     * other members.
+     */
     Set<HostId> listeners(HostId voter) {
         Set<HostId> others = new TreeSet<>(voters);
         if (voters.size() <= 1) {
@@ -137,35 +140,36 @@ record CurrentGroup(
         return others;
     }
 
-    /** Whether that group was taken over, and this host knows who follows it now. */
+    /** Whether the given group was taken over and this group is its successor. */
     boolean hasRetired(String other) {
         return origin != null
                 && (left.contains(other)
                         || origin.ancestors().stream().anyMatch(a -> a.group().equals(other)));
     }
 
-    /** The same group, with this host in another role. */
-    CurrentGroup as(boolean nowVoter, Set<HostId> nowVoters) {
+    /** Returns a copy with a different role for this host. */
+    CurrentGroup as(boolean newVoter, Set<HostId> newVoters) {
         return new CurrentGroup(
                 format,
                 group,
                 generation,
-                nowVoter,
-                nowVoters,
+                newVoter,
+                newVoters,
                 link,
                 members,
                 origin,
                 left,
-                nowVoter ? challenge : null);
+                newVoter ? challenge : null);
     }
 
-    /** The same group, as it is known now. */
-    CurrentGroup knowing(Set<HostId> nowVoters, long nowLink, List<Member> nowMembers, @Nullable Takeover nowOrigin) {
+    /** Returns a copy with updated membership details. */
+    CurrentGroup withMembership(
+            Set<HostId> newVoters, long newLink, List<Member> newMembers, @Nullable Takeover newOrigin) {
         return new CurrentGroup(
-                format, group, generation, voter, nowVoters, nowLink, nowMembers, nowOrigin, left, challenge);
+                format, group, generation, voter, newVoters, newLink, newMembers, newOrigin, left, challenge);
     }
 
-    /** The same group, which somebody has taken over; null: nobody any more. */
+    /** Returns a copy with the given challenge; null clears the challenge. */
     CurrentGroup challengedBy(@Nullable Takeover takeover) {
         return new CurrentGroup(format, group, generation, voter, voters, link, members, origin, left, takeover);
     }

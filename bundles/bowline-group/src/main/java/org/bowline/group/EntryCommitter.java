@@ -17,36 +17,37 @@ import org.bowline.group.raft.RaftCommit;
 import org.bowline.group.raft.RaftVoter;
 import org.bowline.group.state.LogEntry;
 
-/** Brings entries into the log, whichever voter leads, and waits until they are applied here. */
+/** Commits entries through the current Raft leader and waits until they are applied on this host. */
 record EntryCommitter(HostId self, ChangeSignal changes) {
-    private static final Duration LIMIT = Duration.ofSeconds(10);
+    private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
-    /** Whether a module may ask for that. */
+    /** Rejects changes that other modules are not allowed to make. */
     static void check(Change change) {
         if (change instanceof Change.Put put && put.slice().equals(VoterSlice.SLICE)
                 || change instanceof Change.Remove remove && remove.slice().equals(VoterSlice.SLICE)) {
-            throw new IllegalArgumentException("the group alone writes slice " + VoterSlice.SLICE);
+            throw new IllegalArgumentException("only the group module may write to slice " + VoterSlice.SLICE);
         }
         if (change instanceof Change.Admit admit) {
             check(admit.member());
         }
     }
 
-    /** Whether that member's key is its own. */
+    /** Verifies that the member's key matches its host id. */
     static void check(Member member) {
         byte[] key = Base64.getDecoder().decode(member.key());
         if (!HostId.of(key).equals(member.id())) {
-            throw new IllegalArgumentException("the key of " + member.id() + " is not its own");
+            throw new IllegalArgumentException("the key of " + member.id() + " does not match its host id");
         }
     }
 
     /**
-     * Commits to that group, also to its own slice, and whoever challenges it; as {@link ReplicatedGroup#commit}. In a
-     * new group it waits for the first entry: with another in its place nobody would be a member.
+     * Like {@link ReplicatedGroup#commit}, but may write to the group's own slice and ignores challenges. In a new
+     * group, it waits for the founding entry first, because the group would have no members if another entry took its
+     * place.
      */
     long commit(Membership to, Commit commit) throws IOException {
-        long deadline = System.nanoTime() + LIMIT.toNanos();
-        if (!changes.await(() -> !to.isNew() || to.replicated().isClosed(), left(deadline))) {
+        long deadline = System.nanoTime() + TIMEOUT.toNanos();
+        if (!changes.await(() -> !to.isNew() || to.replicated().isClosed(), remaining(deadline))) {
             throw noQuorum(to);
         }
         return commit(to, commit, deadline);
@@ -54,49 +55,49 @@ record EntryCommitter(HostId self, ChangeSignal changes) {
 
     /** Commits the first entry of a new group. */
     void found(Membership opened, Commit first) throws IOException {
-        commit(opened, first, System.nanoTime() + LIMIT.toNanos());
+        commit(opened, first, System.nanoTime() + TIMEOUT.toNanos());
     }
 
     private long commit(Membership to, Commit commit, long deadline) throws IOException {
         RefusedException.throwIf(to.view().unchallenged().cannotChange(Instant.now()));
         RaftVoter voter = to.voter();
         if (voter == null) {
-            throw noQuorum(to); // it is being started again
+            throw noQuorum(to); // the voter is restarting
         }
         Instant time = Instant.now().truncatedTo(ChronoUnit.MILLIS);
         LogEntry entry = new LogEntry(commit.actor(), self, time, commit.changes(), commit.preconditions());
-        long revision = settled(voter.commit(entry.toBytes()), to, deadline);
-        boolean seen = changes.await(() -> to.state().revision() >= Math.abs(revision), left(deadline));
-        if (revision <= 0) { // who tries again builds on what was in the way
-            throw new RefusedException(Refusal.STALE_REVISION, "What this change builds on is not so any more");
+        long revision = awaitOutcome(voter.commit(entry.toBytes()), to, deadline);
+        boolean applied = changes.await(() -> to.state().revision() >= Math.abs(revision), remaining(deadline));
+        if (revision <= 0) { // the conflicting change is applied locally by now, so a retry will see it
+            throw new RefusedException(Refusal.STALE_REVISION, "The data was changed by someone else in the meantime");
         }
-        if (!seen) {
+        if (!applied) {
             throw noQuorum(to);
         }
         return revision;
     }
 
-    private long settled(RaftCommit commit, Membership to, long deadline) throws IOException {
-        while (!left(deadline).isZero()) {
-            OptionalLong revision = commit.attempt(left(deadline));
+    private long awaitOutcome(RaftCommit commit, Membership to, long deadline) throws IOException {
+        while (!remaining(deadline).isZero()) {
+            OptionalLong revision = commit.attempt(remaining(deadline));
             if (revision.isPresent()) {
                 return revision.getAsLong();
             }
             if (to.replicated().isClosed() || Thread.currentThread().isInterrupted()) {
                 break;
             }
-            changes.pause(left(deadline));
+            changes.pause(remaining(deadline));
         }
         throw noQuorum(to);
     }
 
-    private static Duration left(long deadline) {
+    private static Duration remaining(long deadline) {
         return Duration.ofNanos(Math.max(0, deadline - System.nanoTime()));
     }
 
     /**
-     * Whether that does nothing but remove the host that challenges this one, and what is kept of it: a host that
-     * cannot be trusted must not be able to keep itself in.
+     * Whether the commit only removes the challenging host and its data. This is allowed during a challenge, so that an
+     * untrusted host cannot block its own removal.
      */
     static boolean removesChallenger(Membership now, Commit commit) {
         Takeover challenge = now.current().challenge();
@@ -116,11 +117,11 @@ record EntryCommitter(HostId self, ChangeSignal changes) {
     }
 
     private static RefusedException noQuorum(Membership of) {
-        String silent = of.view().silentNames();
+        String unreachable = of.view().silentNames();
         return new RefusedException(
                 Refusal.NO_QUORUM,
-                "No majority of the control plane answers"
-                        + (silent.isEmpty() ? "" : ", without " + silent)
-                        + "; the change may still come true");
+                "No quorum in the control plane"
+                        + (unreachable.isEmpty() ? "" : " (unreachable: " + unreachable + ")")
+                        + ". The change may still be committed; check before you retry");
     }
 }

@@ -17,7 +17,7 @@ import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
 
-/** The state of the group in a backup, without any vote. */
+/** Backs up the group state, excluding Raft votes. */
 @Component
 public final class GroupBackupPart implements BackupPart {
     private final Group group;
@@ -60,7 +60,7 @@ public final class GroupBackupPart implements BackupPart {
         check(directory, host);
     }
 
-    /** Requires exactly the files that {@link GroupStorage#backup} writes, and that they are intact. */
+    /** Verifies that the directory contains exactly the files from {@link GroupStorage#backup}, all intact. */
     static void check(Path directory, HostId host) throws IOException {
         Path file = directory.resolve("current");
         GroupStorage storage = new GroupStorage(directory);
@@ -72,7 +72,7 @@ public final class GroupBackupPart implements BackupPart {
         requireOnly(directory, Set.of(file, snapshot, directory.resolve(RestoredHosts.NAME)));
         try (InputStream in = new BufferedInputStream(Files.newInputStream(snapshot))) {
             SnapshotCodec.verify(in, host);
-        } catch (IOException | RuntimeException e) { // records refuse impossible values with unchecked exceptions
+        } catch (IOException | RuntimeException e) { // record constructors throw unchecked exceptions
             throw new IOException(snapshot + " is damaged, or is not the state of this host's group", e);
         }
     }

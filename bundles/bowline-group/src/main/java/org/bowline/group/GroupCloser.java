@@ -8,61 +8,61 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Closes the group that this host left, while it is in the next one already: Ratis takes up to a second to end. Owns
- * the thread {@code bowline-group-end}, which is there only as long as something ends.
+ * Closes the previous group in the background after this host has moved to a new one, because Ratis takes up to a
+ * second to stop. Owns the thread {@code bowline-group-end}, which exists only while a group is closing.
  */
 final class GroupCloser implements Closeable {
     private static final Logger LOG = LoggerFactory.getLogger(GroupCloser.class);
 
     private final Duration limit;
-    private volatile Thread closing = new Thread(); // never started: nothing was left yet
+    private volatile Thread closing = new Thread(); // placeholder that is never started
 
-    /** @param limit for so long a group may take to end */
+    /** @param limit how long to wait for a group to close */
     GroupCloser(Duration limit) {
         this.limit = limit;
     }
 
     /**
-     * Begins to close that; {@link #await} comes before the next.
+     * Starts closing the group. Call {@link #await} before closing another one.
      *
-     * @param after done when it is closed, or could not be
+     * @param after runs afterwards, even if closing failed
      */
-    void begin(Closeable left, Runnable after) {
-        closing = NamedThreads.start("bowline-group-end", () -> close(left, after));
+    void begin(Closeable previous, Runnable after) {
+        closing = NamedThreads.start("bowline-group-end", () -> close(previous, after));
     }
 
-    private static void close(Closeable left, Runnable after) {
+    private static void close(Closeable previous, Runnable after) {
         try {
-            left.close();
+            previous.close();
         } catch (IOException | RuntimeException e) {
-            LOG.warn("The group that was left did not end well; its files are deleted all the same", e);
+            LOG.warn("The previous group did not close cleanly; deleting its files anyway", e);
         }
         try {
             after.run();
         } catch (RuntimeException e) {
-            LOG.warn("The files of the group that was left stay until the next start", e);
+            LOG.warn("Cannot delete the files of the previous group; will retry at the next start", e);
         }
     }
 
     /**
-     * Waits for the group that was left last, so that nothing of it is in the way.
+     * Waits until the previous group is closed, so that it cannot interfere with the next move.
      *
-     * @throws IOException if it does not end in time
+     * @throws IOException on timeout
      */
     void await() throws IOException {
         NamedThreads.join(closing, limit);
         if (closing.isAlive()) {
             throw new IOException(
-                    "the group that this host left last has not ended in " + limit.toSeconds() + " s; try again");
+                    "this host's previous group did not close within " + limit.toSeconds() + " s; try again");
         }
     }
 
-    /** Waits for the group that was left last; what has not ended by then is deleted at the next start. */
+    /** Waits for the previous group to close. On timeout, its files are deleted at the next start. */
     @Override
     public void close() {
         NamedThreads.join(closing, limit);
         if (closing.isAlive()) {
-            LOG.warn("The group that was left last has not ended; its files stay until the start");
+            LOG.warn("The previous group did not close in time; its files will be deleted at the next start");
         }
     }
 }

@@ -16,7 +16,7 @@ import org.bowline.group.raft.RaftStorageCheck;
 
 /** The health check {@code group-state}: fails while this host cannot open its group's state, or is recovering it. */
 record GroupHealth(Supplier<Optional<Complaint>> check) implements HealthCheck {
-    /** A host that was just linked gets the state well within this time. */
+    /** A newly linked host normally receives the state well within this time. */
     private static final Duration FIRST_FEED = Duration.ofSeconds(5);
 
     @Override
@@ -34,11 +34,12 @@ record GroupHealth(Supplier<Optional<Complaint>> check) implements HealthCheck {
         return check.get();
     }
 
-    /** Returns what is wrong with the state of a group that is open. */
-    static Optional<Complaint> of(Membership membership, boolean restoring, Path folder) {
+    /** Returns the problem with an open group's state, if there is one. */
+    static Optional<Complaint> of(Membership membership, boolean restoring, Path directory) {
         GroupView view = membership.view();
         String fix = view.leaderLost().isPresent()
-                ? "Start the leaders. If they are lost, or this host was the only leader, use Take over on a host that has the state."
+                ? "Start the leaders. If they are lost, or this host was the only leader, use Take over on a host"
+                        + " that has the group state."
                 : "Wait a moment. Check that most control-plane nodes are running.";
         if (restoring) {
             return Optional.of(new Complaint(
@@ -50,11 +51,11 @@ record GroupHealth(Supplier<Optional<Complaint>> check) implements HealthCheck {
                         .isPresent()) {
             return Optional.of(new Complaint("This host has not received the state of its group", fix));
         }
-        return membership.startFailure().map(failure -> cannotOpen(failure, folder));
+        return membership.startFailure().map(failure -> cannotOpen(failure, directory));
     }
 
-    /** Explains a failure to open the group. Only proven damage leads to the advice to give up the state. */
-    static Complaint cannotOpen(Throwable thrown, Path folder) {
+    /** Explains a failure to open the group. Advises discarding the state only if it is known to be damaged. */
+    static Complaint cannotOpen(Throwable thrown, Path directory) {
         Throwable cause = thrown;
         while (cause.getCause() != null && cause.getCause().toString().equals(cause.getMessage())) {
             cause = cause.getCause();
@@ -63,11 +64,11 @@ record GroupHealth(Supplier<Optional<Complaint>> check) implements HealthCheck {
         if (isDamage(thrown)) {
             return new Complaint(
                     reason,
-                    "Stop the agent and move " + folder + " elsewhere. The host then starts unlinked, and you can"
+                    "Stop the agent and move " + directory + " elsewhere. The host then starts unlinked, and you can"
                             + " link it again.");
         }
         if (isDenied(thrown) && !reason.contains("chown")) {
-            return new Complaint(reason, "The agent's user may not use that file; " + StateFile.ownerFix(folder));
+            return new Complaint(reason, "The agent's user cannot access that file; " + StateFile.ownerFix(directory));
         }
         return new Complaint(reason, "The agent keeps trying. Check the disk and the load of this host.");
     }
@@ -79,7 +80,7 @@ record GroupHealth(Supplier<Optional<Complaint>> check) implements HealthCheck {
                         || cause instanceof RaftStorageCheck.DataLossException);
     }
 
-    /** As after an agent that was run as root once: nothing is damaged. */
+    /** Detects permission errors, which typically occur after the agent was run as root. Nothing is damaged. */
     private static boolean isDenied(Throwable thrown) {
         return hasCause(
                 thrown,

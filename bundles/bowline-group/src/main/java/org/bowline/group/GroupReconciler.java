@@ -10,11 +10,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Runs rounds after each change and then once a second, for the timers that a change starts. After a while without a
- * change they run less often. Owns the thread {@code bowline-group}.
+ * Runs a reconciliation round after each change, and then once a second to check timers. Rounds become less frequent
+ * while nothing changes. Owns the thread {@code bowline-group}.
  */
 final class GroupReconciler implements Closeable {
-    /** One round; a failed one is tried again. */
+    /** One reconciliation round. A failed round is retried. */
     interface Round {
         void run() throws IOException;
     }
@@ -28,7 +28,7 @@ final class GroupReconciler implements Closeable {
     private final ReconcileLoop loop = new ReconcileLoop("bowline-group", this::next);
     private final IdleDetector activity = new IdleDetector(Duration.ofSeconds(15), System::nanoTime);
     private volatile boolean closed;
-    private String lastError = ""; // the loop's thread alone
+    private String lastError = ""; // accessed only by the loop thread
 
     GroupReconciler(Round round) {
         this.round = round;
@@ -38,13 +38,13 @@ final class GroupReconciler implements Closeable {
         loop.start();
     }
 
-    /** Something changed: another round is due. Does not wait. */
+    /** Requests another round after a change. Does not block. */
     void wake() {
         activity.touch();
         loop.wake();
     }
 
-    /** Something changed that can wait a second: rounds run once a second again. Does not wait. */
+    /** Resumes running a round every second, for changes that are not urgent. Does not block. */
     void endIdling() {
         if (activity.touch()) {
             loop.wake();
@@ -56,21 +56,21 @@ final class GroupReconciler implements Closeable {
             round.run();
             lastError = "";
             return activity.isIdle() ? IDLE_TICK : TICK;
-        } catch (IOException | RuntimeException | Error e) { // such as that no thread can be made
+        } catch (IOException | RuntimeException | Error e) { // for example, no thread can be created
             if (!closed && !lastError.equals(String.valueOf(e))) {
                 lastError = String.valueOf(e);
-                LOG.warn("Cannot do what the group says; tried again until it works", e);
+                LOG.warn("Cannot reconcile this host with the group state; retrying", e);
             }
         }
         try {
-            TimeUnit.MILLISECONDS.sleep(RETRY); // whatever changes: a round that fails may wake the next
+            TimeUnit.MILLISECONDS.sleep(RETRY); // ignore wake-ups, which a failing round may trigger itself
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
         return Duration.ZERO;
     }
 
-    /** Ends the thread after the round it is in. Not by interrupt: that would close open files. */
+    /** Stops the thread after the current round. Does not interrupt it, because that would close open files. */
     @Override
     public void close() {
         closed = true;

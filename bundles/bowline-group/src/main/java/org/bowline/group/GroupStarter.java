@@ -38,8 +38,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Opens the group and offers it, and what it serves to other hosts, once it can be read. Opening waits for disk and
- * consensus, so it happens on a thread of its own, {@code bowline-group-open}, and not on that of Declarative Services.
+ * Opens the group, and registers its service and protocol handlers once the state is readable. Opening blocks on disk
+ * I/O and consensus, so it runs on a dedicated thread, {@code bowline-group-open}, instead of the Declarative Services
+ * thread.
  */
 @Component(
         service = {},
@@ -47,32 +48,31 @@ import org.slf4j.LoggerFactory;
 @Designate(ocd = GroupStarter.Config.class)
 @Capability(namespace = "osgi.service", attribute = "objectClass:List<String>=org.bowline.api.group.Group")
 public final class GroupStarter {
-    /** How long voters wait for each other. */
+    /** The Raft timeout configuration. */
     @ObjectClassDefinition(name = "Bowline group")
     public @interface Config {
         @AttributeDefinition(
-                name = "Silence before an election, in ms",
-                description = "Voters that hear nothing of their leader for that long, or up to twice as"
-                        + " long, elect another. Where links or hosts are slow, set a higher"
-                        + " one on all control-plane nodes alike.",
+                name = "Election timeout (ms)",
+                description = "Voters elect a new leader after one to two times this interval without a heartbeat."
+                        + " On slow networks or hosts, set the same higher value on all control-plane nodes.",
                 min = "200")
         long election_timeout_ms() default 800;
     }
 
     private static final Logger LOG = LoggerFactory.getLogger(GroupStarter.class);
-    private static final Duration FAREWELL = Duration.ofMillis(1500);
+    private static final Duration REMOVAL_GRACE = Duration.ofMillis(1500);
     private static final int RECHECK = 20; // ms
-    private static final int TRANSPORT_LIMIT = 5000; // ms
-    private static final long FIRST_PAUSE = 1000; // ms
-    private static final long LONGEST_PAUSE = 30_000; // ms
+    private static final int TRANSPORT_TIMEOUT = 5000; // ms
+    private static final long INITIAL_BACKOFF = 1000; // ms
+    private static final long MAX_BACKOFF = 30_000; // ms
 
     private final BundleContext context;
-    private final Path folder;
+    private final Path directory;
     private final ReplicatedGroup group;
     private final Thread thread = new NamedThreads("bowline-group-open", 0).newThread(this::open);
-    private final List<ServiceRegistration<?>> offered = new ArrayList<>(); // guarded by this
+    private final List<ServiceRegistration<?>> registrations = new ArrayList<>(); // guarded by this
     private final CountDownLatch stopped = new CountDownLatch(1);
-    private volatile Optional<Complaint> trouble = Optional.empty(); // written by the thread alone
+    private volatile Optional<Complaint> openFailure = Optional.empty(); // written only by the opening thread
     private volatile boolean opened;
 
     @Activate // wiring only
@@ -85,22 +85,22 @@ public final class GroupStarter {
             @Reference Presence presence,
             Config config) {
         this.context = context;
-        this.folder = host.data().resolve("group");
+        this.directory = host.data().resolve("group");
         Duration election = Duration.ofMillis(config.election_timeout_ms());
-        var timeouts = new GroupTimeouts(election, Group.LOST, FAREWELL);
+        var timeouts = new GroupTimeouts(election, Group.LOST, REMOVAL_GRACE);
         this.group = new ReplicatedGroup(peers, trust, identity, host, presence, timeouts, step -> {});
     }
 
     @Activate
     void start() {
-        Supplier<String> problem = () -> trouble.map(GroupStarter::text).orElse("");
-        offered.add(context.registerService(Supplier.class, problem, properties(true)));
-        HealthCheck health = new GroupHealth(() -> opened ? group.complaint() : trouble);
-        offered.add(context.registerService(HealthCheck.class, health, null));
+        Supplier<String> problem = () -> openFailure.map(GroupStarter::text).orElse("");
+        registrations.add(context.registerService(Supplier.class, problem, properties(true)));
+        HealthCheck health = new GroupHealth(() -> opened ? group.complaint() : openFailure);
+        registrations.add(context.registerService(HealthCheck.class, health, null));
         thread.start();
     }
 
-    /** The installer does not say that the agent has started while a module is still starting. */
+    /** The installer does not report the agent as started while a module is still starting. */
     private static Dictionary<String, Object> properties(boolean starting) {
         return new Hashtable<>(Map.of(StartupProblem.OF_MODULE, "group", "bowline.starting", starting));
     }
@@ -108,23 +108,23 @@ public final class GroupStarter {
     private void open() {
         try {
             awaitTransport();
-            for (long pause = FIRST_PAUSE; !opens(); pause = Math.min(pause * 2, LONGEST_PAUSE)) {
+            for (long pause = INITIAL_BACKOFF; !tryOpen(); pause = Math.min(pause * 2, MAX_BACKOFF)) {
                 if (stopped.await(pause, TimeUnit.MILLISECONDS)) {
                     return;
                 }
             }
-            trouble = Optional.empty();
+            openFailure = Optional.empty();
             opened = true;
-            offer();
+            registerServices();
         } catch (InterruptedException e) {
-            LOG.debug("The agent ends before the group is open", e);
+            LOG.debug("The agent stopped before the group was opened", e);
         }
     }
 
-    /** A voter asks others before it decides anything, and transports may start after this module. */
+    /** Waits for a transport, which may start after this module. A voter must contact its peers at startup. */
     private void awaitTransport() throws InterruptedException {
         int waited = 0;
-        while (waited < TRANSPORT_LIMIT && context.getServiceReference(Transport.class) == null) {
+        while (waited < TRANSPORT_TIMEOUT && context.getServiceReference(Transport.class) == null) {
             if (stopped.await(RECHECK, TimeUnit.MILLISECONDS)) {
                 return;
             }
@@ -132,35 +132,35 @@ public final class GroupStarter {
         }
     }
 
-    private boolean opens() {
+    private boolean tryOpen() {
         try {
             group.open();
             return true;
-        } catch (IOException | RuntimeException | Error e) { // or no thread can be made
-            Complaint complaint = GroupHealth.cannotOpen(e, folder);
-            if (!trouble.equals(Optional.of(complaint))) {
-                trouble = Optional.of(complaint);
+        } catch (IOException | RuntimeException | Error e) { // for example, no thread can be created
+            Complaint complaint = GroupHealth.cannotOpen(e, directory);
+            if (!openFailure.equals(Optional.of(complaint))) {
+                openFailure = Optional.of(complaint);
                 LOG.error("{}", text(complaint), e);
             }
             return false;
         }
     }
 
-    /** The installer adds the fix for a full disk, and a reason that names chown has its fix already. */
+    /** Omits the fix for a full disk, which the installer adds, and for a reason that already mentions chown. */
     private static String text(Complaint complaint) {
         String reason = complaint.reason();
         return reason.contains("No space left") || reason.contains("chown") ? reason : reason + ". " + complaint.fix();
     }
 
-    private synchronized void offer() {
+    private synchronized void registerServices() {
         if (stopped.getCount() == 0) {
             return;
         }
         for (ProtocolHandler handler : group.handlers()) {
-            offered.add(context.registerService(ProtocolHandler.class, handler, null));
+            registrations.add(context.registerService(ProtocolHandler.class, handler, null));
         }
-        offered.add(context.registerService(Group.class, group, null)); // starts the modules that need it
-        offered.get(0).setProperties(properties(false));
+        registrations.add(context.registerService(Group.class, group, null)); // starts the modules that need it
+        registrations.get(0).setProperties(properties(false));
     }
 
     @Deactivate
@@ -168,7 +168,7 @@ public final class GroupStarter {
         stopped.countDown();
         NamedThreads.join(thread, Duration.ofSeconds(5));
         synchronized (this) {
-            offered.forEach(ServiceRegistration::unregister);
+            registrations.forEach(ServiceRegistration::unregister);
         }
         group.close();
     }

@@ -12,46 +12,46 @@ import org.bowline.base.json.Json;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tells every host which group this one is in and how far it is, under the key {@code group}: so islands are seen. Said
- * by one thread at a time; any may read what others say.
+ * Publishes this host's group and revision under the presence key {@code group}, so that a split group can be detected.
+ * Only one thread at a time may publish; any thread may read the reports of other hosts.
  */
 final class GroupStatusReporter {
-    private static final long PAUSE = Duration.ofSeconds(1).toNanos();
+    private static final long MIN_INTERVAL = Duration.ofSeconds(1).toNanos();
 
     private final Presence presence;
 
-    private @Nullable GroupReport said;
-    private long saidAt;
+    private @Nullable GroupReport published;
+    private long publishedAt;
 
     GroupStatusReporter(Presence presence) {
         this.presence = presence;
     }
 
-    /** Says it if it is news; a revision alone at most once a second. */
-    void say(Membership now) throws IOException {
+    /** Publishes the status if it changed. Revision-only changes are published at most once a second. */
+    void publish(Membership now) throws IOException {
         CurrentGroup current = now.current();
-        GroupReport where = new GroupReport(
+        GroupReport report = new GroupReport(
                 current.group(), current.generation(), now.state().revision());
-        GroupReport before = said;
-        if (where.equals(before)) {
+        GroupReport before = published;
+        if (report.equals(before)) {
             return;
         }
         long time = System.nanoTime();
-        if (before == null || !before.id().equals(where.id()) || time - saidAt > PAUSE) {
-            presence.say(GroupReport.KEY, Json.MAPPER.writeValueAsBytes(where));
-            said = where;
-            saidAt = time;
+        if (before == null || !before.id().equals(report.id()) || time - publishedAt > MIN_INTERVAL) {
+            presence.say(GroupReport.KEY, Json.MAPPER.writeValueAsBytes(report));
+            published = report;
+            publishedAt = time;
         }
     }
 
-    /** Who is reachable and says that it is in that group. */
+    /** Returns the reachable hosts that report being in the given group. */
     Set<HostId> membersOf(String group) {
         return presence.heard().entrySet().stream()
                 .filter(host -> host.getValue().reachable())
                 .filter(host -> host.getValue()
                         .text(GroupReport.KEY)
                         .flatMap(text -> Json.parse(text, GroupReport.class))
-                        .filter(where -> group.equals(where.id()))
+                        .filter(report -> group.equals(report.id()))
                         .isPresent())
                 .map(Map.Entry::getKey)
                 .collect(Collectors.toSet());

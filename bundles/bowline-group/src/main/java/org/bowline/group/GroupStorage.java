@@ -17,9 +17,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The directory {@code group/}: {@code current}, which alone decides at start, and one directory per group with
- * {@code raft/} (a voter's log) or {@code feed/} (what a follower applied); {@code aside/} and {@code damaged/} belong
- * to no group.
+ * Manages the {@code group/} directory. The file {@code current} determines which group is opened at startup. Each
+ * group has a subdirectory with {@code raft/} (a voter's log) or {@code feed/} (a follower's state). {@code aside/} and
+ * {@code damaged/} do not belong to any group.
  */
 final class GroupStorage {
     private static final Logger LOG = LoggerFactory.getLogger(GroupStorage.class);
@@ -33,16 +33,16 @@ final class GroupStorage {
     }
 
     /**
-     * What {@code current} says; empty before the first start.
+     * Reads {@code current}. Returns empty before the first start.
      *
-     * @throws IOException if it is damaged: a host that began anew would delete the group's state
+     * @throws IOException if the file is damaged; starting from scratch instead would delete the group's state
      */
     Optional<CurrentGroup> read() throws IOException {
         Files.createDirectories(directory);
         return current.read(bytes -> Json.MAPPER.readValue(bytes, CurrentGroup.class));
     }
 
-    /** Replaces {@code current}: whole and on the disk when this returns. */
+    /** Replaces {@code current} atomically and syncs it to disk. */
     void write(CurrentGroup next) throws IOException {
         current.write(Json.MAPPER.writeValueAsBytes(next));
     }
@@ -51,7 +51,7 @@ final class GroupStorage {
         return directory;
     }
 
-    /** The files of a follower that was restored, by their paths in this directory. */
+    /** Returns the files from which this host is restored as a follower, keyed by relative path. */
     static Map<String, byte[]> backup(CurrentGroup follower, GroupState state) throws IOException {
         ByteArrayOutputStream snapshot = new ByteArrayOutputStream();
         SnapshotCodec.write(state, snapshot);
@@ -64,7 +64,7 @@ final class GroupStorage {
                 new byte[0]);
     }
 
-    /** What was set aside, beside the groups. */
+    /** Returns the storage for set-aside changes. */
     SetAsideStorage aside() {
         return new SetAsideStorage(directory.resolve("aside"));
     }
@@ -77,14 +77,14 @@ final class GroupStorage {
         return directory.resolve(group).resolve("feed");
     }
 
-    /** Whether this host is a voter of that group, or was about to become one or to end as one. */
+    /** Whether this host has a Raft directory for the group, as a current, joining or leaving voter. */
     boolean hasRaft(String group) {
         return Files.exists(raft(group));
     }
 
     /**
-     * Deletes the log of a voter that is none any more. It goes as a whole, to a name that no group has: a voter may
-     * not forget a part of what it said yes to.
+     * Deletes the log of a former voter. The directory is first renamed to an unused group id, because a partially
+     * deleted log would make a voter forget entries that it has acknowledged.
      */
     void dropRaft(String group) {
         if (!hasRaft(group)) {
@@ -95,7 +95,7 @@ final class GroupStorage {
             AtomicFiles.move(raft(group), dropped);
             AtomicFiles.deleteTree(dropped);
         } catch (IOException e) {
-            LOG.warn("The log of this host as a voter stays until the next start", e);
+            LOG.warn("Cannot delete this host's old Raft log; will retry at the next start", e);
         }
     }
 
@@ -108,7 +108,7 @@ final class GroupStorage {
         LOG.warn("Moved {} to {}. You can delete it once this host is Healthy", path, kept);
     }
 
-    /** Deletes what belongs to other groups; what cannot be deleted stays for the next start. */
+    /** Deletes the directories of all other groups. Failed deletions are retried at the next start. */
     void keepOnly(String group) {
         try (Stream<Path> all = Files.list(directory)) {
             List<Path> others = all.filter(Files::isDirectory)
@@ -119,7 +119,7 @@ final class GroupStorage {
                 AtomicFiles.deleteTree(other);
             }
         } catch (IOException e) {
-            LOG.warn("An old group's directory stays until the next start", e);
+            LOG.warn("Cannot delete an old group's directory; will retry at the next start", e);
         }
     }
 }

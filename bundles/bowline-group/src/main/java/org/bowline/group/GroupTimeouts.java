@@ -3,10 +3,10 @@ package org.bowline.group;
 import java.time.Duration;
 
 /**
- * How long this host waits for others.
+ * The timeouts for communication with other hosts.
  *
- * @param election a voter for a word of the leader, before it elects another
- * @param lost a follower for its leader, before it may take over
- * @param farewell whoever feeds a host that is taken out, until that has read the entry that says so
+ * @param election how long a voter waits for a heartbeat from the leader before it starts an election
+ * @param lost how long the leader must be unreachable before a follower may take over
+ * @param removalGrace how long to wait for a removed host to receive the entry that removes it
  */
-record GroupTimeouts(Duration election, Duration lost, Duration farewell) {}
+record GroupTimeouts(Duration election, Duration lost, Duration removalGrace) {}

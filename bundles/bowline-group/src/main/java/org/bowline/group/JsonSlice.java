@@ -19,11 +19,11 @@ import org.bowline.group.state.StoredValue;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** A slice whose values are JSON; each value is read once, however often the slice is asked. */
+/** A slice with JSON values. Each value is parsed only once and then cached. */
 final class JsonSlice<T> implements Slice<T> {
     private static final Logger LOG = LoggerFactory.getLogger(JsonSlice.class);
 
-    /** A value that was read; {@code entry} is empty if this release cannot read it. */
+    /** A parsed value; {@code entry} is empty if this release cannot read it. */
     private record Decoded<T>(StoredValue stored, Optional<Entry<T>> entry) {}
 
     private record Copy<T>(
@@ -36,8 +36,8 @@ final class JsonSlice<T> implements Slice<T> {
     private volatile Copy<T> copy = new Copy<>(ImmutableSortedMap.empty(), Map.of(), Map.of());
 
     /**
-     * @param type of the module that has the slice: what a mapper learns of it keeps that module's class loader, so it
-     *     must not outlive the slice
+     * @param type a class of the module that owns the slice. Mappers cache it and thereby retain that module's class
+     *     loader, so each slice has its own mapper.
      */
     JsonSlice(String name, Class<T> type, Supplier<GroupState> state) {
         ObjectMapper own = Json.MAPPER.copy();
@@ -59,7 +59,7 @@ final class JsonSlice<T> implements Slice<T> {
         return (known.of() == now ? known : refresh(now)).all();
     }
 
-    /** A commit wakes many threads. One of them reads its values, and the others wait for that. */
+    /** A commit wakes many threads. Only one of them parses the new values while the others wait. */
     private synchronized Copy<T> refresh(ImmutableSortedMap<StoredValue> now) {
         if (copy.of() != now) {
             copy = read(now, copy.decoded());
@@ -91,7 +91,7 @@ final class JsonSlice<T> implements Slice<T> {
         try {
             return new Change.Put(name, key, writer.writeValueAsBytes(value));
         } catch (IOException e) {
-            throw new IllegalArgumentException("no JSON for " + value.getClass(), e);
+            throw new IllegalArgumentException("cannot serialise to JSON: " + value.getClass(), e);
         }
     }
 
@@ -105,7 +105,7 @@ final class JsonSlice<T> implements Slice<T> {
             T value = reader.readValue(stored.value());
             return Optional.of(new Entry<>(value, stored.revision(), stored.actor(), stored.host(), stored.time()));
         } catch (IOException e) {
-            LOG.warn("Leaving out {} of slice {}, which this release cannot read", key, name, e);
+            LOG.warn("Ignoring key {} in slice {} because this release cannot read its value", key, name, e);
             return Optional.empty();
         }
     }

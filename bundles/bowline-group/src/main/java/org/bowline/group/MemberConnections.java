@@ -20,83 +20,83 @@ import org.bowline.group.feed.FeedServer;
 import org.bowline.group.state.GroupState;
 import org.jspecify.annotations.Nullable;
 
-/** Makes this host trust the members, and dial those that it is to dial. Used by one thread at a time. */
+/** Keeps this host's trust list and presence connections in sync with the group's members. Not thread-safe. */
 final class MemberConnections {
-    /** Without a leader for so long, followers keep in touch with each other. */
-    private static final Duration ALONE = Duration.ofSeconds(2);
+    /** After this long without a leader, followers connect directly to each other. */
+    private static final Duration MESH_DELAY = Duration.ofSeconds(2);
 
     /**
-     * And for so much longer for each member: a channel between any two costs a large group so many handshakes that a
-     * leader which only starts again should be back before.
+     * An extra delay per member. A full mesh costs a large group many handshakes, so a leader that is only restarting
+     * gets more time to return.
      */
-    private static final Duration ALONE_EACH = Duration.ofMillis(50);
+    private static final Duration MESH_DELAY_PER_MEMBER = Duration.ofMillis(50);
 
     private final Member self;
     private final Trust trust;
     private final Presence presence;
     private final FeedServer feeds;
     private final SilentMemberDialler dialler;
-    private final Duration farewell;
+    private final Duration removalGrace;
     private final ConditionTimer leaderless = new ConditionTimer();
     private Set<HostId> dialled = Set.of();
-    private Set<HostId> leaders = Set.of(); // as presence knows them
-    private boolean leads; // as presence knows it
+    private Set<HostId> leaders = Set.of(); // as last passed to presence
+    private boolean leads; // as last passed to presence
     private boolean unsaved;
-    private @Nullable Collection<Member> trusted; // this very list is trusted already
+    private @Nullable Collection<Member> trusted; // the list instance that was last applied
 
-    /** @param farewell how long a host that is removed may need to read the entry that says so */
+    /** @param removalGrace how long to wait for a removed host to receive the entry that removes it */
     MemberConnections(
-            Member self, Trust trust, Presence presence, FeedServer feeds, Duration farewell, LongSupplier nanos) {
+            Member self, Trust trust, Presence presence, FeedServer feeds, Duration removalGrace, LongSupplier nanos) {
         this.self = self;
         this.trust = trust;
         this.presence = presence;
         this.feeds = feeds;
-        this.farewell = farewell;
+        this.removalGrace = removalGrace;
         this.dialler = new SilentMemberDialler(self.id(), presence, feeds::fed, nanos);
     }
 
-    /** Whether any of these is trusted now. */
+    /** Whether any of the given hosts is currently trusted. */
     boolean trustsAny(Collection<HostId> hosts) {
         return hosts.stream().anyMatch(host -> trust.find(host).isPresent());
     }
 
-    /** Brings trust and presence up to what that membership says now. */
+    /** Updates the trust list and presence to match the membership. */
     void settle(Membership membership) throws IOException {
         GroupState state = membership.state();
         if (state.has(self.id()) || membership.votes()) {
             trust(state.memberList(), state.revision());
-        } // else: it was removed, and asks those that it knew whether it is a member
+        } // a removed host keeps its old list, to query its former peers about its membership
         arrange(membership, state);
     }
 
     /**
-     * Trusts those and this host, nobody else. A host that is removed is first sent the entry that does so, as far as
-     * it listens.
+     * Trusts exactly the given members and this host. Before a connected host loses trust, it is sent the entry that
+     * removes it.
      */
     void trust(Collection<Member> members, long revision) throws IOException {
-        if (members != trusted) { // a state answers the same list until its members change
-            trusted = null; // until it is written: if that fails, the list before may come back
+        if (members != trusted) { // the state returns the same list instance until the members change
+            trusted = null; // cleared until the write succeeds, so that the previous list can be applied again
             replaceTrust(members, revision);
             trusted = members;
         }
     }
 
     private void replaceTrust(Collection<Member> members, long revision) throws IOException {
-        Set<TrustedHost> wanted = new HashSet<>();
-        members.forEach(member -> wanted.add(trusted(member)));
-        if (wanted.stream().noneMatch(trusted -> trusted.id().equals(self.id()))) {
-            wanted.add(trusted(self));
+        Set<TrustedHost> desired = new HashSet<>();
+        members.forEach(member -> desired.add(trusted(member)));
+        if (desired.stream().noneMatch(trusted -> trusted.id().equals(self.id()))) {
+            desired.add(trusted(self));
         }
-        if (!unsaved && wanted.equals(new HashSet<>(trust.all()))) {
+        if (!unsaved && desired.equals(new HashSet<>(trust.all()))) {
             return;
         }
-        Set<HostId> gone = trust.all().stream().map(TrustedHost::id).collect(Collectors.toSet());
-        wanted.forEach(kept -> gone.remove(kept.id()));
-        if (!gone.isEmpty()) {
-            feeds.flush(gone, revision, farewell);
+        Set<HostId> removed = trust.all().stream().map(TrustedHost::id).collect(Collectors.toSet());
+        desired.forEach(host -> removed.remove(host.id()));
+        if (!removed.isEmpty()) {
+            feeds.flush(removed, revision, removalGrace);
         }
-        unsaved = true; // even if it fails, a removed host is trusted no more, until the next start
-        trust.replace(List.copyOf(wanted), revision);
+        unsaved = true; // even if saving fails, a removed host stays untrusted until the next start
+        trust.replace(List.copyOf(desired), revision);
         unsaved = false;
     }
 
@@ -109,36 +109,36 @@ final class MemberConnections {
         boolean votes = membership.votes();
         Set<HostId> dial = new HashSet<>();
         Optional<HostId> leader = membership.leader();
-        leaderless.see(!votes && leader.isEmpty());
+        leaderless.update(!votes && leader.isEmpty());
         if (votes) {
-            feeds.heard(heard());
+            feeds.updateReachable(reachableHosts());
             dial.addAll(membership.voters());
-            dial.addAll(dialler.sought(state, membership.voters().size() > 1));
+            dial.addAll(dialler.targets(state, membership.voters().size() > 1));
         } else if (leader.isPresent()) {
             dial.add(leader.get());
-        } else if (isAlone(state.memberList().size())) {
+        } else if (needsFullMesh(state.memberList().size())) {
             state.memberList().forEach(member -> dial.add(member.id()));
         } else {
             dial.addAll(dialled);
         }
-        tell(others(dial, state), others(membership.voters(), state), votes);
+        updatePresence(others(dial, state), others(membership.voters(), state), votes);
     }
 
-    private Set<HostId> heard() {
+    private Set<HostId> reachableHosts() {
         return presence.heard().entrySet().stream()
-                .filter(said -> said.getValue().reachable())
+                .filter(report -> report.getValue().reachable())
                 .map(Map.Entry::getKey)
                 .collect(Collectors.toSet());
     }
 
-    /** Those of them that are members beside this host. */
+    /** Returns the given hosts that are members, excluding this host. */
     private Set<HostId> others(Set<HostId> hosts, GroupState state) {
         Set<HostId> others = new HashSet<>(state.has(self.id()) ? hosts : Set.of());
         others.removeIf(id -> id.equals(self.id()) || !state.has(id));
         return others;
     }
 
-    private void tell(Set<HostId> nextDialled, Set<HostId> nextLeaders, boolean nextLeads) {
+    private void updatePresence(Set<HostId> nextDialled, Set<HostId> nextLeaders, boolean nextLeads) {
         if (!nextDialled.equals(dialled) || !nextLeaders.equals(leaders) || nextLeads != leads) {
             presence.arrange(nextDialled, nextLeaders, nextLeads);
             dialled = nextDialled;
@@ -147,7 +147,7 @@ final class MemberConnections {
         }
     }
 
-    private boolean isAlone(int members) {
-        return leaderless.exceeds(ALONE.plus(ALONE_EACH.multipliedBy(members)));
+    private boolean needsFullMesh(int members) {
+        return leaderless.exceeds(MESH_DELAY.plus(MESH_DELAY_PER_MEMBER.multipliedBy(members)));
     }
 }

@@ -25,14 +25,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * This host's part in one group, from the day it joins to the day it leaves: as a voter with a Raft division, as a
- * follower with a feed, or on the way from the one to the other with both.
+ * This host's membership in one group, from joining to leaving. The host is a voter with a Raft division, a follower
+ * with a feed, or both while it changes roles.
  */
 final class Membership implements Closeable {
     private static final Logger LOG = LoggerFactory.getLogger(Membership.class);
 
-    private static final Duration UNWANTED = Duration.ofMinutes(1); // longer than a line stalls
-    private static final Duration RESTART = Duration.ofSeconds(10);
+    private static final Duration UNWANTED_TIMEOUT = Duration.ofMinutes(1); // longer than a network stall
+    private static final Duration RESTART_DELAY = Duration.ofSeconds(10);
 
     private final HostId self;
     private final VoterSlice voterSlice;
@@ -43,12 +43,12 @@ final class Membership implements Closeable {
     private volatile CurrentGroup current;
     private volatile @Nullable RaftVoter voter;
     private volatile @Nullable FeedFollower follower;
-    private volatile long disownedAt; // revision
+    private volatile long removedAt; // revision
     private volatile long votingSince; // nanoTime
     private final ConditionTimer leaderless = new ConditionTimer();
-    private final ConditionTimer unwanted = new ConditionTimer(); // on its way in
+    private final ConditionTimer unwanted = new ConditionTimer(); // while joining the voters
     private final ConditionTimer stalled = new ConditionTimer();
-    private final ConditionTimer removed = new ConditionTimer(); // though a leader still feeds it
+    private final ConditionTimer removed = new ConditionTimer(); // while a leader still replicates to it
 
     private Membership(MembershipDependencies dependencies, CurrentGroup current, GroupState first) {
         this.self = dependencies.self();
@@ -61,9 +61,9 @@ final class Membership implements Closeable {
     }
 
     /**
-     * Opens the group that {@code current} names, and starts this host's part in it.
+     * Opens the group named by {@code current} and starts the voter or follower.
      *
-     * @param first what the group begins with, or is shown with until the state itself is read
+     * @param first the initial state, or a placeholder until the real state has been loaded
      */
     static Membership open(MembershipDependencies dependencies, CurrentGroup current, GroupState first)
             throws IOException {
@@ -91,13 +91,13 @@ final class Membership implements Closeable {
                         directory, current.group(), self, replicated, dependencies.peers(), dependencies.election()),
                 this::answers,
                 dependencies.changed(),
-                this::disown);
+                this::onRemovalNotice);
         voter = started;
-        unwanted.see(false); // anew, however long ago the voter before it was
+        unwanted.update(false); // reset the timer for the new voter
         votingSince = System.nanoTime();
         try {
             launcher.start(started, voters, first);
-        } catch (IOException | RuntimeException | Error e) { // such as that no thread can be made
+        } catch (IOException | RuntimeException | Error e) { // for example, no thread can be created
             voter = null;
             started.close();
             throw e;
@@ -152,7 +152,7 @@ final class Membership implements Closeable {
         return now == null ? Optional.empty() : now.leader();
     }
 
-    /** Those who decide: by Raft's configuration on a voter, else by the log, else as last known. */
+    /** Returns the voters from the Raft configuration, else from the log, else as last stored. */
     Set<HostId> voters() {
         RaftVoter now = voter;
         Set<HostId> configured = votes() && now != null ? now.voters() : Set.of();
@@ -164,9 +164,9 @@ final class Membership implements Closeable {
     }
 
     /**
-     * Whether this host's voter answers that one: it is a voter, or wanted as one. On its way in it does not ask its
-     * own log, which may end among those who voted long ago: with a vote of a host that forgot what it once said yes
-     * to, they could decide again.
+     * Whether the local voter accepts requests from the host, which must be a current or desired voter. A joining voter
+     * ignores its own log, which may still list former voters. They could otherwise regain a quorum with the vote of a
+     * host that has forgotten what it acknowledged.
      */
     boolean answers(HostId host) {
         GroupState state = state();
@@ -176,10 +176,10 @@ final class Membership implements Closeable {
                 || votes() && now != null && now.knows(host);
     }
 
-    /** Only who knows more than this host can tell it that it was removed meanwhile. */
-    private void disown(long revision) {
+    /** Accepts a removal notice only from a peer with a newer revision. */
+    private void onRemovalNotice(long revision) {
         if (revision > state().revision()) {
-            disownedAt = revision;
+            removedAt = revision;
             dependencies.changed().run();
         }
     }
@@ -210,13 +210,13 @@ final class Membership implements Closeable {
                 votes() && now != null ? now.silent() : Set.of());
     }
 
-    /** For how long a follower has found nobody that feeds it, and one of several voters no majority. */
+    /** Returns how long a follower has had no feed, or how long one of several voters has had no quorum. */
     Optional<Duration> leaderLost() {
         FeedFollower feed = follower;
         if (!votes()) {
             return feed == null ? Optional.empty() : feed.lost();
         }
-        return leaderless.lasts();
+        return leaderless.elapsed();
     }
 
     /** This host's link number; 0 before its first entry. */
@@ -225,14 +225,14 @@ final class Membership implements Closeable {
         return member == null || !votes() ? current.link() : member.link();
     }
 
-    /** Whether the first entry of this group is to come, from this host: none may be before it. */
+    /** Whether this host has yet to commit the group's founding entry, which must precede all others. */
     boolean isNew() {
         Takeover origin = current.origin();
         boolean seeded = origin != null && origin.by().equals(self);
         return state().revision() == (seeded ? origin.parent().revision() : 0) && voters().equals(Set.of(self));
     }
 
-    /** Keeps, as a voter, that another host has taken over this group. */
+    /** Records on this voter that another host has taken over the group. */
     void challengedBy(Takeover takeover) throws IOException {
         CurrentGroup next = current.challengedBy(takeover);
         storage.write(next);
@@ -248,102 +248,103 @@ final class Membership implements Closeable {
                 this::voters);
     }
 
-    /** Keeps what is known now for the next start, and as what this host takes part. */
-    void remember() throws IOException {
-        boolean complete = leads() && isReadable(); // asked first: the state is no older
+    /** Saves this host's role and the current members for the next start. */
+    void saveCurrent() throws IOException {
+        boolean complete = leads() && isReadable(); // checked first, so that the state is at least as new
         GroupState state = state();
-        CurrentGroup next = current.knowing(voters(), link(), state.memberList(), voterSlice.origin(state, current));
+        CurrentGroup next =
+                current.withMembership(voters(), link(), state.memberList(), voterSlice.origin(state, current));
         if (state.revision() == 0) {
             return;
         }
         if (TakeoverRules.isChallengerOut(next, state, complete)) {
-            LOG.warn("Who took over is no member any more: changes are accepted again");
+            LOG.warn("The host that took over is no longer a member; accepting changes again");
             next = next.challengedBy(null);
         }
         if (!next.equals(current)) {
             storage.write(next);
         }
-        current = next; // also if it says the same: then its lists are the state's own
+        current = next; // even if equal, to share the state's list instances
     }
 
-    /** Moves this host's role towards what the group wants and Raft has settled. */
+    /** Moves this host towards its desired role, as far as the Raft configuration allows. */
     void adjustRole() throws IOException {
-        leaderless.see(votes() && voters().size() > 1 && leader().isEmpty());
+        leaderless.update(votes() && voters().size() > 1 && leader().isEmpty());
         boolean isWanted = voterSlice.isWanted(state(), self);
         RaftVoter now = voter;
-        stalled.see(now != null && (now.stalled() || hasOldVoters(now)));
-        removed.see(now != null
+        stalled.update(now != null && (now.stalled() || hasOldVoters(now)));
+        removed.update(now != null
                 && votes()
                 && !now.voters().contains(self)
                 && !settledVoters().contains(self));
         if (now == null) {
             boolean isDue = votes() || isWanted || storage.hasRaft(current.group());
             if (isDue && launcher.mayStart()) {
-                LOG.info("This host takes part in the group's decisions, or is on its way in");
+                LOG.info("Starting the Raft voter on this host");
                 startVoter(votes() ? current.voters() : Set.of(), null);
             }
-        } else if (stalled.exceeds(RESTART)) {
-            startAgain(now);
+        } else if (stalled.exceeds(RESTART_DELAY)) {
+            restartVoter(now);
         } else if (votes()) {
-            if (isOut(now)) {
+            if (isRemoved(now)) {
                 stepDown();
-            } else if (now.broken() && System.nanoTime() - votingSince > RESTART.toNanos()) {
-                startAgain(now);
+            } else if (now.broken() && System.nanoTime() - votingSince > RESTART_DELAY.toNanos()) {
+                restartVoter(now);
             }
-        } else if (isIn(now)) {
+        } else if (hasJoined(now)) {
             stepUp(now);
         } else if (now.broken()) {
-            startAgain(now); // from the same files: the leader may have taken it in
-        } else if (isLeftOut(now, isWanted)) {
-            endVoter(now);
+            restartVoter(now); // keep the files: the leader may already have added this voter
+        } else if (isJoinCancelled(now, isWanted)) {
+            stopVoter(now);
             storage.dropRaft(current.group());
         }
     }
 
-    /** Whether Ratis has lost a change of the voters that is in its log, where it reads it when it starts again. */
+    /** Whether Ratis has missed a configuration change in its log. A restart makes it read the change. */
     private boolean hasOldVoters(RaftVoter now) {
         return votes() && !now.leads() && now.caughtUp() && !settledVoters().equals(now.voters());
     }
 
-    /** Ends it; a later round starts another from the same files. */
-    private void startAgain(RaftVoter now) throws IOException {
-        LOG.warn("The voter of this host is started again");
-        endVoter(now);
+    /** Stops the voter. A later round starts a new one from the same files. */
+    private void restartVoter(RaftVoter now) throws IOException {
+        LOG.warn("Restarting the Raft voter on this host");
+        stopVoter(now);
     }
 
-    private void endVoter(RaftVoter now) throws IOException {
+    private void stopVoter(RaftVoter now) throws IOException {
         voter = null;
         now.close();
         dependencies.changed().run();
     }
 
-    private boolean isIn(RaftVoter now) {
+    private boolean hasJoined(RaftVoter now) {
         return now.voters().contains(self)
                 && now.leader().isPresent()
                 && now.state().revision() >= state().revision();
     }
 
     /**
-     * Wanted no more, and left alone for a while by a leader that is there. One that takes it in at this very moment
-     * would wait for it from then on, also after a power cut.
+     * Whether this joining voter is no longer desired and a live leader has not contacted it for a while. Stopping
+     * sooner is unsafe: a leader that is adding it right now would wait for it indefinitely, even across a restart.
      */
-    private boolean isLeftOut(RaftVoter now, boolean isWanted) {
-        boolean isAlone = now.leader().isEmpty() || !now.voters().contains(self);
-        unwanted.see(!isWanted && isAlone && feedState() == FeedState.CONNECTED);
-        return unwanted.exceeds(UNWANTED);
+    private boolean isJoinCancelled(RaftVoter now, boolean isWanted) {
+        boolean isIsolated = now.leader().isEmpty() || !now.voters().contains(self);
+        unwanted.update(!isWanted && isIsolated && feedState() == FeedState.CONNECTED);
+        return unwanted.exceeds(UNWANTED_TIMEOUT);
     }
 
     /**
-     * Left alone by the leader, and removed for good as others say that know more than this host. Its own log may say
-     * so too early: while the voters change, those before decide too.
+     * Whether this voter has lost contact with the leader and a peer with a newer revision confirms its removal. The
+     * local log may show the removal too early, because the old voters still vote during a configuration change.
      */
-    private boolean isOut(RaftVoter now) {
-        boolean isAlone = now.broken() || now.leader().isEmpty();
-        if (isAlone && !now.voters().contains(self)) {
+    private boolean isRemoved(RaftVoter now) {
+        boolean isIsolated = now.broken() || now.leader().isEmpty();
+        if (isIsolated && !now.voters().contains(self)) {
             now.askOthers();
         }
-        boolean isDisowned = disownedAt > state().revision(); // else it was heard of a past
-        return isAlone && isDisowned || removed.exceeds(RESTART);
+        boolean isConfirmed = removedAt > state().revision(); // ignore outdated notices
+        return isIsolated && isConfirmed || removed.exceeds(RESTART_DELAY);
     }
 
     private void stepUp(RaftVoter now) throws IOException {
@@ -356,7 +357,7 @@ final class Membership implements Closeable {
             feed.close();
         }
         AtomicFiles.deleteTree(storage.feed(current.group()));
-        LOG.info("This host is a voter now");
+        LOG.info("This host is now a voter");
     }
 
     private void stepDown() throws IOException {
@@ -365,18 +366,19 @@ final class Membership implements Closeable {
         others.remove(self);
         FeedStorage feedStorage = FeedStorage.open(storage.feed(current.group()), state());
         feedStorage.replace(state());
-        CurrentGroup next = current.as(false, others).knowing(others, link(), state().memberList(), current.origin());
+        CurrentGroup next =
+                current.as(false, others).withMembership(others, link(), state().memberList(), current.origin());
         storage.write(next);
         current = next;
-        startFollower(feedStorage); // at once: if the rest fails, no later round does it
+        startFollower(feedStorage); // start it first: no later round would do so if the rest fails
         if (now != null) {
-            endVoter(now);
+            stopVoter(now);
         }
         storage.dropRaft(current.group());
-        LOG.info("This host is no voter any more and follows the feed");
+        LOG.info("This host is no longer a voter and now follows the feed");
     }
 
-    /** Whether all that was committed is applied here, as far as this host can know. */
+    /** Whether this host has applied every entry that it knows to be committed. */
     boolean isReadable() {
         RaftVoter now = voter;
         return !votes() || now != null && now.caughtUp() && state().revision() > 0;

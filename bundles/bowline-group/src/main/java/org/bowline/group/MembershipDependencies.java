@@ -5,10 +5,10 @@ import org.bowline.api.identity.HostId;
 import org.bowline.api.peers.Peers;
 
 /**
- * What every membership of this host works with.
+ * The dependencies shared by all memberships of this host.
  *
- * @param election how long a voter hears nothing of the leader before it elects another
- * @param changed called when anything changed; must not block
+ * @param election the Raft election timeout
+ * @param changed called after any change; must not block
  */
 record MembershipDependencies(
         HostId self,

@@ -16,29 +16,29 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The one {@link Membership} that this host has at a time, and how it exchanges it for another. */
+/** Holds this host's current {@link Membership} and replaces it when the host moves to another group. */
 final class MembershipHolder implements Closeable {
     /**
      * A move to another group.
      *
-     * @param first what is known of the next group before it says anything
-     * @param actor who asked for it
+     * @param first the initial state of the next group, used until its feed or log provides one
+     * @param actor who requested the move
      */
     record Move(CurrentGroup next, GroupState first, Actor actor) {}
 
-    /** What is done with the present membership, which stays the same meanwhile. */
+    /** An action on the current membership, which is not replaced while the action runs. */
     interface Work<T> {
         T with(Membership now) throws IOException;
     }
 
-    /** What is done in each round. */
+    /** The action to run in each reconciliation round. */
     interface Round {
         void run(Membership now) throws IOException;
     }
 
     private static final Logger LOG = LoggerFactory.getLogger(MembershipHolder.class);
-    private static final Duration OPENING = Duration.ofSeconds(3);
-    private static final Duration CLOSING = Duration.ofSeconds(10);
+    private static final Duration OPEN_TIMEOUT = Duration.ofSeconds(3);
+    private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(10);
 
     private final MembershipDependencies dependencies;
     private final Member self;
@@ -47,17 +47,17 @@ final class MembershipHolder implements Closeable {
     private final EntryCommitter committer;
     private final VoterReconciler voterReconciler;
     private final Consumer<String> steps;
-    private final GroupCloser closer = new GroupCloser(CLOSING);
+    private final GroupCloser closer = new GroupCloser(CLOSE_TIMEOUT);
 
-    /** Held while this host's part in its group changes: by a round or by a move. */
+    /** Held while a round or a move changes this host's membership. */
     private final Object moving = new Object();
 
-    /** Commits share it; a move to another group has it alone, so that no commit is lost. */
+    /** Commits take the read lock and moves take the write lock, so that no commit is lost during a move. */
     private final ReentrantReadWriteLock committing = new ReentrantReadWriteLock();
 
     private volatile @Nullable Membership membership; // written under moving
 
-    /** @param steps told what a move has done so far */
+    /** @param steps notified after each step of a move */
     MembershipHolder(
             MembershipDependencies dependencies,
             Member self,
@@ -76,9 +76,9 @@ final class MembershipHolder implements Closeable {
     }
 
     /**
-     * Starts this host's part in the group that the disk names; founds one at the first start.
+     * Opens the group that is stored on disk, or creates one at the first start.
      *
-     * @param started called once there is a membership; rounds go on from then
+     * @param started called as soon as a membership exists, so that rounds can begin
      */
     void open(Runnable started) throws IOException {
         GroupStorage storage = dependencies.storage();
@@ -88,33 +88,33 @@ final class MembershipHolder implements Closeable {
             storage.write(current);
         }
         storage.keepOnly(current.group());
-        Membership opened = membership; // there already if no thread could be made for its rounds
+        Membership opened = membership; // already set if an earlier attempt could not create a thread
         if (opened == null) {
             opened = Membership.open(dependencies, current, current.seed());
             membership = opened;
         }
         started.run();
         if (known.isEmpty() && !leads(opened)) {
-            return; // rounds go on founding it
+            return; // a later round finishes creating the group
         }
-        changes.await(opened::isReadable, OPENING);
+        changes.await(opened::isReadable, OPEN_TIMEOUT);
     }
 
     /**
-     * A host whose key was renewed begins anew: the group knows the machine with the old one, and nobody is trusted
-     * with the new one. A host that was removed from its group has still to learn it.
+     * Whether the stored group belongs to this host's key. After a key renewal, the group knows only the old key and no
+     * host is trusted, so the host starts from scratch. A removed host keeps its group until it learns of the removal.
      */
     private boolean isOurs(CurrentGroup current) {
         boolean ours = current.knows(self.id()) || connections.trustsAny(current.voters());
         if (!ours) {
-            LOG.info("Group {} does not know this host's key: it is on its own", current.group());
+            LOG.info("Group {} does not know this host's key; starting as a standalone host", current.group());
         }
         return ours;
     }
 
-    /** Waits for the lead, and wakes the round: Ratis tells of a lead just before it has it. */
+    /** Waits for leadership and then triggers a round, because Ratis signals leadership slightly too early. */
     private boolean leads(Membership founded) {
-        boolean leads = changes.await(founded::leads, OPENING);
+        boolean leads = changes.await(founded::leads, OPEN_TIMEOUT);
         changes.wake();
         return leads;
     }
@@ -123,7 +123,7 @@ final class MembershipHolder implements Closeable {
         return Objects.requireNonNull(membership, "the group is not open");
     }
 
-    /** Does that while this host stays in its group; others may do so too. */
+    /** Runs the action while preventing a move to another group. Such actions may run concurrently. */
     <T> T stay(Work<T> work) throws IOException {
         committing.readLock().lock();
         try {
@@ -133,7 +133,7 @@ final class MembershipHolder implements Closeable {
         }
     }
 
-    /** One round, in a group that was founded if this host leads; no move goes on meanwhile. */
+    /** Runs one round while preventing moves. If this host leads a new group, commits the founding entry first. */
     void round(Round round) throws IOException {
         synchronized (moving) {
             Membership now = current();
@@ -142,39 +142,41 @@ final class MembershipHolder implements Closeable {
         }
     }
 
-    /** Commits the first entry, if this is a new group of this host. */
+    /** Commits the founding entry if this host has just created the group. */
     private void found(Membership opened, Actor actor) throws IOException {
-        if (!opened.leads() || !opened.isNew()) { // who leads has read the log: only then ask it
+        if (!opened.leads() || !opened.isNew()) { // isNew() is reliable only once the leader has read its log
             return;
         }
         Takeover origin = opened.current().origin();
         if (origin == null) {
             committer.found(opened, voterReconciler.founding(self));
-            LOG.info("This host is a group of one: {}", opened.current().group());
+            LOG.info(
+                    "Created group {} with this host as its only member",
+                    opened.current().group());
         } else {
             committer.found(opened, Commit.of(actor, dependencies.voters().succeed(origin)));
         }
     }
 
     /**
-     * Moves to another group. What decides at a start is {@code group/current}: until that is written, all that was
-     * done before is undone. The group that this host leaves ends afterwards; the next move waits for that, since it
-     * may lead back to the same group and its files.
+     * Moves to another group. Writing {@code group/current} is the commit point: any earlier failure rolls the move
+     * back. The previous group is closed in the background. The next move waits for that, because it may return to the
+     * same group and its files.
      *
-     * @param decision where to move from here, or why not; to stay is no error
-     * @return whether it moved
+     * @param decision returns the move, returns empty to stay, or throws to refuse
+     * @return whether the host moved
      */
     boolean move(Work<Optional<Move>> decision) throws IOException {
         committing.writeLock().lock();
         try {
-            closer.await(); // not under moving, which it needs itself
+            closer.await(); // outside the lock, which the closer also needs
             synchronized (moving) {
                 Membership old = current();
                 Optional<Move> move = decision.with(old);
                 if (move.isPresent()) {
                     Membership next = enter(move.get(), old);
                     membership = next;
-                    old.replicated().close(); // nothing of it is read or fed from now on
+                    old.replicated().close(); // stop serving the old state immediately
                     closer.begin(old, this::deleteOthers);
                     connections.settle(next);
                 }
@@ -194,7 +196,7 @@ final class MembershipHolder implements Closeable {
             Membership next = Membership.open(dependencies, move.next(), move.first());
             opened = next;
             steps.accept("opened");
-            changes.await(() -> next.leads() || !next.votes(), OPENING);
+            changes.await(() -> next.leads() || !next.votes(), OPEN_TIMEOUT);
             found(opened, move.actor());
             steps.accept("founded");
             dependencies.storage().write(move.next());
@@ -222,7 +224,7 @@ final class MembershipHolder implements Closeable {
         }
     }
 
-    /** Writes that back if the next one is in its place; else a full disk need not take it. */
+    /** Restores the old file only if it was replaced, to avoid an unnecessary write to a full disk. */
     private void restore(CurrentGroup old) throws IOException {
         GroupStorage storage = dependencies.storage();
         if (storage.read().filter(now -> now.group().equals(old.group())).isEmpty()) {
@@ -230,7 +232,7 @@ final class MembershipHolder implements Closeable {
         }
     }
 
-    /** Deletes what belongs to groups that this host left. */
+    /** Deletes the files of groups that this host has left. */
     private void deleteOthers() {
         synchronized (moving) {
             steps.accept("ended");
@@ -239,7 +241,7 @@ final class MembershipHolder implements Closeable {
         }
     }
 
-    /** Stops this host's part; all stays on the disk. */
+    /** Stops the voter or follower and keeps its files. */
     @Override
     public void close() throws IOException {
         Membership now = membership;

@@ -22,17 +22,17 @@ import org.bowline.base.file.StateFile;
 import org.bowline.base.json.Json;
 
 /**
- * Tracks which members lost this voter because it was down. It uses only what this host observed: followers can fake a
- * lost leader by blocking their own route to it, but they cannot fake its outage.
+ * Tracks which members lost contact with this voter because it was down. It relies only on local observations:
+ * followers can fake a lost leader by blocking their own route to it, but they cannot fake its outage.
  *
- * <p>An outage is a time of at least {@link Group#LOST} in which the agent was stopped or frozen. It strands the
- * members that were in contact until it began. A member is stranded until it reports to be in this group again.
+ * <p>An outage is a period of at least {@link Group#LOST} in which the agent was stopped or frozen. It strands the
+ * members that were in contact when it began. A member remains stranded until it reports being in this group again.
  *
- * <p>Two files in {@code group/} carry this over a restart: {@code contacts}, a {@link Contacts} as JSON, and
- * {@code alive}, the time of the last update in ms since 1970 (8 bytes). The latter is not synced, so a power cut makes
- * an outage look up to half a minute longer.
+ * <p>Two files in {@code group/} preserve this across restarts: {@code contacts}, a {@link Contacts} as JSON, and
+ * {@code alive}, the time of the last update in epoch milliseconds (8 bytes). The latter is not synced, so a power
+ * failure makes an outage look up to 30 seconds longer.
  *
- * <p>One thread at a time updates; any thread may call {@link #wasDownFor}.
+ * <p>Only one thread at a time may update the tracker; any thread may call {@link #wasDownFor}.
  */
 final class OutageTracker {
     /** @param newestLink the highest link number of another member so far */
@@ -45,10 +45,10 @@ final class OutageTracker {
 
     private static final Contacts NONE = new Contacts("", 0, Set.of(), Set.of());
 
-    /** Presence reports a member for 5 s after it fell silent. Adding this stays below {@link Group#LOST}. */
+    /** Presence lists a member for 5 s after its last heartbeat. The sum must stay below {@link Group#LOST}. */
     private static final long GRACE = Group.LOST.minusSeconds(10).toNanos();
 
-    /** After a freeze, presence repeats for up to 5 s what it received before. */
+    /** After a freeze, presence returns stale data for up to 5 s. */
     private static final long STALE_PRESENCE = Duration.ofSeconds(8).toNanos();
 
     private static final long INTERVAL = Duration.ofMillis(500).toNanos();
@@ -75,7 +75,7 @@ final class OutageTracker {
         this.staleUntil = updatedAt;
     }
 
-    /** Reads what the last run left, when the agent starts. */
+    /** Loads the data of the previous run when the agent starts. */
     void resume(CurrentGroup current) throws IOException {
         saved = contactsFile
                 .readOrDrop(bytes -> Json.MAPPER.readValue(bytes, Contacts.class))
@@ -90,7 +90,7 @@ final class OutageTracker {
         contacts = new Contacts(current.group(), before.newestLink(), before.inContact(), stranded);
     }
 
-    /** A lost file or a clock that went backwards points to a power cut, which counts as an outage. */
+    /** A missing file or a clock that went backwards suggests a power failure, which counts as an outage. */
     private boolean wasStoppedLong() throws IOException {
         if (Files.notExists(aliveFile) || Files.size(aliveFile) != Long.BYTES) {
             return true;
@@ -101,17 +101,17 @@ final class OutageTracker {
     }
 
     /**
-     * Records that this host is running, and who is in contact. Call it at least every few seconds.
+     * Records that this host is running and which members are in contact. Call it at least every few seconds.
      *
-     * @param heard the hosts that are reachable and report to be in this group
+     * @param reachable supplies the reachable hosts that report being in this group
      */
-    void update(CurrentGroup current, Supplier<Set<HostId>> heard) throws IOException {
+    void update(CurrentGroup current, Supplier<Set<HostId>> reachable) throws IOException {
         long now = nanos.getAsLong();
         if (!current.group().equals(contacts.group()) || !current.voter()) {
             lastSeen.clear();
             contacts = NONE;
         }
-        // Links, not the member list, show who is new: the list shrinks while a voter replays its log.
+        // Detect new members by link number, because the member list shrinks while a voter replays its log.
         List<Member> linked = current.members().stream()
                 .filter(member -> current.voter() && !member.id().equals(self) && member.link() > contacts.newestLink())
                 .toList();
@@ -126,7 +126,7 @@ final class OutageTracker {
         updatedAt = now;
         Set<HostId> seen = linked.stream().map(Member::id).collect(Collectors.toCollection(HashSet::new));
         if (current.voter() && now - staleUntil >= 0) {
-            seen.addAll(heard.get());
+            seen.addAll(reachable.get());
         }
         seen.remove(self);
         if (current.challenge() != null) {
@@ -152,7 +152,7 @@ final class OutageTracker {
         }
     }
 
-    /** As {@link Group#wasDownFor}. */
+    /** See {@link Group#wasDownFor}. */
     boolean wasDownFor(String group, HostId member) {
         Contacts now = contacts;
         return now.group().equals(group) && now.stranded().contains(member);

@@ -44,12 +44,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The group, ordered by Raft among its voters and fed to everybody else. What exchanges it for another goes through its
- * {@link MembershipHolder}.
+ * The {@link Group} implementation. Raft orders changes among the voters, and all other hosts receive them through the
+ * feed. Moves to another group go through the {@link MembershipHolder}.
  */
 public final class ReplicatedGroup implements Group, Closeable {
     private static final Logger LOG = LoggerFactory.getLogger(ReplicatedGroup.class);
-    private static final Duration TRUSTING = Duration.ofSeconds(2);
+    private static final Duration TRUST_TIMEOUT = Duration.ofSeconds(2);
 
     private final Member self;
     private final GroupReconciler reconciler = new GroupReconciler(this::reconcile);
@@ -72,9 +72,9 @@ public final class ReplicatedGroup implements Group, Closeable {
     private volatile Subscription presenceWatch = () -> {};
 
     /**
-     * Wiring only; {@link #open} starts it.
+     * Creates the group without starting it; see {@link #open}.
      *
-     * @param steps told what a move to another group has done so far
+     * @param steps notified after each step of a move to another group
      */
     ReplicatedGroup(
             Peers peers,
@@ -91,7 +91,7 @@ public final class ReplicatedGroup implements Group, Closeable {
         this.copyCheck = new CopyCheck(peers, presence, host.bootId());
         this.storage = new GroupStorage(host.data().resolve("group"));
         this.connections =
-                new MemberConnections(self, trust, presence, feedServer, timeouts.farewell(), System::nanoTime);
+                new MemberConnections(self, trust, presence, feedServer, timeouts.removalGrace(), System::nanoTime);
         this.statusReporter = new GroupStatusReporter(presence);
         this.claims = new TakeoverClaims(feedServer::hasLed, statusReporter::membersOf, timeouts.lost());
         this.outages = new OutageTracker(self.id(), storage.directory(), InstantSource.system(), System::nanoTime);
@@ -115,11 +115,11 @@ public final class ReplicatedGroup implements Group, Closeable {
     }
 
     /**
-     * Reads which group this host belongs to and starts its part in it; founds one at the first start. Waits for the
-     * disk, and at most 6 s for a majority: without one the group is there as last known. A voter asks others first
-     * whether it is a copy of one that runs.
+     * Opens this host's group, or creates one at the first start. Blocks on disk I/O and waits up to 6 s for a quorum;
+     * without a quorum, the last known state is used. A voter first checks with its peers that it is not a copy of a
+     * running host.
      *
-     * @throws IOException if the disk fails or what it holds cannot be read; it may be tried again
+     * @throws IOException if the stored data cannot be read or written; the call can be retried
      */
     public void open() throws IOException {
         Optional<CurrentGroup> voting = storage.read().filter(CurrentGroup::voter);
@@ -128,7 +128,7 @@ public final class ReplicatedGroup implements Group, Closeable {
             copyCheck.begin(voting.get().group(), voting.get().listeners(self.id()));
         }
         memberships.open(() -> {
-            presenceWatch.close(); // of an earlier try
+            presenceWatch.close(); // left over from an earlier attempt
             presenceWatch = presence.watch(reconciler::endIdling);
             reconciler.start();
             changes.start();
@@ -136,12 +136,12 @@ public final class ReplicatedGroup implements Group, Closeable {
     }
 
     private void reconcile() throws IOException {
-        copyCheck.isCopy(); // others would take this start for the host's latest as soon as it speaks
+        copyCheck.isCopy(); // wait for the check, or peers would mistake a copy for a restart
         CurrentGroup current = current().current();
         try {
             outages.update(current, () -> statusReporter.membersOf(current.group()));
         } finally {
-            reconcileMembership(); // on a full disk, too
+            reconcileMembership(); // even if the disk is full
         }
     }
 
@@ -154,15 +154,15 @@ public final class ReplicatedGroup implements Group, Closeable {
                 now.adjustRole();
             }
             try {
-                now.remember();
+                now.saveCurrent();
             } finally {
-                connections.settle(now); // on a full disk, too: a host that was removed loses access
+                connections.settle(now); // a removed host must lose access even if the disk is full
             }
-            statusReporter.say(now);
-            if (claims.look(now)) {
-                changes.wake(); // others see what is refused, and what no more
+            statusReporter.publish(now);
+            if (claims.evaluate(now)) {
+                changes.wake(); // tell watchers whether changes are now refused
             }
-            if (!claims.count(now)) {
+            if (!claims.blocksChanges(now)) {
                 voterReconciler.check(now);
             }
         });
@@ -172,7 +172,7 @@ public final class ReplicatedGroup implements Group, Closeable {
         return memberships.current();
     }
 
-    /** What this group serves to other hosts, once it is open. */
+    /** Returns the protocol handlers to register once the group is open. */
     public List<ProtocolHandler> handlers() {
         return List.of(new RaftChannelHandler(() -> current().voter(), this::known), feedServer);
     }
@@ -189,13 +189,13 @@ public final class ReplicatedGroup implements Group, Closeable {
     }
 
     private GroupView view(Membership now) {
-        return claims.count(now) ? now.view() : now.view().unchallenged();
+        return claims.blocksChanges(now) ? now.view() : now.view().unchallenged();
     }
 
     @Override
     public <T> Slice<T> slice(String name, Class<T> type) {
         if (!name.matches("[a-z-]{1,32}") || name.equals(Precondition.MEMBERS)) {
-            throw new IllegalArgumentException("slice name " + name);
+            throw new IllegalArgumentException("invalid slice name: " + name);
         }
         return new JsonSlice<>(name, type, () -> current().state());
     }
@@ -220,7 +220,7 @@ public final class ReplicatedGroup implements Group, Closeable {
     private void checkOriginal() throws IOException {
         if (copyCheck.isCopy()) {
             throw new RefusedException(
-                    Refusal.HOST_COPIED, "That one has this host's place: no other would hear of it");
+                    Refusal.HOST_COPIED, "Another machine is using this host's key, so changes are refused here");
         }
     }
 
@@ -237,7 +237,7 @@ public final class ReplicatedGroup implements Group, Closeable {
         if (admitted == null) {
             throw new RefusedException(Refusal.HOST_UNKNOWN, member + " is not a member");
         }
-        changes.await(() -> trust.find(member).isPresent(), TRUSTING); // it dials at once
+        changes.await(() -> trust.find(member).isPresent(), TRUST_TIMEOUT); // the new member connects immediately
         return new Invitation(
                 now.current().group(), now.current().generation(), admitted.link(), now.voters(), state.memberList());
     }
@@ -248,7 +248,7 @@ public final class ReplicatedGroup implements Group, Closeable {
         CurrentGroup now = membership.current();
         GroupState state = membership.state();
         if (!now.group().equals(groupId)) {
-            // A host that was restored alone must not make those leave that were linked after its backup.
+            // A restored single-host group must not evict hosts that were linked after its backup was taken.
             boolean unknown = state.members().size() == 1 && state.removed().get(host.value()) == null;
             return now.hasRetired(groupId) && !unknown
                     ? new MembershipStatus(State.RETIRED, now.group(), now.generation(), 0, now.origin())
@@ -270,14 +270,14 @@ public final class ReplicatedGroup implements Group, Closeable {
         memberships.move(now -> {
             GroupView view = now.view();
             if (!view.voter()) {
-                throw new RefusedException(Refusal.ALREADY_FOLLOWER, "This host follows a leader already");
+                throw new RefusedException(Refusal.ALREADY_FOLLOWER, "This host already follows a leader");
             }
             if (!view.alone() || view.voters().size() > 1) {
                 throw new RefusedException(Refusal.HAS_FOLLOWERS, "Other hosts are linked to this one");
             }
             return Optional.of(new Move(next, next.seed(), Actor.SYSTEM));
         });
-        LOG.info("This host follows group {} now", next.group());
+        LOG.info("This host now follows group {}", next.group());
     }
 
     private void check(Invitation invitation) {
@@ -287,10 +287,10 @@ public final class ReplicatedGroup implements Group, Closeable {
             members.add(member.id());
         }
         if (!members.contains(self.id()) || !members.containsAll(invitation.voters())) {
-            throw new IllegalArgumentException("an invitation without this host or a voter");
+            throw new IllegalArgumentException("the invitation must list this host and all voters as members");
         }
         if (invitation.groupId().equals(current().current().group())) {
-            throw new IllegalArgumentException("an invitation to this host's own group");
+            throw new IllegalArgumentException("the invitation is for this host's own group");
         }
     }
 
@@ -298,7 +298,7 @@ public final class ReplicatedGroup implements Group, Closeable {
     public void leave() throws IOException {
         memberships.move(now -> {
             if (now.votes()) {
-                throw new RefusedException(Refusal.NOT_FOLLOWER, "This host follows nobody");
+                throw new RefusedException(Refusal.NOT_FOLLOWER, "This host is not a follower");
             }
             CurrentGroup next = CurrentGroup.founded(self);
             return Optional.of(new Move(next, next.seed(), Actor.SYSTEM));
@@ -340,7 +340,7 @@ public final class ReplicatedGroup implements Group, Closeable {
     public void wantVoters(Set<HostId> voters) throws IOException {
         GroupState state = current().state();
         if (voters.isEmpty() || !voters.stream().allMatch(state::has)) {
-            throw new IllegalArgumentException("voters must be members, and at least one");
+            throw new IllegalArgumentException("at least one voter is required, and all voters must be members");
         }
         checkOriginal();
         memberships.stay(now -> {
@@ -369,7 +369,7 @@ public final class ReplicatedGroup implements Group, Closeable {
         return restored.isWaiting();
     }
 
-    /** What is wrong with this host's copy of the state, once the group is open. */
+    /** Returns the problem with this host's copy of the state, if there is one. The group must be open. */
     Optional<HealthCheck.Complaint> complaint() {
         return GroupHealth.of(current(), restored.isRecovering(), storage.directory());
     }
@@ -379,7 +379,7 @@ public final class ReplicatedGroup implements Group, Closeable {
         return changes.watch(changed);
     }
 
-    /** Stops this host's part; all stays on the disk. */
+    /** Stops the voter or follower and keeps its files. */
     @Override
     public void close() throws IOException {
         copyCheck.close();

@@ -19,33 +19,33 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps a host that was restored from a backup from voting as the voter that it once was. It has forgotten its votes
- * and its log, so Raft would count on promises that it cannot keep. That holds for each restored host: it may have
- * become a voter after its backup was made. A voter whose Raft directory was damaged takes the same way back.
+ * Prevents a host that was restored from a backup from voting under its old voter identity. It has lost its votes and
+ * its log, so Raft would rely on promises that it cannot keep. This applies to any restored host, as it may have become
+ * a voter after its backup was taken. A voter with a damaged Raft directory rejoins in the same way.
  *
  * <ol>
- *   <li>It starts as a follower, with the file {@code group/restored}, and reports a random request id in presence.
- *   <li>The Raft leader removes it from the voters, and then confirms that in the log, with that id.
- *   <li>It reads that, and deletes the file. If it is wanted as a voter, it is added like any new one.
+ *   <li>The host starts as a follower with the file {@code group/restored}, and reports a random request id.
+ *   <li>The Raft leader removes it from the voters, and then commits a confirmation with that id.
+ *   <li>The host sees the confirmation and deletes the file. If it should vote, it is added as a new voter.
  * </ol>
  *
- * <p>If it takes the group over instead, it votes in a new group, and needs no confirmation.
+ * <p>If the host takes over instead, it votes in a new group and needs no confirmation.
  */
 final class RestoredHosts {
-    /** The file in {@code group/}, and the key in presence. */
+    /** The name of both the marker file in {@code group/} and the presence key. */
     static final String NAME = GroupReport.RESTORED;
 
     private static final Logger LOG = LoggerFactory.getLogger(RestoredHosts.class);
 
-    private static final Duration ASK_ALL = Duration.ofSeconds(5); // well before anybody may take over
+    private static final Duration ASK_ALL = Duration.ofSeconds(5); // well before a takeover is allowed
 
     private final HostId self;
     private final Presence presence;
     private final VoterSlice voters;
     private final Path file;
-    private volatile boolean waiting; // written by the rounds
-    private volatile boolean rejoining; // confirmed, but not yet the voter that it should be
-    private volatile String request = CurrentGroup.newId(); // an earlier confirmation must not count
+    private volatile boolean waiting; // written by the reconciler thread
+    private volatile boolean rejoining; // confirmed, but not yet added as a voter
+    private volatile String request = CurrentGroup.newId(); // random, so that an earlier confirmation cannot match
 
     /** @param directory {@code group/} */
     RestoredHosts(HostId self, Presence presence, VoterSlice voters, Path directory) {
@@ -53,29 +53,29 @@ final class RestoredHosts {
         this.presence = presence;
         this.voters = voters;
         this.file = directory.resolve(NAME);
-        this.waiting = !Files.notExists(file); // what cannot be seen may be there
+        this.waiting = !Files.notExists(file); // if the file cannot be checked, assume that it exists
     }
 
-    /** Records on the disk that this host has forgotten its votes or its log. */
+    /** Records on disk that this host has lost its votes or its log. */
     void begin() throws IOException {
         new StateFile(file).write(new byte[0]);
         request = CurrentGroup.newId();
         waiting = true;
     }
 
-    /** Whether this host was restored, and its group has not taken it back yet. By any thread. */
+    /** Whether this host was restored and is waiting for the group's confirmation. Thread-safe. */
     boolean isWaiting() {
         return waiting;
     }
 
-    /** Whether this host is waiting, or should be a voter and has not been added again yet. By any thread. */
+    /** Whether this host is waiting for confirmation or to be added as a voter again. Thread-safe. */
     boolean isRecovering() {
         return waiting || rejoining;
     }
 
     /**
-     * Whom this follower asks for the feed. The voters of a backup may all be gone, or be this host itself, so a
-     * restored host that finds none of them asks all members. By any thread.
+     * Returns the hosts to request the feed from. The voters in a backup may be gone, or may be only this host, so a
+     * restored host that cannot reach any of them tries all members. Thread-safe.
      */
     Set<HostId> feedSources(Membership now) {
         boolean asksAll = waiting
@@ -83,7 +83,7 @@ final class RestoredHosts {
         return asksAll ? now.state().memberList().stream().map(Member::id).collect(Collectors.toSet()) : now.voters();
     }
 
-    /** Whether this host was restored, and may not start a voter yet. By the thread of the rounds. */
+    /** Whether this host was restored and must not start a voter yet. Called by the reconciler thread. */
     boolean mustWait(Membership now) throws IOException {
         if (waiting) {
             if (!now.votes() && !voters.isRestoreConfirmed(now.state(), self, request)) {
@@ -97,16 +97,16 @@ final class RestoredHosts {
         if (rejoining && (now.votes() || !voters.isWanted(now.state(), self))) {
             presence.say(NAME, new byte[0]);
             rejoining = false;
-            LOG.info("This host is back in its group after it was restored");
+            LOG.info("This host has rejoined its group after a restore");
         }
         return false;
     }
 
-    /** The members that wait for a confirmation, with their request ids. By any thread. */
+    /** Returns the members that are waiting for confirmation, with their request ids. Thread-safe. */
     Map<HostId, String> unconfirmed(GroupState state) {
         Map<HostId, String> hosts = new HashMap<>();
         presence.heard()
-                .forEach((host, said) -> said.text(NAME)
+                .forEach((host, report) -> report.text(NAME)
                         .filter(id ->
                                 !host.equals(self) && state.has(host) && !voters.isRestoreConfirmed(state, host, id))
                         .ifPresent(id -> hosts.put(host, id)));

@@ -28,25 +28,25 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The directory {@code group/aside/}: for each group that this host left with something that no other host had, one
- * file {@code <group>.json}, a {@link SetAsideChanges} as JSON.
+ * Manages the {@code group/aside/} directory. For each group that this host left with unreplicated changes, it contains
+ * a file {@code <group>.json} with a {@link SetAsideChanges}.
  */
 final class SetAsideStorage {
     private static final Logger LOG = LoggerFactory.getLogger(SetAsideStorage.class);
-    /** Slices that nobody has ordered and nobody will miss: who votes, and which alerts were sent. */
+    /** Internal slices that contain no user changes: the voters and the record of sent alerts. */
     private static final Set<String> BOOKKEEPING = Set.of(VoterSlice.SLICE, "alerts");
 
     private static final String SUFFIX = ".json";
 
     private final Path directory;
-    private @Nullable List<SetAsideChanges> known; // guarded by this; null if it is to be read
-    private final Set<Path> unreadable = new HashSet<>(); // and logged; guarded by this
+    private @Nullable List<SetAsideChanges> cached; // guarded by this; null if it must be reloaded
+    private final Set<Path> unreadable = new HashSet<>(); // already logged; guarded by this
 
     SetAsideStorage(Path directory) {
         this.directory = directory;
     }
 
-    /** Sets aside what that state has beyond the revision, on the disk when this returns. */
+    /** Sets aside all changes after revision {@code kept} and syncs them to disk. */
     void keep(CurrentGroup from, GroupState state, long kept, Takeover successor) throws IOException {
         List<Item> items = beyond(state, kept);
         if (items.isEmpty()) {
@@ -60,11 +60,11 @@ final class SetAsideStorage {
                 Instant.now().truncatedTo(ChronoUnit.MILLIS),
                 items);
         write(aside);
-        LOG.warn("{} changes that this host alone held of group {} are set aside", items.size(), from.group());
+        LOG.warn("Set aside {} changes of group {} that only this host had", items.size(), from.group());
     }
 
     private synchronized void write(SetAsideChanges aside) throws IOException {
-        known = null;
+        cached = null;
         new StateFile(directory.resolve(aside.id() + SUFFIX)).write(Json.MAPPER.writeValueAsBytes(aside));
     }
 
@@ -90,21 +90,21 @@ final class SetAsideStorage {
     }
 
     /**
-     * All that was set aside, the newest first; what cannot be read is there without its items, so that nobody takes it
-     * for gone. It is asked for several times a second, so the disk is read only after something changed here.
+     * Returns all set-aside changes, newest first. An unreadable file is listed without items, so that it is not
+     * mistaken for deleted. The result is cached because this method is called several times a second.
      *
      * @throws UncheckedIOException if the directory cannot be read
      */
     synchronized List<SetAsideChanges> all() {
-        if (known != null) {
-            return known;
+        if (cached != null) {
+            return cached;
         }
         List<SetAsideChanges> all = new ArrayList<>();
-        boolean whole = true;
+        boolean allReadable = true;
         try {
             for (Path file : files()) {
                 SetAsideChanges aside = read(file);
-                whole &= !aside.items().isEmpty();
+                allReadable &= !aside.items().isEmpty();
                 all.add(aside);
             }
         } catch (IOException e) {
@@ -114,7 +114,7 @@ final class SetAsideStorage {
                 .thenComparing(SetAsideChanges::generation)
                 .reversed());
         List<SetAsideChanges> read = List.copyOf(all);
-        known = whole ? read : null; // what could not be read may be readable the next time
+        cached = allReadable ? read : null; // retry unreadable files on the next call
         return read;
     }
 
@@ -127,7 +127,7 @@ final class SetAsideStorage {
                 unreadable.remove(file);
                 return aside.get();
             }
-            warn(file, new IOException("it is not what was set aside as " + id));
+            warn(file, new IOException("the file does not contain the set-aside changes of group " + id));
         } catch (IOException e) {
             warn(file, e);
         }
@@ -136,7 +136,7 @@ final class SetAsideStorage {
 
     private void warn(Path file, Exception cause) {
         if (unreadable.add(file)) {
-            LOG.warn("{} cannot be read; its bytes and content stay until it is dropped", file, cause);
+            LOG.warn("Cannot read {}; the file and its content items are kept until you discard it", file, cause);
         }
     }
 
@@ -146,19 +146,19 @@ final class SetAsideStorage {
     }
 
     private List<Path> files() throws IOException {
-        if (Files.notExists(directory)) { // for certain; else listing it says why it cannot be
+        if (Files.notExists(directory)) { // if its existence is unknown, listing it reports the cause
             return List.of();
         }
         try (Stream<Path> all = Files.list(directory)) {
             return all.filter(path -> path.toString().endsWith(SUFFIX))
-                    .filter(path -> CurrentGroup.isId(id(path))) // another file is not ours
+                    .filter(path -> CurrentGroup.isId(id(path))) // ignore unrelated files
                     .toList();
         }
     }
 
-    /** Deletes one; no effect if it is gone. */
+    /** Deletes the set-aside changes with the given id, if they exist. */
     synchronized void drop(String id) throws IOException {
-        known = null;
+        cached = null;
         if (CurrentGroup.isId(id)) {
             new StateFile(directory.resolve(id + SUFFIX)).delete();
         }

@@ -17,29 +17,29 @@ import org.bowline.api.peers.PresenceReport;
 import org.bowline.group.state.GroupState;
 
 /**
- * Whom a leader dials though it is theirs to dial the leader: members that have not been heard for some seconds. When a
- * leader's address has changed, they learn the new one by that. Used by one thread at a time.
+ * Selects the members that a leader connects to because they have been unreachable for several seconds. Normally
+ * members connect to the leader; this is how they learn its new address after a change. Not thread-safe.
  */
 final class SilentMemberDialler {
-    /** Hosts that are sought at once: each costs a thread and a connection every two seconds. */
-    static final int MOST = 16;
+    /** The maximum number of hosts to try at once. Each costs a thread, and a connection every two seconds. */
+    static final int MAX_HOSTS = 16;
 
-    private static final long PATIENCE = Duration.ofSeconds(5).toNanos();
-    private static final long LOOK = Duration.ofSeconds(1).toNanos();
-    private static final long TURN = Duration.ofSeconds(10).toNanos();
+    private static final long GRACE = Duration.ofSeconds(5).toNanos();
+    private static final long CHECK_INTERVAL = Duration.ofSeconds(1).toNanos();
+    private static final long ROTATION_INTERVAL = Duration.ofSeconds(10).toNanos();
 
     private final HostId self;
     private final Presence presence;
     private final Supplier<Set<HostId>> fed;
     private final LongSupplier nanos;
     private Map<HostId, Long> silentSince = Map.of();
-    private Set<HostId> sought = Set.of();
-    private long lookedAt;
-    private long turnedAt;
-    private boolean looked;
+    private Set<HostId> targets = Set.of();
+    private long checkedAt;
+    private long rotatedAt;
+    private boolean checked;
     private HostId last;
 
-    /** @param fed who takes the feed from this host, and so has found it */
+    /** @param fed supplies the hosts that receive this host's feed and therefore know its address */
     SilentMemberDialler(HostId self, Presence presence, Supplier<Set<HostId>> fed, LongSupplier nanos) {
         this.self = self;
         this.last = self;
@@ -49,59 +49,59 @@ final class SilentMemberDialler {
     }
 
     /**
-     * Whom to dial now. Who was found is dialled on until it has found this host itself.
+     * Returns the hosts to connect to now. A host that responds stays selected until it connects to this host itself.
      *
-     * @param several whether other leaders may feed it
+     * @param several whether there are other leaders that may feed the member
      */
-    Set<HostId> sought(GroupState state, boolean several) {
+    Set<HostId> targets(GroupState state, boolean several) {
         long now = nanos.getAsLong();
-        if (looked && now - lookedAt < LOOK) {
-            return sought;
+        if (checked && now - checkedAt < CHECK_INTERVAL) {
+            return targets;
         }
-        looked = true;
-        lookedAt = now;
+        checked = true;
+        checkedAt = now;
         Map<HostId, PresenceReport> heard = presence.heard();
         Set<HostId> found = fed.get();
         Map<HostId, Long> silent = new HashMap<>();
-        TreeMap<HostId, Boolean> wanted = new TreeMap<>(); // whether it was found
+        TreeMap<HostId, Boolean> candidates = new TreeMap<>(); // value: whether the host is reachable
         for (Member member : state.memberList()) {
             HostId id = member.id();
-            PresenceReport said = heard.get(id);
-            boolean isHeard = said != null && said.reachable();
-            if (id.equals(self) || found.contains(id) || isHeard && (several || !sought.contains(id))) {
+            PresenceReport report = heard.get(id);
+            boolean isReachable = report != null && report.reachable();
+            if (id.equals(self) || found.contains(id) || isReachable && (several || !targets.contains(id))) {
                 continue;
             }
             long since = silentSince.getOrDefault(id, now);
             silent.put(id, since);
-            if (now - since > PATIENCE) {
-                wanted.put(id, isHeard);
+            if (now - since > GRACE) {
+                candidates.put(id, isReachable);
             }
         }
         silentSince = silent;
-        sought = chosen(wanted, now);
-        return sought;
+        targets = chosen(candidates, now);
+        return targets;
     }
 
-    /** Those that were found, and a few of the others by turns. */
-    private Set<HostId> chosen(TreeMap<HostId, Boolean> wanted, long now) {
-        if (wanted.size() <= MOST) {
-            return Set.copyOf(wanted.keySet());
+    /** Selects all hosts that responded, plus some of the others in rotation. */
+    private Set<HostId> chosen(TreeMap<HostId, Boolean> candidates, long now) {
+        if (candidates.size() <= MAX_HOSTS) {
+            return Set.copyOf(candidates.keySet());
         }
         Set<HostId> chosen = new TreeSet<>();
-        wanted.forEach((id, found) -> {
-            if (found || sought.contains(id) && now - turnedAt <= TURN) {
+        candidates.forEach((id, found) -> {
+            if (found || targets.contains(id) && now - rotatedAt <= ROTATION_INTERVAL) {
                 chosen.add(id);
             }
         });
-        List<HostId> turns = new ArrayList<>(wanted.tailMap(last, false).keySet());
-        turns.addAll(wanted.headMap(last, true).keySet());
+        List<HostId> turns = new ArrayList<>(candidates.tailMap(last, false).keySet());
+        turns.addAll(candidates.headMap(last, true).keySet());
         for (HostId next : turns) {
-            if (chosen.size() >= MOST) {
+            if (chosen.size() >= MAX_HOSTS) {
                 break;
             }
             if (chosen.add(next)) {
                 last = next;
-                turnedAt = now;
+                rotatedAt = now;
             }
         }
         return Set.copyOf(chosen);

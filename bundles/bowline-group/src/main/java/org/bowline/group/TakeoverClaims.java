@@ -9,9 +9,10 @@ import org.bowline.api.identity.HostId;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Whether a takeover that this voter does not follow stops it from changing anything. It does if this host was away for
- * those who follow it. Who took over alone, while this host was there all the time, may have lost it; it may also be a
- * thief of one host's key, who says so again and again: then the group goes on, and its operator decides.
+ * Decides whether a takeover that this voter does not follow blocks changes. It does if this host was unreachable for
+ * the hosts that follow the takeover. If a single host took over while this host was available, it may have lost its
+ * connection, or an attacker may be repeating the claim with a stolen key. In that case the group keeps working and the
+ * operator decides.
  */
 final class TakeoverClaims {
     private record Decision(Takeover claim, boolean counts) {}
@@ -19,13 +20,13 @@ final class TakeoverClaims {
     private final Predicate<String> led;
     private final Function<String, Set<HostId>> membersOf;
     private final Duration lost;
-    private final ConditionTimer together = new ConditionTimer(); // whether a majority of several voters is there
+    private final ConditionTimer hasQuorum = new ConditionTimer(); // true while several voters have a quorum
     private volatile @Nullable Decision last;
 
     /**
-     * @param led whether anybody followed this host in that group since the agent started
-     * @param membersOf who says that it is in that group
-     * @param lost for so long whoever takes over must have lost its leader
+     * @param led whether this host has had a follower in the given group since the agent started
+     * @param membersOf returns the hosts that report being in the given group
+     * @param lost how long the leader must be unreachable before a takeover
      */
     TakeoverClaims(Predicate<String> led, Function<String, Set<HostId>> membersOf, Duration lost) {
         this.led = led;
@@ -33,9 +34,9 @@ final class TakeoverClaims {
         this.lost = lost;
     }
 
-    /** Looks anew; by one thread. Whether that changed anything. */
-    boolean look(Membership now) {
-        together.see(now.votes() && now.voters().size() > 1 && now.leader().isPresent());
+    /** Re-evaluates the claim and returns whether the decision changed. Called by a single thread. */
+    boolean evaluate(Membership now) {
+        hasQuorum.update(now.votes() && now.voters().size() > 1 && now.leader().isPresent());
         Decision before = last;
         Takeover claim = now.current().challenge();
         last = claim == null ? null : decide(now, claim);
@@ -43,7 +44,7 @@ final class TakeoverClaims {
     }
 
     /** Whether changes are refused because of a claim. */
-    boolean count(Membership now) {
+    boolean blocksChanges(Membership now) {
         Takeover claim = now.current().challenge();
         if (claim == null) {
             return false;
@@ -55,8 +56,8 @@ final class TakeoverClaims {
     }
 
     private Decision decide(Membership now, Takeover claim) {
-        boolean wasThere = led.test(now.current().group()) || together.exceeds(lost.multipliedBy(2));
+        boolean wasAvailable = led.test(now.current().group()) || hasQuorum.exceeds(lost.multipliedBy(2));
         boolean alone = membersOf.apply(claim.group()).stream().allMatch(claim.by()::equals);
-        return new Decision(claim, !(wasThere && alone));
+        return new Decision(claim, !(wasAvailable && alone));
     }
 }

@@ -18,21 +18,21 @@ import org.bowline.api.identity.Identity;
 import org.bowline.group.state.GroupState;
 
 /**
- * Who may take a group over, and whose takeover is followed: the rules alone. They see to it that a host follows one
- * generation at a time and only ever a higher one.
+ * The rules for who may take over a group and which takeover is followed. They ensure that a host follows one
+ * generation at a time and never returns to a lower one.
  *
- * @param lost for so long a follower must have lost its leader
- * @param fed whether this host feeds that one, or did so lately
+ * @param lost how long the leader must be unreachable before a takeover
+ * @param fed whether this host feeds the given host, or did so within the given time
  */
 record TakeoverRules(Identity identity, Duration lost, BiPredicate<HostId, Duration> fed) {
-    /** So many generations a host may have slept through; one by one, no attacker runs out. */
-    static final long LONGEST_STEP = 1000;
+    /** The most generations that a host may skip. Prevents an attacker from exhausting the generation counter. */
+    static final long MAX_GENERATION_STEP = 1000;
 
     /**
-     * A takeover by this host of the group that it is in.
+     * Creates a signed takeover of the current group by this host.
      *
-     * @param state what it keeps
-     * @throws RefusedException if it may not
+     * @param state the state to carry over
+     * @throws RefusedException if this host may not take over
      */
     Takeover takeOver(Membership now, GroupState state) throws RefusedException {
         checkMayTakeOver(now, state);
@@ -49,19 +49,19 @@ record TakeoverRules(Identity identity, Duration lost, BiPredicate<HostId, Durat
 
     private void checkMayTakeOver(Membership now, GroupState state) throws RefusedException {
         if (now.votes()) {
-            checkMayLeadOn(now);
+            checkVoterMayTakeOver(now);
             return;
         }
         if (!isRestoredAlone(now)) {
             checkLost(now);
         }
         if (!state.has(identity.id()) || state.revision() < now.link()) {
-            throw refused("This host has not received the state of group %s since it follows"
+            throw refused("This host has not received the state of group %s since it joined"
                     .formatted(now.current().group()));
         }
     }
 
-    /** Whether this host follows in a group of one, as after a restore. There is nobody to wait for. */
+    /** Whether this host is a follower in a group of one, as after a restore. It need not wait for a leader. */
     static boolean isRestoredAlone(Membership now) {
         if (now.votes()) {
             return false;
@@ -70,17 +70,19 @@ record TakeoverRules(Identity identity, Duration lost, BiPredicate<HostId, Durat
         return view.alone() && view.voters().equals(Set.of(view.self()));
     }
 
-    /** Of those who decide: one whom another host challenges, or who has lost the majority. */
-    private void checkMayLeadOn(Membership now) throws RefusedException {
+    /** A voter may take over only if another host challenges it or it has lost the quorum. */
+    private void checkVoterMayTakeOver(Membership now) throws RefusedException {
         if (now.current().challenge() != null) {
             return;
         }
         int voters = now.voters().size();
         if (voters == 1) {
-            throw new RefusedException(Refusal.NOT_FOLLOWER, "This host leads, and nobody has taken over");
+            throw new RefusedException(
+                    Refusal.NOT_FOLLOWER, "This host is the leader, and no other host has taken over");
         }
         if (now.leaderLost().isEmpty()) {
-            throw new RefusedException(Refusal.IN_CLUSTER, "A majority of its " + voters + " leaders answers");
+            throw new RefusedException(
+                    Refusal.IN_CLUSTER, "A majority of the group's " + voters + " leaders is reachable");
         }
         checkLost(now);
     }
@@ -88,12 +90,13 @@ record TakeoverRules(Identity identity, Duration lost, BiPredicate<HostId, Durat
     private void checkLost(Membership now) throws RefusedException {
         Optional<Duration> since = now.leaderLost();
         if (since.isEmpty()) {
-            throw new RefusedException(Refusal.LEADER_REACHABLE, "The leader " + name(now) + " feeds this host");
+            throw new RefusedException(
+                    Refusal.LEADER_REACHABLE, "The leader " + name(now) + " is still connected to this host");
         }
         if (since.get().compareTo(lost) < 0) {
             throw new RefusedException(
                     Refusal.LEADER_REACHABLE,
-                    "The leader %s was lost only %d s ago, expected %d s"
+                    "The leader %s has been unreachable for only %d s; a takeover requires %d s"
                             .formatted(name(now), since.get().toSeconds(), lost.toSeconds()));
         }
     }
@@ -107,89 +110,88 @@ record TakeoverRules(Identity identity, Duration lost, BiPredicate<HostId, Durat
     }
 
     /**
-     * Whether that takeover is genuine, of this host's group, and above it.
+     * Verifies that the takeover is authentic, applies to this host's group and outranks it.
      *
-     * @throws RefusedException if not
+     * @throws RefusedException if it fails any of these checks
      */
     void check(Membership now, Takeover takeover) throws RefusedException {
         CurrentGroup current = now.current();
         if (!isWellFormed(takeover) || !isSigned(now, takeover)) {
-            throw refused("The takeover is not signed by a member of group %s that this host knows: %s"
+            throw refused("The takeover is not signed by a known member of group %s (claimed signer: %s)"
                     .formatted(current.group(), takeover.by()));
         }
         if (fork(current, takeover).isEmpty()) {
-            throw refused("The takeover is not of group " + current.group() + " or of one before it");
+            throw refused("The takeover does not apply to group " + current.group() + " or any of its predecessors");
         }
         if (!outranks(takeover, current)) {
-            throw refused("This host is in generation %d already, and the takeover of generation %d does not outrank it"
+            throw refused("This host is already in generation %d, and the takeover of generation %d does not outrank it"
                     .formatted(current.generation(), takeover.generation()));
         }
-        if (takeover.generation() - current.generation() > LONGEST_STEP) {
-            throw refused("This host is in generation %d, and generation %d is more than %d above it"
-                    .formatted(current.generation(), takeover.generation(), LONGEST_STEP));
+        if (takeover.generation() - current.generation() > MAX_GENERATION_STEP) {
+            throw refused("This host is in generation %d, and generation %d is more than %d generations ahead"
+                    .formatted(current.generation(), takeover.generation(), MAX_GENERATION_STEP));
         }
     }
 
     /**
-     * Whether this follower follows that takeover now.
+     * Verifies that this follower may follow the takeover now.
      *
-     * @param from who showed it
-     * @throws RefusedException if it may not, or has no place in it
+     * @param from the host that presented the takeover
+     * @throws RefusedException if this host may not follow it, or is not a member of the new group
      */
     void checkMayFollow(Membership now, Takeover takeover, HostId from) throws RefusedException {
         if (!now.voters().contains(from)) {
             checkLost(now);
             if (takeover.generation() == now.current().generation()) {
-                throw refused("This host follows another takeover of generation %d until its leader follows this one"
+                throw refused("This host follows another takeover of generation %d and switches only if its leader does"
                         .formatted(takeover.generation()));
             }
         }
-        checkHasPlace(now, takeover);
+        checkIsMember(now, takeover);
     }
 
     /**
-     * Whether that takeover stops this voter from changing anything.
+     * Verifies that the takeover is a valid challenge to this voter.
      *
-     * @throws RefusedException if several decide who still have a majority, and it is by none of them: a follower alone
-     *     cannot have lost them all; {@code LEADER_REACHABLE} if who took over has lost nobody, as far as this host can
-     *     tell
+     * @throws RefusedException if several voters still have a quorum and the takeover is by a follower, which cannot
+     *     have lost them all; with {@code LEADER_REACHABLE} if this host recently fed the host that took over
      */
     void checkMayChallenge(Membership now, Takeover takeover) throws RefusedException {
         Set<HostId> voters = now.voters();
         if (voters.size() > 1
                 && !voters.contains(takeover.by())
                 && now.leaderLost().isEmpty()) {
-            throw refused("This group has %d leaders and goes on; %s is none of them"
+            throw refused("This group has %d leaders and still has a quorum; %s is not one of the leaders"
                     .formatted(voters.size(), takeover.by()));
         }
         if (fed.test(takeover.by(), lost)) {
             throw new RefusedException(
                     Refusal.LEADER_REACHABLE,
-                    "%s took over though this leader feeds it, or did so less than %d s ago"
+                    "%s took over although it was connected to this leader less than %d s ago"
                             .formatted(takeover.by(), lost.toSeconds()));
         }
     }
 
     /**
-     * Whether the takeover knows this host.
+     * Verifies that this host is a member of the group that the takeover created.
      *
-     * @throws RefusedException {@code HOST_UNKNOWN} if not
+     * @throws RefusedException with {@code HOST_UNKNOWN} if it is not
      */
-    void checkHasPlace(Membership now, Takeover takeover) throws RefusedException {
+    void checkIsMember(Membership now, Takeover takeover) throws RefusedException {
         long fork = fork(now.current(), takeover).orElse(0);
         if (now.link() > fork) {
             throw new RefusedException(
                     Refusal.HOST_UNKNOWN,
-                    "This host was linked at revision " + now.link() + ", and what was taken over ends at " + fork);
+                    "This host was linked at revision " + now.link() + ", but the takeover ends at revision " + fork);
         }
     }
 
     /**
-     * Whether who challenges this voter was taken out since. Its removal says so; that it is missing does only in a
-     * complete state: it also is while a voter that has just started reads what came before. A leader restored from an
-     * older copy counts its removal too low.
+     * Whether the challenging host has since been removed. A removal record proves this. Its absence from the member
+     * list proves it only in a complete state, because members are also missing while a voter replays its log. The
+     * second check is needed because a leader restored from an older copy records the removal at too low a revision.
      *
-     * @param complete whether the state holds all that was committed
+     * @param complete whether the state includes every committed entry
      */
     static boolean isChallengerOut(CurrentGroup current, GroupState state, boolean complete) {
         Takeover challenge = current.challenge();
@@ -201,7 +203,7 @@ record TakeoverRules(Identity identity, Duration lost, BiPredicate<HostId, Durat
                 || removed != null && removed > fork(current, challenge).orElse(0);
     }
 
-    /** Whether to follow the one is to climb from where this host is. */
+    /** Whether the takeover ranks higher than this host's current group. */
     private static boolean outranks(Takeover takeover, CurrentGroup current) {
         Takeover origin = current.origin();
         return takeover.generation() > current.generation()
@@ -210,7 +212,7 @@ record TakeoverRules(Identity identity, Duration lost, BiPredicate<HostId, Durat
                         && Takeover.RANK.compare(takeover, origin) > 0;
     }
 
-    /** The last revision of this host's past that lives on in that takeover; empty if they have no group in common. */
+    /** Returns the last revision that this host shares with the takeover, or empty if they have no common group. */
     static OptionalLong fork(CurrentGroup current, Takeover takeover) {
         OptionalLong kept = kept(takeover.ancestors(), current.group());
         List<Ancestor> mine = ancestors(current);
@@ -225,7 +227,7 @@ record TakeoverRules(Identity identity, Duration lost, BiPredicate<HostId, Durat
         return kept;
     }
 
-    /** How far that group lives on at the end of the line: no further than any after it. */
+    /** Returns the last revision of the group that survived all later takeovers in the list. */
     private static OptionalLong kept(List<Ancestor> line, String group) {
         return line.stream()
                 .dropWhile(ancestor -> !ancestor.group().equals(group))
@@ -250,7 +252,7 @@ record TakeoverRules(Identity identity, Duration lost, BiPredicate<HostId, Durat
                 && kept(takeover.ancestors(), takeover.group()).isEmpty();
     }
 
-    /** Signed by another member, with the key in this host's own last list. */
+    /** Whether another member signed the takeover, according to the key in this host's member list. */
     private boolean isSigned(Membership now, Takeover takeover) {
         Member signer = now.state().members().get(takeover.by().value());
         return signer != null

@@ -15,37 +15,40 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * How this host takes its group over, or goes with who did; what it alone held is set aside. May it do so,
- * {@link TakeoverRules} says.
+ * Performs takeovers and follows those of other hosts, setting aside changes that only this host has.
+ * {@link TakeoverRules} decides what is allowed.
  */
 record Takeovers(HostId self, SetAsideStorage storage, TakeoverRules rules, MembershipHolder memberships) {
     private static final Logger LOG = LoggerFactory.getLogger(Takeovers.class);
 
-    /** As {@link org.bowline.api.group.Group#takeOver}. */
+    /** See {@link org.bowline.api.group.Group#takeOver}. */
     Takeover takeOver(Actor actor) throws IOException {
-        Takeover[] made = new Takeover[1];
+        Takeover[] created = new Takeover[1];
         memberships.move(now -> {
             GroupState state = now.state();
             Takeover takeover = rules.takeOver(now, state);
-            storage.drop(now.current().group()); // nothing of it is lost
-            made[0] = takeover;
+            storage.drop(now.current().group()); // all of these changes carry over
+            created[0] = takeover;
             return Optional.of(new Move(next(now, state, takeover), state, actor));
         });
-        LOG.info("This host has taken over: it leads group {} in generation {}", made[0].group(), made[0].generation());
-        return made[0];
+        LOG.info(
+                "This host has taken over and now leads group {} in generation {}",
+                created[0].group(),
+                created[0].generation());
+        return created[0];
     }
 
     private CurrentGroup next(Membership now, GroupState state, Takeover takeover) {
         return now.current().succeededBy(takeover, now.link(), state.memberList(), self);
     }
 
-    /** As {@link org.bowline.api.group.Group#consider}. */
+    /** See {@link org.bowline.api.group.Group#consider}. */
     void consider(Takeover takeover, HostId from) throws IOException {
         Membership before = memberships.current();
         if (isKnown(before, takeover)) {
             return;
         }
-        rules.check(before, takeover); // what is not believed holds up no commit
+        rules.check(before, takeover); // check before locking, so that an invalid takeover cannot block commits
         boolean follows = memberships.move(now -> {
             if (isKnown(now, takeover)) {
                 return Optional.empty();
@@ -53,11 +56,11 @@ record Takeovers(HostId self, SetAsideStorage storage, TakeoverRules rules, Memb
             rules.check(now, takeover);
             if (!now.votes()) {
                 rules.checkMayFollow(now, takeover, from);
-                return behind(now, takeover);
+                return moveTo(now, takeover);
             }
             rules.checkMayChallenge(now, takeover);
             now.challengedBy(takeover);
-            LOG.warn("{} says that it has taken over", takeover.by());
+            LOG.warn("Host {} claims to have taken over the group", takeover.by());
             return Optional.empty();
         });
         if (follows) {
@@ -66,53 +69,54 @@ record Takeovers(HostId self, SetAsideStorage storage, TakeoverRules rules, Memb
     }
 
     private static void follows(Takeover takeover) {
-        LOG.info("This host follows group {} in generation {}", takeover.group(), takeover.generation());
+        LOG.info("This host now follows group {} in generation {}", takeover.group(), takeover.generation());
     }
 
-    /** Whether it is followed already, or the challenge, or below the one. */
+    /** Whether this host already follows the takeover, or has recorded a challenge of equal or higher rank. */
     private static boolean isKnown(Membership now, Takeover takeover) {
         Takeover challenge = now.current().challenge();
         return takeover.group().equals(now.current().group())
                 || challenge != null && Takeover.RANK.compare(takeover, challenge) <= 0;
     }
 
-    /** The way to who took over. What this host alone holds is on the disk before it goes. */
-    private Optional<Move> behind(Membership now, Takeover takeover) throws IOException {
+    /** Prepares the move to the new leader's group, after saving the changes that only this host has. */
+    private Optional<Move> moveTo(Membership now, Takeover takeover) throws IOException {
         GroupState state = now.state();
         long kept = TakeoverRules.fork(now.current(), takeover).orElse(0);
         storage.keep(now.current(), state, kept, takeover);
-        return Optional.of(new Move(next(now, state, takeover), shown(state, kept), Actor.SYSTEM));
+        return Optional.of(new Move(next(now, state, takeover), resumeState(state, kept), Actor.SYSTEM));
     }
 
     /**
-     * What the feed goes on from. What was kept is the same on every host, so who has no more than that needs but what
-     * is new; who has more gets all from the new leader, and shows until then what it had.
+     * Returns the state from which the feed resumes. History up to {@code kept} is identical on all hosts, so a host
+     * with nothing newer needs only the new entries. Any other host needs a snapshot, and shows its old data until that
+     * arrives.
      */
-    private static GroupState shown(GroupState state, long kept) {
+    private static GroupState resumeState(GroupState state, long kept) {
         boolean same = state.revision() <= kept;
         return new GroupState(
                 same ? state.revision() : 0,
                 same ? state.logHash() : "",
-                state.slices().remove(VoterSlice.SLICE), // others vote now
+                state.slices().remove(VoterSlice.SLICE), // the new group has different voters
                 state.members(),
                 state.removed());
     }
 
-    /** As {@link org.bowline.api.group.Group#yieldTo}. */
+    /** See {@link org.bowline.api.group.Group#yieldTo}. */
     void yieldTo(Takeover challenge) throws IOException {
         memberships.move(now -> {
-            Takeover noted = now.current().challenge();
-            if (!now.votes() || noted == null || !noted.group().equals(challenge.group())) {
+            Takeover recorded = now.current().challenge();
+            if (!now.votes() || recorded == null || !recorded.group().equals(challenge.group())) {
                 throw new RefusedException(
                         Refusal.NOT_CHALLENGED, "Group " + challenge.group() + " does not challenge this host");
             }
-            rules.checkHasPlace(now, noted);
-            return behind(now, noted);
+            rules.checkIsMember(now, recorded);
+            return moveTo(now, recorded);
         });
         follows(challenge);
     }
 
-    /** What was set aside; not what is still in force, as when a move was broken off. */
+    /** Returns the set-aside changes, except those that still apply because a move was aborted. */
     List<SetAsideChanges> aside() {
         String present = memberships.current().current().group();
         return storage.all().stream()

@@ -14,8 +14,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Starts the Raft voter of one {@link Membership} from verified files, and remembers a start that failed. One thread at
- * a time starts voters; any thread may ask for the failure.
+ * Starts the Raft voter of one {@link Membership} from verified files, and records a failed start. Only one thread at a
+ * time may start voters; any thread may read the failure.
  */
 final class VoterLauncher {
     private static final Logger LOG = LoggerFactory.getLogger(VoterLauncher.class);
@@ -32,11 +32,11 @@ final class VoterLauncher {
     }
 
     /**
-     * Checks and repairs the Raft directory. If the voter has lost its vote or entries, Raft would count on promises
-     * that it cannot keep. The directory is then set aside, and the host rejoins like one that was restored.
+     * Checks and repairs the Raft directory. If the voter has lost its vote or entries, Raft would rely on promises
+     * that it cannot keep. The directory is then set aside, and the host rejoins as if it had been restored.
      *
      * @return whether the voter may start; if not, this host must follow the feed
-     * @throws IOException also if data is lost and there is no other member to recover it from
+     * @throws IOException on an I/O error, or if data is lost and there is no other member to recover it from
      */
     boolean prepare(CurrentGroup current) throws IOException {
         Path directory = storage.raft(current.group());
@@ -54,7 +54,7 @@ final class VoterLauncher {
             failed(e);
             throw e;
         }
-        restored.begin(); // first: without the directory, nothing else shows that a joining voter had one
+        restored.begin(); // must come first: the directory is the only evidence that a joining voter had state
         if (storage.hasRaft(current.group())) {
             storage.keepDamaged(directory);
         }
@@ -62,12 +62,12 @@ final class VoterLauncher {
         return false;
     }
 
-    /** As {@link RaftVoter#start}. The caller closes a voter that fails to start. */
+    /** Calls {@link RaftVoter#start}. The caller must close a voter that fails to start. */
     void start(RaftVoter voter, Set<HostId> voters, @Nullable GroupState seed) throws IOException {
         try {
             voter.start(voters, seed);
             failure = null;
-        } catch (IOException | RuntimeException | Error e) { // such as that no thread can be made
+        } catch (IOException | RuntimeException | Error e) { // for example, no thread can be created
             failed(e);
             throw e;
         }
@@ -78,12 +78,12 @@ final class VoterLauncher {
         notBefore = System.nanoTime() + RETRY.toNanos();
     }
 
-    /** Whether the pause after a failed start is over. */
+    /** Whether the retry delay after a failed start has elapsed. */
     boolean mayStart() {
         return System.nanoTime() - notBefore >= 0;
     }
 
-    /** Why the last start failed; empty if it succeeded. */
+    /** Returns the cause of the last failed start, or empty if the last start succeeded. */
     Optional<Throwable> failure() {
         return Optional.ofNullable(failure);
     }

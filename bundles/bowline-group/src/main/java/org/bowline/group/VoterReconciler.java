@@ -21,8 +21,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Changes the voters, on the leader, until they are those that are wanted. Each step may wait for a majority, so it
- * runs on a thread of its own, {@code bowline-group-voters}, which is there only while there is something to change.
+ * Runs on the Raft leader and changes the voters until they match the desired set. Each step may wait for a quorum, so
+ * it runs on a dedicated thread, {@code bowline-group-voters}, which exists only while there is work to do.
  */
 final class VoterReconciler implements Closeable {
     private static final Logger LOG = LoggerFactory.getLogger(VoterReconciler.class);
@@ -32,10 +32,10 @@ final class VoterReconciler implements Closeable {
     private final VoterSlice voters;
     private final EntryCommitter committer;
     private final RestoredHosts restored;
-    private volatile Thread thread = new Thread(); // never started: there was nothing to change yet
+    private volatile Thread thread = new Thread(); // initially a placeholder that is never started
     private volatile boolean closed;
     private volatile long notBefore = System.nanoTime();
-    private int turn; // the reconciling thread alone
+    private int turn; // accessed only by the reconciling thread
 
     VoterReconciler(HostId self, VoterSlice voters, EntryCommitter committer, RestoredHosts restored) {
         this.restored = restored;
@@ -44,7 +44,7 @@ final class VoterReconciler implements Closeable {
         this.committer = committer;
     }
 
-    /** The first entry of a new group: it admits this host and names it as the voter. */
+    /** Returns the first entry of a new group, which admits this host and makes it the voter. */
     Commit founding(Member first) {
         return new Commit(
                 List.of(new Change.Admit(first), voters.settle(Set.of(self))),
@@ -52,7 +52,7 @@ final class VoterReconciler implements Closeable {
                 Actor.SYSTEM);
     }
 
-    /** Begins what is to be done, unless it is being done or failed a moment ago. By one thread at a time. */
+    /** Starts reconciling if needed, unless it is already running or has just failed. Not thread-safe. */
     void check(Membership membership) {
         if (!closed && !thread.isAlive() && System.nanoTime() - notBefore >= 0 && isDue(membership)) {
             thread = NamedThreads.start("bowline-group-voters", () -> run(membership));
@@ -63,13 +63,13 @@ final class VoterReconciler implements Closeable {
         try {
             reconcile(membership);
         } catch (IOException | RuntimeException e) {
-            LOG.debug("Tried again in a second", e);
+            LOG.debug("Cannot change the voters; retrying in a second", e);
             notBefore = System.nanoTime() + RETRY;
         }
     }
 
     private boolean isDue(Membership membership) {
-        return !membership.isNew() // or it is founded first, whoever sees first that it leads
+        return !membership.isNew() // the founding entry must be committed first
                 && membership.leads()
                 && !(isSettled(membership)
                         && hasWanted(membership)
@@ -92,19 +92,19 @@ final class VoterReconciler implements Closeable {
         }
     }
 
-    /** Removes one restored host from the voters, or confirms that it is none; whether there was one. */
+    /** Removes one restored host from the voters, or confirms its removal. Returns whether there was one. */
     private boolean confirmRestored(Membership membership) throws IOException {
         RaftVoter raft = membership.voter();
         Map<HostId, String> hosts = restored.unconfirmed(membership.state());
         for (HostId host : hosts.keySet()) {
-            if (raft == null || raft.isAnsweredBy(host)) {
-                continue; // the original still votes, and this is a copy
+            if (raft == null || raft.isResponsive(host)) {
+                continue; // the original is still voting, so the request comes from a copy
             }
             if (raft.knows(host)) {
                 Set<HostId> others = raft.voters();
                 others.remove(host);
                 raft.keepVoters(others);
-                LOG.info("{} was restored or has lost its Raft log, and is no voter until it has joined again", host);
+                LOG.info("Host {} was restored or has lost its Raft log, and cannot vote until it rejoins", host);
             } else {
                 committer.commit(membership, Commit.of(Actor.SYSTEM, voters.confirmRestore(host, hosts.get(host))));
             }
@@ -113,7 +113,7 @@ final class VoterReconciler implements Closeable {
         return false;
     }
 
-    /** Whether the log names the voters as they are. */
+    /** Whether the voters recorded in the log match the Raft configuration. */
     private boolean isSettled(Membership membership) {
         return voters.settled(membership.state()).equals(Optional.of(membership.voters()));
     }
@@ -122,7 +122,7 @@ final class VoterReconciler implements Closeable {
         return wanted(membership).equals(membership.voters());
     }
 
-    /** Members alone can vote; as long as none is wanted, all stays as it is. */
+    /** Returns the desired voters that are members, or the current voters if there are none. */
     private Set<HostId> wanted(Membership membership) {
         GroupState state = membership.state();
         Set<HostId> wanted = new TreeSet<>(voters.wanted(state).orElse(Set.of()));
@@ -130,7 +130,7 @@ final class VoterReconciler implements Closeable {
         return wanted.isEmpty() ? membership.voters() : wanted;
     }
 
-    /** Adds one; if that fails, or there is none to add, removes those that are not wanted. */
+    /** Adds one missing voter. If that fails or none is missing, removes the voters that are not desired. */
     private void step(Membership membership) throws IOException {
         RaftVoter raft = membership.voter();
         if (raft == null) {
@@ -143,39 +143,40 @@ final class VoterReconciler implements Closeable {
             keepOnly(raft, wanted);
             return;
         }
-        HostId next = missing.get(turn++ % missing.size()); // one that is away blocks nobody
+        HostId next = missing.get(turn++ % missing.size()); // rotate, so that an unreachable host blocks no other
         try {
             raft.addVoter(next);
-            LOG.info("{} is a voter now", next);
+            LOG.info("Host {} is now a voter", next);
         } catch (IOException e) {
-            if (raft.isAnsweredBy(next)) {
-                // Ratis may notice only with the next entry that it has caught up, and a quiet group writes none
+            if (raft.isResponsive(next)) {
+                // Ratis may not notice that the voter has caught up until the next entry, and an idle group writes
+                // none.
                 committer.commit(membership, Commit.of(Actor.SYSTEM, voters.settle(now)));
             }
             wanted.retainAll(now);
             if (wanted.isEmpty() || wanted.equals(now)) {
                 throw e;
             }
-            LOG.debug("{} cannot vote yet: those that are not wanted are removed before", next, e);
+            LOG.debug("Host {} cannot vote yet; removing surplus voters first", next, e);
             keepOnly(raft, wanted);
         }
     }
 
     /**
-     * Removes all but these, or hands the lead to one of them that does so. The others are removed at once: one by one,
-     * one that is away might decide with the last of them.
+     * Removes all other voters, or transfers leadership to a remaining voter that will do so. They are removed in a
+     * single step, because an intermediate quorum could depend on an unreachable voter.
      */
     private void keepOnly(RaftVoter raft, Set<HostId> remaining) throws IOException {
         if (remaining.contains(self)) {
             raft.keepVoters(remaining);
-            LOG.info("The voters are {} now", remaining);
-        } else { // before anybody is removed: those that remain may be away, and decide nothing then
+            LOG.info("The voters are now {}", remaining);
+        } else { // transfer first: if the remaining voters are unreachable, a removal would lose the quorum
             HostId next = raft.transfer(remaining);
-            LOG.info("{} leads now, since this host is to be no voter any more", next);
+            LOG.info("Transferred leadership to {} because this host is leaving the voters", next);
         }
     }
 
-    /** Ends the thread; what it waits for fails. */
+    /** Stops the thread and aborts its pending request. */
     @Override
     public void close() {
         closed = true;

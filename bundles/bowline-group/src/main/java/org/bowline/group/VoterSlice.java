@@ -16,10 +16,10 @@ import org.bowline.group.state.StoredValue;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The group's own slice, {@code group}: under {@code wanted} the hosts that are to be voters, under {@code voters}
- * those that are, as the leader last settled it, both JSON lists of host ids; under {@code origin} the takeover by
- * which the group came to be, if it was not founded; under {@code restored/<host id>} the request id of a host that was
- * restored, once it is no voter ({@link RestoredHosts}).
+ * The group's own slice, {@code group}. The key {@code wanted} holds the desired voters and {@code voters} the actual
+ * voters as last recorded by the leader, both as JSON lists of host ids. {@code origin} holds the takeover that created
+ * the group, if any. {@code restored/<host id>} holds the request id of a restored host once it has been removed from
+ * the voters (see {@link RestoredHosts}).
  */
 final class VoterSlice {
     static final String SLICE = "group";
@@ -28,7 +28,7 @@ final class VoterSlice {
     private static final String ORIGIN = "origin";
     private static final String RESTORED = "restored/";
 
-    /** What was read last of one key: it is asked for far more often than it changes. */
+    /** Caches the parsed value of one key, which is read far more often than it changes. */
     private final class Reading<T> {
         private record Read<T>(StoredValue from, Optional<T> value) {}
 
@@ -58,7 +58,7 @@ final class VoterSlice {
             try {
                 return Optional.of(Json.MAPPER.readValue(stored.value(), type));
             } catch (IOException e) {
-                return Optional.empty(); // written by a later release: keep to what is known
+                return Optional.empty(); // written by a newer release; callers fall back to what they know
             }
         }
     }
@@ -67,17 +67,17 @@ final class VoterSlice {
     private final Reading<Set<HostId>> settled = new Reading<>(SETTLED, new TypeReference<>() {});
     private final Reading<Takeover> origin = new Reading<>(ORIGIN, new TypeReference<>() {});
 
-    /** Who is to be a voter; empty if nobody said so yet. */
+    /** Returns the desired voters, or empty if none have been set. */
     Optional<Set<HostId>> wanted(GroupState state) {
         return wanted.in(state).map(Collections::unmodifiableSet);
     }
 
-    /** Whether that member is to be a voter. */
+    /** Whether the host is a member and a desired voter. */
     boolean isWanted(GroupState state, HostId host) {
         return state.has(host) && wanted(state).orElse(Set.of()).contains(host);
     }
 
-    /** Who is a voter, as far as the log says; empty before the first entry. */
+    /** Returns the voters recorded in the log, or empty before the first entry. */
     Optional<Set<HostId>> settled(GroupState state) {
         return settled.in(state).map(Collections::unmodifiableSet);
     }
@@ -90,12 +90,14 @@ final class VoterSlice {
         return put(SETTLED, new TreeSet<>(voters));
     }
 
-    /** What the new group of a takeover begins with: its founder votes, alone. */
+    /** Returns the first changes after a takeover, which make the new leader the only voter. */
     Change[] succeed(Takeover takeover) {
         return new Change[] {settle(Set.of(takeover.by())), new Change.Remove(SLICE, WANTED), put(ORIGIN, takeover)};
     }
 
-    /** The takeover that created the group, as stored or as the log says; null if it was founded or is not known. */
+    /**
+     * Returns the takeover that created the group, from disk or from the log; null if there is none or it is unknown.
+     */
     @Nullable
     Takeover origin(GroupState state, CurrentGroup current) {
         return Optional.ofNullable(current.origin())
@@ -103,7 +105,7 @@ final class VoterSlice {
                 .orElse(null);
     }
 
-    /** Says that the host is no voter now, so that none of its old votes counts. */
+    /** Confirms that the host is no longer a voter, so that none of its old votes count. */
     Change confirmRestore(HostId host, String request) {
         return put(RESTORED + host.value(), request);
     }

@@ -1,4 +1,4 @@
-/** Membership, and the small facts that every member agrees on. */
+/** Group membership and the replicated state that all members share. */
 @NullMarked
 package org.bowline.group;
 

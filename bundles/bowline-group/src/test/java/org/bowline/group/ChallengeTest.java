@@ -22,7 +22,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The old leader returns, or was there all the time. */
+/** Takeovers while the old leader is still running, or after it returns. */
 class ChallengeTest {
     @TempDir
     Path data;
@@ -47,14 +47,14 @@ class ChallengeTest {
         hosts.close();
     }
 
-    private Takeover byWhoIsCutOff() throws IOException {
+    private Takeover takeOverWhilePartitioned() throws IOException {
         hosts.network.cut(a.id(), b.id());
         return hosts.takeOver(b);
     }
 
     @Test
-    void theOldLeaderChangesNothingAndFeedsOn() throws IOException {
-        Takeover takeover = byWhoIsCutOff();
+    void aChallengedLeaderRefusesChangesButKeepsServingTheFeed() throws IOException {
+        Takeover takeover = takeOverWhilePartitioned();
 
         TestGroup.challenge(a, takeover, b);
 
@@ -71,28 +71,28 @@ class ChallengeTest {
     }
 
     @Test
-    void aLeaderThatWasThereGoesOnAsLongAsNobodyFollowsWhoTookOver() throws IOException {
-        Takeover takeover = byWhoIsCutOff();
+    void anAvailableLeaderAcceptsChangesUntilAnotherHostFollowsTheTakeover() throws IOException {
+        Takeover takeover = takeOverWhilePartitioned();
 
         TestGroup.show(a, takeover, b);
 
         assertThat(a.view().claim()).contains(takeover);
         assertThat(a.view().challenge()).isEmpty();
-        a.write("goes on");
+        a.write("still writable");
         a.group().wantVoters(Set.of(a.id(), c.id()));
         await().until(() -> a.view().voters().contains(c.id()));
-        a.hears(b.id(), takeover.group());
+        a.seeInGroup(b.id(), takeover.group());
         a.write("and on");
 
-        a.hears(hosts.get("d").id(), takeover.group());
+        a.seeInGroup(hosts.get("d").id(), takeover.group());
 
         await().until(() -> a.view().challenge().isPresent());
         assertSuperseded();
     }
 
     @Test
-    void aLeaderThatReturnsWaitsUntilSomebodyFollowsIt() throws IOException {
-        Takeover takeover = byWhoIsCutOff();
+    void aRestartedLeaderRefusesChangesUntilAFollowerConnects() throws IOException {
+        Takeover takeover = takeOverWhilePartitioned();
         TestGroup.show(a, takeover, b);
         hosts.network.isolate(a.id());
 
@@ -102,17 +102,17 @@ class ChallengeTest {
         assertThat(a.view().challenge()).isPresent();
         hosts.network.heal();
         await().until(() -> a.view().challenge().isEmpty());
-        a.write("goes on");
+        a.write("still writable");
     }
 
     @Test
-    void whoIsFedChallengesNobody() throws IOException {
+    void aConnectedFollowerCannotChallengeItsLeader() throws IOException {
         Takeover forged = forgedBy(b);
 
         assertThat(TestGroup.refusal(() -> a.group().consider(forged, c.id()))).isEqualTo(Refusal.LEADER_REACHABLE);
 
         assertThat(a.view().challenge()).isEmpty();
-        a.write("goes on");
+        a.write("still writable");
     }
 
     private Takeover forgedBy(GroupHost thief) {
@@ -124,8 +124,8 @@ class ChallengeTest {
     }
 
     @Test
-    void whoChallengesCanBeTakenOutAndThenAllGoesOn() throws IOException {
-        Takeover takeover = byWhoIsCutOff();
+    void removingTheChallengerEndsTheChallenge() throws IOException {
+        Takeover takeover = takeOverWhilePartitioned();
         TestGroup.challenge(a, takeover, b);
         Change out = new Change.Expel(b.id(), 0);
         Change trace = new Change.Remove("pairing", "joining/" + b.id().value());
@@ -139,7 +139,7 @@ class ChallengeTest {
         a.group().commit(new Commit(List.of(out, trace), List.of(), GroupHost.ANNA));
 
         await().until(() -> a.view().challenge().isEmpty());
-        a.write("goes on");
+        a.write("still writable");
         assertThat(TestGroup.refusal(() -> a.group().consider(takeover, b.id())))
                 .isEqualTo(Refusal.TAKEOVER_REFUSED);
         a.kill();
@@ -157,7 +157,7 @@ class ChallengeTest {
     }
 
     @Test
-    void whatItAloneAcceptedIsSetAside() throws IOException {
+    void changesThatOnlyTheOldLeaderAcceptedAreSetAside() throws IOException {
         hosts.network.isolate(a.id());
         long alone = a.write("alone");
         long changed = a.write("one", "changed");
@@ -206,7 +206,7 @@ class ChallengeTest {
     }
 
     @Test
-    void whatAFollowerAloneGotIsSetAsideToo() throws IOException {
+    void changesThatOnlyAFollowerReceivedAreAlsoSetAside() throws IOException {
         hosts.network.cut(a.id(), b.id());
         await().until(() -> b.view().leader().isEmpty());
         a.write("late");
@@ -223,7 +223,7 @@ class ChallengeTest {
     }
 
     @Test
-    void nothingIsSetAsideWhereNothingIsLost() throws IOException {
+    void nothingIsSetAsideIfNoChangeIsLost() throws IOException {
         hosts.network.isolate(a.id());
         Takeover takeover = hosts.takeOver(b);
         hosts.network.heal();
@@ -236,8 +236,8 @@ class ChallengeTest {
     }
 
     @Test
-    void whoseLeaderHasYieldedFollowsAtOnce() throws IOException {
-        Takeover takeover = byWhoIsCutOff();
+    void aFollowerSwitchesImmediatelyOnceItsLeaderHasYielded() throws IOException {
+        Takeover takeover = takeOverWhilePartitioned();
         hosts.network.heal();
         TestGroup.challenge(a, takeover, b);
         a.group().yieldTo(takeover);
@@ -256,8 +256,8 @@ class ChallengeTest {
     }
 
     @Test
-    void yieldsToNobodyWhoDoesNotChallenge() throws IOException {
-        Takeover takeover = byWhoIsCutOff();
+    void yieldingIsRefusedWithoutAChallenge() throws IOException {
+        Takeover takeover = takeOverWhilePartitioned();
 
         assertThat(TestGroup.refusal(() -> a.group().yieldTo(takeover))).isEqualTo(Refusal.NOT_CHALLENGED);
         assertThat(TestGroup.refusal(() -> c.group().yieldTo(takeover))).isEqualTo(Refusal.NOT_CHALLENGED);
@@ -300,7 +300,7 @@ class ChallengeTest {
     }
 
     @Test
-    void whoCameAfterWhatWasKeptHasNoPlaceThere() throws IOException {
+    void aHostLinkedAfterTheForkCannotFollowTheTakeover() throws IOException {
         hosts.network.cut(a.id(), b.id());
         await().until(() -> b.view().leader().isEmpty());
         GroupHost late = hosts.add("e");

@@ -14,12 +14,12 @@ class CopiedVoterTest {
     private Path data;
 
     @Test
-    void aLeaderWhoseFollowersHearAnotherStartOfItChangesNothing() throws IOException {
+    void aCopiedLeaderRefusesChanges() throws IOException {
         try (TestGroup hosts = new TestGroup(data, "b", "c")) {
             GroupHost a = hosts.get("a");
             a.stop();
-            hosts.get("b").hears(a.id(), a.view().id());
-            hosts.get("c").hears(a.id(), a.view().id());
+            hosts.get("b").seeInGroup(a.id(), a.view().id());
+            hosts.get("c").seeInGroup(a.id(), a.view().id());
 
             a.start();
 

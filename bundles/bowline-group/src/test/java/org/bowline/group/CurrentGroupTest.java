@@ -18,7 +18,7 @@ import org.bowline.testkit.TestHost;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What lies on disks for ever, byte for byte: never change the golden file. */
+/** Verifies the on-disk format byte for byte. Never change the golden files. */
 class CurrentGroupTest {
     private static final HostId A = new HostId("a".repeat(26));
     private static final HostId B = new HostId("b".repeat(26));
@@ -52,14 +52,14 @@ class CurrentGroupTest {
     }
 
     @Test
-    void isWrittenAsEver() throws IOException {
+    void writesTheGoldenFile() throws IOException {
         disk().write(CURRENT);
 
         assertThat(directory.resolve("current")).hasContent(golden());
     }
 
     @Test
-    void isReadAsEver() throws IOException {
+    void readsTheGoldenFile() throws IOException {
         Files.writeString(directory.resolve("current"), golden());
 
         assertThat(disk().read()).contains(CURRENT);
@@ -76,14 +76,14 @@ class CurrentGroupTest {
     }
 
     @Test
-    void isWrittenAsEverAfterATakeover() throws IOException {
+    void writesTheGoldenFileAfterATakeover() throws IOException {
         disk().write(takenOver());
 
         assertThat(directory.resolve("current")).hasContent(golden("current-1-taken-over.json"));
     }
 
     @Test
-    void isReadAsEverAfterATakeover() throws IOException {
+    void readsTheGoldenFileAfterATakeover() throws IOException {
         Files.writeString(directory.resolve("current"), golden("current-1-taken-over.json"));
 
         assertThat(disk().read().orElseThrow()).usingRecursiveComparison().isEqualTo(takenOver());
@@ -95,21 +95,21 @@ class CurrentGroupTest {
     }
 
     @Test
-    void isNotGuessedWhenItIsDamaged() throws IOException {
+    void rejectsADamagedFile() throws IOException {
         Files.writeString(directory.resolve("current"), "{\"format\":1,\"gro");
 
         assertThatThrownBy(() -> disk().read()).isInstanceOf(IOException.class).hasMessageContaining("current");
     }
 
     @Test
-    void isRefusedInALaterFormat() throws IOException {
+    void rejectsANewerFormat() throws IOException {
         Files.writeString(directory.resolve("current"), golden().replace("\"format\":1", "\"format\":2"));
 
         assertThatThrownBy(() -> disk().read()).isInstanceOf(IOException.class);
     }
 
     @Test
-    void otherGroupsGoAndStrangeFilesStay() throws IOException {
+    void deletesOtherGroupsButKeepsUnrelatedFiles() throws IOException {
         Files.createDirectories(directory.resolve("otherotherothero").resolve("raft"));
         Files.createDirectories(directory.resolve(CURRENT.group()).resolve("feed"));
         Files.createDirectories(directory.resolve("aside"));

@@ -20,7 +20,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The disk damages the state of a host while its agent is stopped. */
+/** Recovery from state files that were damaged while the agent was stopped. */
 class DamagedStateTest {
     private static final String SNAPSHOT = "snapshot\\.\\d+_\\d+";
     private static final String SEGMENT = "log_inprogress_\\d+";
@@ -48,7 +48,7 @@ class DamagedStateTest {
 
             a.start();
 
-            a.writeAtLast("four");
+            a.writeWithRetry("four");
             assertThat(a.texts()).containsExactlyInAnyOrder("one", "two", "three", "four");
             assertThat(a.view().generation()).isOne();
             assertThat(a.group().complaint()).isEmpty();
@@ -64,7 +64,7 @@ class DamagedStateTest {
             GroupHost c = hosts.get("c");
             a.letVote(a, b, c);
             c.stop();
-            a.writeAtLast("three");
+            a.writeWithRetry("three");
             damage(c, loss);
 
             c.start();
@@ -77,12 +77,12 @@ class DamagedStateTest {
                     .hasSize(loss == Loss.DIRECTORY ? 0 : 1)
                     .allMatch(DamagedStateTest::isAside);
 
-            a.hearsRestored(c);
-            b.hearsRestored(c);
+            a.seeRestored(c);
+            b.seeRestored(c);
 
             await().until(() -> c.group().complaint().isEmpty());
             assertThat(c.view().voter()).isTrue();
-            c.writeAtLast("four");
+            c.writeWithRetry("four");
             assertThat(c.texts()).containsExactlyInAnyOrder("one", "two", "three", "four");
         }
     }
@@ -104,7 +104,7 @@ class DamagedStateTest {
             Takeover takeover = hosts.takeOver(b);
             hosts.follow(a, takeover, b);
             await().until(() -> a.presence.heard().get(a.id()).values().containsKey(RestoredHosts.NAME));
-            b.hearsRestored(a);
+            b.seeRestored(a);
             b.write("three");
             await().until(() -> a.group().complaint().isEmpty());
             TestGroup.awaitSame(a, b);
@@ -113,7 +113,7 @@ class DamagedStateTest {
     }
 
     @Test
-    void aHostThatIsNotLinkedKeepsItsDamagedLogAndStaysClosed() throws IOException {
+    void aStandaloneHostWithADamagedLogKeepsItAndFailsToOpen() throws IOException {
         try (TestGroup hosts = new TestGroup(data)) {
             GroupHost a = hosts.get("a");
             await().until(() -> a.group().current().current().link() > 0);
@@ -162,7 +162,7 @@ class DamagedStateTest {
         }
     }
 
-    /** Byte 20 is in the first entry of a segment, and so not in its zero padding. */
+    /** Flips a bit in byte 20, which is in the first entry of a segment and not in its zero padding. */
     private static void flipBit(Path file) throws IOException {
         byte[] bytes = Files.readAllBytes(file);
         bytes[20] ^= 1;

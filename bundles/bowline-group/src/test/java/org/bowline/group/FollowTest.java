@@ -40,7 +40,7 @@ class FollowTest {
     }
 
     @Test
-    void getsWhatWasThereAndWhatComesLater() throws IOException {
+    void receivesExistingAndNewChanges() throws IOException {
         leader.write("before");
 
         leader.link(follower);
@@ -56,14 +56,14 @@ class FollowTest {
     }
 
     @Test
-    void isTrustedAndTrustsBeforeItFollows() throws IOException {
+    void bothHostsTrustEachOtherBeforeFollowing() throws IOException {
         leader.group().commit(Commit.of(GroupHost.ANNA, new Change.Admit(follower.member())));
-        long asked = System.nanoTime();
+        long start = System.nanoTime();
         var invitation = leader.group().invitation(follower.id());
 
-        // It waits for that, but not for ever: a busy machine may take longer.
-        boolean gaveUp = System.nanoTime() - asked > Duration.ofSeconds(1).toNanos();
-        assertThat(gaveUp || leader.trusted().contains(follower.id())).isTrue();
+        // invitation() waits for the trust update, but may time out on a busy machine.
+        boolean timedOut = System.nanoTime() - start > Duration.ofSeconds(1).toNanos();
+        assertThat(timedOut || leader.trusted().contains(follower.id())).isTrue();
         await().untilAsserted(() -> assertThat(leader.trusted()).contains(follower.id()));
 
         follower.group().follow(invitation);
@@ -74,7 +74,7 @@ class FollowTest {
     }
 
     @Test
-    void hasLeftItsOldGroupWithoutATrace() throws IOException {
+    void deletesItsOldGroup() throws IOException {
         String old = follower.view().id();
         follower.write("old");
 
@@ -90,11 +90,11 @@ class FollowTest {
     }
 
     @Test
-    void followsBeforeItsOldGroupIsGone() throws IOException {
-        CompletableFuture<Void> goOn = new CompletableFuture<>();
+    void followsBeforeItsOldGroupIsDeleted() throws IOException {
+        CompletableFuture<Void> resume = new CompletableFuture<>();
         follower.steps(step -> {
             if (step.equals("ended")) {
-                goOn.join();
+                resume.join();
             }
         });
         leader.link(follower);
@@ -103,7 +103,7 @@ class FollowTest {
         await().untilAsserted(() -> assertThat(follower.texts()).containsExactly("one"));
         assertThat(follower.groupsOnDisk()).hasSize(2);
 
-        goOn.complete(null);
+        resume.complete(null);
         awaitOnly(leader.view().id());
     }
 
@@ -127,7 +127,7 @@ class FollowTest {
     }
 
     @Test
-    void linksUnlinksAndLinksAgainAtOnce() throws IOException {
+    void linksAndUnlinksInQuickSuccession() throws IOException {
         for (int i = 0; i < 3; i++) {
             leader.link(follower);
             leader.write("n" + i);
@@ -145,7 +145,7 @@ class FollowTest {
     }
 
     @Test
-    void knowsAllFromItsDiskWhileItsLeaderIsAway() throws IOException {
+    void loadsItsStateFromDiskWhileTheLeaderIsUnreachable() throws IOException {
         leader.link(follower);
         leader.write("one");
         await().untilAsserted(() -> assertThat(follower.texts()).containsExactly("one"));
@@ -166,7 +166,7 @@ class FollowTest {
     }
 
     @Test
-    void catchesUpAfterItWasCutOff() throws IOException {
+    void catchesUpAfterAPartition() throws IOException {
         leader.link(follower);
         await().until(() -> follower.view().feed() == FeedState.CONNECTED);
 
@@ -181,7 +181,7 @@ class FollowTest {
     }
 
     @Test
-    void catchesUpBySnapshotWhenTheTailHasGoneOn() throws IOException {
+    void catchesUpFromASnapshotWhenItIsTooFarBehind() throws IOException {
         leader.link(follower);
         await().until(() -> follower.view().feed() == FeedState.CONNECTED);
         follower.stop();
@@ -201,7 +201,7 @@ class FollowTest {
     }
 
     @Test
-    void goesOnFromWhatAKilledHostLeftOnItsDisk() throws IOException {
+    void resumesFromDiskAfterACrash() throws IOException {
         leader.link(follower);
         for (int i = 0; i < 20; i++) {
             leader.write("n" + i);
@@ -220,7 +220,7 @@ class FollowTest {
     }
 
     @Test
-    void tellsPresenceWhomToDial() throws IOException {
+    void passesThePeersToConnectToPresence() throws IOException {
         GroupHost other = GroupHost.start(network, "c", data);
         try (other) {
             leader.link(follower);
@@ -246,7 +246,7 @@ class FollowTest {
     }
 
     @Test
-    void learnsFromTheFeedThatItWasTakenOut() throws IOException {
+    void learnsOfItsRemovalFromTheFeed() throws IOException {
         leader.link(follower);
         await().until(() -> follower.view().feed() == FeedState.CONNECTED);
 
@@ -266,7 +266,7 @@ class FollowTest {
     }
 
     @Test
-    void knowsWhereItStands() throws IOException {
+    void reportsTheMembershipStatusOfAHost() throws IOException {
         String group = leader.view().id();
         leader.link(follower);
         long link = leader.view().member(follower.id()).orElseThrow().link();
@@ -284,7 +284,7 @@ class FollowTest {
     }
 
     @Test
-    void anOldExpulsionNeverHitsANewLink() throws IOException {
+    void anOldRemovalDoesNotAffectANewLink() throws IOException {
         leader.link(follower);
         long link = leader.view().member(follower.id()).orElseThrow().link();
         follower.group().leave();
@@ -299,7 +299,7 @@ class FollowTest {
     }
 
     @Test
-    void leavesToAnEmptyGroupOfOne() throws IOException {
+    void leavingCreatesAnEmptyGroupOfOne() throws IOException {
         leader.link(follower);
         leader.write("one");
         await().untilAsserted(() -> assertThat(follower.texts()).containsExactly("one"));

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A member that is no voter serves a feed all the same, and says in it who the members are. */
+/** A member that is not a voter serves a forged feed with its own member list. */
 class ForgedFeedTest {
     private static final Duration LONG_ENOUGH = Duration.ofSeconds(8);
 
@@ -31,7 +31,7 @@ class ForgedFeedTest {
 
     private final LoopbackNetwork network = new LoopbackNetwork();
     private final TestIdentity attacker = new TestIdentity();
-    private final AtomicInteger asked = new AtomicInteger();
+    private final AtomicInteger requests = new AtomicInteger();
     private GroupHost leader;
     private GroupHost liar;
     private GroupHost victim;
@@ -71,17 +71,17 @@ class ForgedFeedTest {
                 () -> Set.of(liar.id()));
     }
 
-    private void lie() {
+    private void serveForgedFeed() {
         FeedServer server = new FeedServer(this::forged);
         liar.serve(new ServedProtocol("feed/1", channel -> {
-            asked.incrementAndGet();
+            requests.incrementAndGet();
             server.handle(channel);
         }));
     }
 
     @Test
-    void changesNothingOnAFollowerWhoseVoterIsAway() throws IOException {
-        lie();
+    void isIgnoredByAFollowerWhoseVoterIsUnreachable() throws IOException {
+        serveForgedFeed();
 
         network.isolate(leader.id());
 
@@ -90,7 +90,7 @@ class ForgedFeedTest {
             assertThat(victim.view().members()).isEqualTo(leader.view().members());
             assertThat(victim.trusted()).containsExactlyInAnyOrder(leader.id(), liar.id(), victim.id());
         });
-        assertThat(asked).hasValue(0);
+        assertThat(requests).hasValue(0);
         assertThat(victim.view().feed()).isEqualTo(FeedState.SEARCHING);
         assertThat(victim.texts()).containsExactly("true");
 
@@ -101,15 +101,15 @@ class ForgedFeedTest {
     }
 
     @Test
-    void changesNothingOnAFollowerThatStartsAgain() throws IOException {
-        lie();
+    void isIgnoredByARestartedFollower() throws IOException {
+        serveForgedFeed();
         network.isolate(leader.id());
 
         victim.stop();
         victim.start();
 
         await().during(LONG_ENOUGH).until(() -> victim.view().feed() == FeedState.SEARCHING);
-        assertThat(asked).hasValue(0);
+        assertThat(requests).hasValue(0);
         assertThat(victim.view().members()).isEqualTo(leader.view().members());
         assertThat(victim.trusted()).doesNotContain(attacker.id());
     }

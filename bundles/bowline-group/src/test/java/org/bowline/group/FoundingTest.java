@@ -23,7 +23,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A new group whose first entry is late. */
+/** A new group whose founding entry is delayed. */
 class FoundingTest {
     @TempDir
     Path data;
@@ -79,7 +79,7 @@ class FoundingTest {
     }
 
     @Test
-    void theFirstEntryComesBeforeAllThatModulesCommit() throws IOException {
+    void theFoundingEntryPrecedesAllOtherCommits() throws IOException {
         await().until(membership::leads);
         CompletableFuture<Long> written = CompletableFuture.supplyAsync(this::write);
         await().during(Duration.ofMillis(500)).until(() -> !written.isDone());

@@ -69,7 +69,7 @@ class GroupBackupPartTest {
     }
 
     @Test
-    void aSnapshotWithEndlessLinesIsRefused() throws IOException {
+    void aSnapshotWithTooManyLinesIsRefused() throws IOException {
         String head =
                 Files.readAllLines(data.resolve("group").resolve(snapshot)).get(0);
         write(snapshot, (head + "\n{}".repeat(1_000_000)).getBytes(StandardCharsets.UTF_8));

@@ -20,8 +20,8 @@ class GroupCloserTest {
         mayEnd.complete(null);
     }
 
-    private void begin(GroupCloser departures) {
-        departures.begin(
+    private void begin(GroupCloser closer) {
+        closer.begin(
                 () -> {
                     mayEnd.join();
                     done.add("closed");
@@ -30,39 +30,39 @@ class GroupCloserTest {
     }
 
     @Test
-    void theNextWaitsUntilAllIsDone() throws IOException {
-        GroupCloser departures = new GroupCloser(Duration.ofSeconds(30));
-        departures.await(); // nothing was left yet
-        begin(departures);
+    void awaitBlocksUntilTheGroupIsClosed() throws IOException {
+        GroupCloser closer = new GroupCloser(Duration.ofSeconds(30));
+        closer.await(); // returns immediately if nothing is closing
+        begin(closer);
         assertThat(done).isEmpty();
 
         mayEnd.complete(null);
-        departures.await();
+        closer.await();
 
         assertThat(done).containsExactly("closed", "after");
     }
 
     @Test
-    void theNextFailsWhileWhatWasLeftDoesNotEnd() throws IOException {
-        GroupCloser departures = new GroupCloser(Duration.ofMillis(50));
-        begin(departures);
+    void awaitTimesOutIfTheGroupDoesNotClose() throws IOException {
+        GroupCloser closer = new GroupCloser(Duration.ofMillis(50));
+        begin(closer);
 
-        assertThatThrownBy(departures::await).isInstanceOf(IOException.class).hasMessageContaining("has not ended");
+        assertThatThrownBy(closer::await).isInstanceOf(IOException.class).hasMessageContaining("did not close");
 
-        departures.close(); // waits no longer either
+        closer.close(); // also times out
         assertThat(done).isEmpty();
     }
 
     @Test
-    void whatCannotBeClosedIsForgottenAllTheSame() throws IOException {
-        GroupCloser departures = new GroupCloser(Duration.ofSeconds(30));
+    void cleanupRunsEvenIfClosingFails() throws IOException {
+        GroupCloser closer = new GroupCloser(Duration.ofSeconds(30));
 
-        departures.begin(
+        closer.begin(
                 () -> {
                     throw new IOException("the disk is gone");
                 },
                 () -> done.add("after"));
-        departures.await();
+        closer.await();
 
         assertThat(done).containsExactly("after");
     }

@@ -40,9 +40,9 @@ import org.bowline.testkit.MemoryTrust;
 import org.bowline.testkit.TestHost;
 import org.bowline.testkit.TestIdentity;
 
-/** A host with a real group on a disk and a network in memory; it can be stopped and started. */
+/** A restartable test host with a real group on disk and an in-memory network. */
 final class GroupHost implements Closeable {
-    /** What the tests keep in their slice. */
+    /** The value type of the test slice. */
     record Note(String text) {}
 
     static final String SLICE = "notes";
@@ -50,7 +50,7 @@ final class GroupHost implements Closeable {
     static final Actor ANNA = new Actor("anna", "rest");
 
     private static final Duration ELECTION = Duration.ofMillis(800);
-    private static final Duration FAREWELL = Duration.ofSeconds(30);
+    private static final Duration REMOVAL_GRACE = Duration.ofSeconds(30);
 
     final TestIdentity identity = new TestIdentity();
     final Endpoint at;
@@ -82,18 +82,18 @@ final class GroupHost implements Closeable {
         return started;
     }
 
-    /** Another host, with a key of its own, over the disk of that one. */
+    /** Creates a host with a new key that uses the given host's disk. */
     static GroupHost over(TestHost disk, LoopbackNetwork network) {
         return new GroupHost(network, network.reserve(), disk);
     }
 
-    /** Starts it again, from what is on its disk; waits until it is of use if it needs no other. */
+    /** Restarts the host from its disk. If it is the only voter, waits until it is ready. */
     void start() throws IOException {
         begin();
-        Awaitility.await().until(() -> !decidesAlone() || group.current().isReadable());
+        Awaitility.await().until(() -> !isOnlyVoter() || group.current().isReadable());
     }
 
-    /** Starts it again, though it may decide nothing before others are back. */
+    /** Restarts the host without waiting for a quorum. */
     void begin() throws IOException {
         peers = new LoopbackPeers(network.join(at, identity, trust), trust);
         group = new ReplicatedGroup(
@@ -102,35 +102,35 @@ final class GroupHost implements Closeable {
                 identity,
                 host,
                 presence,
-                new GroupTimeouts(ELECTION, lost, FAREWELL),
+                new GroupTimeouts(ELECTION, lost, REMOVAL_GRACE),
                 step -> steps.accept(step));
         group.open();
         group.handlers().forEach(peers::host);
     }
 
-    private boolean decidesAlone() {
+    private boolean isOnlyVoter() {
         return view().voter() && view().voters().equals(Set.of(id()));
     }
 
-    /** Starts it again; it is not {@link #awaitLost lost} before its leader is away for that long. */
+    /** Restarts the host with a different timeout for a lost leader. */
     void start(Duration nextLost) throws IOException {
         lost = nextLost;
         start();
     }
 
-    /** Stops it; {@link #start} goes on from its disk. */
+    /** Stops the host. {@link #start} resumes from its disk. */
     void stop() throws IOException {
         peers.close();
         group.close();
     }
 
     /**
-     * Ends it as a kill does, as far as disk and network can tell: what {@link #start} finds is what was there before
-     * anything could be put in order, and all that others were told of.
+     * Simulates a crash. The next {@link #start} sees the disk as it was before any orderly shutdown, including
+     * everything that was acknowledged to other hosts.
      */
     void kill() throws IOException {
         awaitSettled();
-        kills.incrementAndGet(); // first: nobody hears any more what it accepts from now on
+        kills.incrementAndGet(); // first, so that later commits are not reported as successful
         peers.close();
         Path copy = image(host.data().resolveSibling(host.facts().name() + "-killed"));
         stop();
@@ -139,9 +139,9 @@ final class GroupHost implements Closeable {
     }
 
     /**
-     * Copies its disk as it is now: what a kill at this moment leaves behind. Files come and go meanwhile, so their
-     * names are taken first, all at once; those of snapshots last, since Ratis cuts its log off once a new one is
-     * there.
+     * Copies the disk as a crash at this moment would leave it. Files change concurrently, so they are first
+     * hard-linked in one quick pass. Snapshots are linked last, because Ratis purges its log once a new snapshot
+     * exists.
      */
     Path image(Path into) {
         Path names = into.resolveSibling(into.getFileName() + "-names");
@@ -160,14 +160,14 @@ final class GroupHost implements Closeable {
         return file.getParent().endsWith("sm");
     }
 
-    /** Starts it, once it is stopped, from that image of its disk. */
+    /** Starts the stopped host from the given disk image. */
     void startFrom(Path image) throws IOException {
         delete(host.data());
         copy(image, host.data());
         start();
     }
 
-    /** Starts it, once it is stopped, with nothing but the files of that backup. */
+    /** Starts the stopped host with only the files from the backup. */
     void restore(Map<String, byte[]> backup) throws IOException {
         delete(host.data());
         for (Map.Entry<String, byte[]> file : backup.entrySet()) {
@@ -179,14 +179,14 @@ final class GroupHost implements Closeable {
         start();
     }
 
-    /** From now on this one hears that the other waits as a restored host. */
-    void hearsRestored(GroupHost other) {
+    /** Makes this host's presence show the other host as restored and waiting. */
+    void seeRestored(GroupHost other) {
         byte[] request =
                 other.presence.heard().get(other.id()).values().getOrDefault(RestoredHosts.NAME, new byte[] {'1'});
         new MemoryPresence(board, other.id(), other.host.bootId()).say(RestoredHosts.NAME, request);
     }
 
-    /** The groups that its disk has something of. */
+    /** Returns the ids of the groups that have a directory on this host's disk. */
     List<String> groupsOnDisk() throws IOException {
         try (Stream<Path> all = Files.list(host.data().resolve("group"))) {
             return all.filter(Files::isDirectory)
@@ -196,12 +196,12 @@ final class GroupHost implements Closeable {
         }
     }
 
-    /** Waits until nothing is left of the groups that it was in before. */
+    /** Waits until the directories of previous groups are deleted. */
     void awaitSettled() {
         Awaitility.await().until(() -> groupsOnDisk().equals(List.of(view().id())));
     }
 
-    /** Tells that one what a move to another group has done so far. */
+    /** Sets the listener that is notified after each step of a move to another group. */
     void steps(Consumer<String> next) {
         steps = next;
     }
@@ -210,12 +210,12 @@ final class GroupHost implements Closeable {
         copy(from, to, path -> true, (copy, file) -> Files.copy(file, copy));
     }
 
-    /** Makes one file of another. */
+    /** Copies or links one file. */
     private interface Copy {
         void make(Path copy, Path file) throws IOException;
     }
 
-    /** Copies a folder that lives on meanwhile: a file that goes away on the way is not missed. */
+    /** Copies a directory that is in use, skipping files that are deleted concurrently. */
     private static void copy(Path from, Path to, Predicate<Path> chosen, Copy kind) throws IOException {
         Files.walkFileTree(from, new SimpleFileVisitor<>() {
             @Override
@@ -255,22 +255,22 @@ final class GroupHost implements Closeable {
         }
     }
 
-    /** Serves a protocol its own way, as a host may that was taken over. */
+    /** Replaces a protocol handler, as a compromised host could. */
     void serve(ProtocolHandler handler) {
         peers.host(handler);
     }
 
-    /** From now on that other host says to this one that it is in that group. */
-    void hears(HostId other, String inGroup) {
-        String place = "{\"id\":\"%s\",\"generation\":2,\"revision\":1}".formatted(inGroup);
-        new MemoryPresence(board, other, "boot").say("group", place.getBytes(StandardCharsets.UTF_8));
+    /** Makes this host's presence show the other host as a member of the given group. */
+    void seeInGroup(HostId other, String inGroup) {
+        String report = "{\"id\":\"%s\",\"generation\":2,\"revision\":1}".formatted(inGroup);
+        new MemoryPresence(board, other, "boot").say("group", report.getBytes(StandardCharsets.UTF_8));
     }
 
     boolean leads() {
         return view().voter() && view().leader().equals(Optional.of(id()));
     }
 
-    /** Waits until it may take over. */
+    /** Waits until this host is allowed to take over. */
     void awaitLost() {
         Awaitility.await()
                 .until(() ->
@@ -278,19 +278,19 @@ final class GroupHost implements Closeable {
     }
 
     /**
-     * Wants these as voters, and waits until all of them know that they are and this one, which leads, has settled it:
-     * if one goes before, those before the change may have no majority.
+     * Makes the given hosts the voters. Waits until each of them votes and this leader has recorded the change, because
+     * stopping a host earlier could leave the old configuration without a quorum.
      */
     void letVote(GroupHost... hosts) {
-        want(hosts);
+        requestVoters(hosts);
         Set<HostId> ids = ids(hosts);
         Awaitility.await().until(() -> settledVoters().equals(ids));
         Awaitility.await()
                 .until(() -> Stream.of(hosts).allMatch(host -> host.view().voter()));
     }
 
-    /** Wants these as voters, again and again while those before may be without a leader. */
-    void want(GroupHost... voters) {
+    /** Sets the desired voters, retrying while there is no leader. */
+    void requestVoters(GroupHost... voters) {
         Awaitility.await().ignoreException(RefusedException.class).until(() -> {
             group.wantVoters(ids(voters));
             return true;
@@ -331,17 +331,17 @@ final class GroupHost implements Closeable {
                 .toList();
     }
 
-    /** Commits one note under its own text. */
+    /** Commits a note with its text as the key. */
     long write(String text) throws IOException {
         return write(text, text);
     }
 
-    /** As {@link #write}, again and again while the voters may be without a leader. */
-    void writeAtLast(String text) {
+    /** Like {@link #write}, but retries while there is no leader. */
+    void writeWithRetry(String text) {
         Awaitility.await().ignoreException(RefusedException.class).until(() -> write(text) > 0);
     }
 
-    /** @throws IOException also if it was killed before the answer came */
+    /** @throws IOException if the commit fails, or the host is killed before it returns */
     long write(String key, String text) throws IOException {
         int before = kills.get();
         long revision = group.commit(Commit.of(ANNA, notes().put(key, new Note(text))));
@@ -351,7 +351,7 @@ final class GroupHost implements Closeable {
         return revision;
     }
 
-    /** Admits another host and makes it follow. */
+    /** Admits another host and makes it a follower. */
     void link(GroupHost other) throws IOException {
         group.commit(Commit.of(ANNA, new Change.Admit(other.member())));
         other.group().follow(group.invitation(other.id()));
@@ -366,7 +366,7 @@ final class GroupHost implements Closeable {
         stop();
     }
 
-    /** What it knows, for whoever reads why a test failed. */
+    /** Describes the host's state for failure messages. */
     @Override
     public String toString() {
         GroupView view = view();

@@ -54,7 +54,7 @@ class GroupOfOneTest {
     }
 
     @Test
-    void commitsAndKeepsItOverARestart() throws IOException {
+    void keepsCommitsAcrossARestart() throws IOException {
         String id = host.view().id();
         long revision = host.write("one");
 
@@ -72,7 +72,7 @@ class GroupOfOneTest {
     }
 
     @Test
-    void viewsShareTheListOfMembersAsLongAsNoneChanges() throws IOException {
+    void viewsShareTheMemberListUntilAMemberChanges() throws IOException {
         List<Member> before = host.view().members();
 
         host.write("one");
@@ -90,7 +90,7 @@ class GroupOfOneTest {
     }
 
     @Test
-    void trustsItselfAlone() {
+    void trustsOnlyItself() {
         assertThat(host.trusted()).isEqualTo(Set.of(host.id()));
         await().untilAsserted(() -> assertThat(host.presence.decides()).isTrue());
         assertThat(host.presence.dial()).isEmpty();
@@ -112,7 +112,7 @@ class GroupOfOneTest {
     }
 
     @Test
-    void withAnotherKeyItBeginsAnew() throws IOException {
+    void createsANewGroupIfItsKeyChanges() throws IOException {
         host.write("one");
         String before = host.group().view().id();
         host.stop();

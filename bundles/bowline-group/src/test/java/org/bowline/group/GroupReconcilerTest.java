@@ -15,13 +15,13 @@ class GroupReconcilerTest {
             case 2 -> throw new IllegalStateException("odd");
             case 3 -> throw new OutOfMemoryError("unable to create native thread");
             default -> {
-                // works
+                // succeeds
             }
         }
     }
 
     @Test
-    void goesOnWhateverARoundThrows() {
+    void keepsRunningAfterAnyException() {
         GroupReconciler reconciler = new GroupReconciler(this::round);
 
         reconciler.start();

@@ -57,8 +57,7 @@ class GroupRefusalsTest {
 
         assertThat(refused.refusal()).isEqualTo(Refusal.USE_THE_LEADER);
         assertThat(refused.detail())
-                .isEqualTo("Use the leader https://127.0.0.1:"
-                        + leader.host.facts().uiPort());
+                .contains("https://127.0.0.1:" + leader.host.facts().uiPort());
         assertThat(leader.texts()).isEmpty();
     }
 
@@ -84,7 +83,7 @@ class GroupRefusalsTest {
         leader.write("still here");
     }
 
-    /** To a group that does not exist. */
+    /** Creates an invitation to a group that does not exist. */
     private static Invitation invitation(GroupHost host) {
         TestIdentity other = new TestIdentity();
         Member leads = new Member(other.id(), other.key(), host.host.facts(), 1);
@@ -92,7 +91,7 @@ class GroupRefusalsTest {
     }
 
     @Test
-    void anInvitationForSomebodyElseIsNoInvitation() throws IOException {
+    void anInvitationForAnotherHostIsRejected() throws IOException {
         Invitation other = invitation(leader);
 
         assertThatThrownBy(() -> follower.group().follow(other)).isInstanceOf(IllegalArgumentException.class);
@@ -101,21 +100,21 @@ class GroupRefusalsTest {
     }
 
     @Test
-    void aVoterDoesNotLeave() {
+    void aVoterCannotLeave() {
         RefusedException refused = refused(() -> leader.group().leave());
 
         assertThat(refused.refusal()).isEqualTo(Refusal.NOT_FOLLOWER);
     }
 
     @Test
-    void nobodyIsInvitedBeforeItIsAMember() {
+    void onlyMembersCanBeInvited() {
         RefusedException refused = refused(() -> leader.group().invitation(follower.id()));
 
         assertThat(refused.refusal()).isEqualTo(Refusal.HOST_UNKNOWN);
     }
 
     @Test
-    void aPreconditionMayAskForAMembersLink() throws IOException {
+    void aPreconditionCanCheckAMembersLink() throws IOException {
         leader.link(follower);
         long link = leader.view().member(follower.id()).orElseThrow().link();
         Change put = leader.notes().put("one", new GroupHost.Note("one"));
@@ -131,7 +130,7 @@ class GroupRefusalsTest {
     }
 
     @Test
-    void aMemberIsNamedByItsKey() {
+    void aMembersKeyMustMatchItsId() {
         Member wrong = new Member(follower.id(), new TestIdentity().key(), follower.host.facts(), 0);
 
         assertThatThrownBy(() -> leader.group().commit(Commit.of(GroupHost.ANNA, new Change.Admit(wrong))))

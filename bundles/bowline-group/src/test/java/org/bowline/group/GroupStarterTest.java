@@ -31,7 +31,7 @@ class GroupStarterTest {
     @TempDir
     Path data;
 
-    private final List<Object> offered = new CopyOnWriteArrayList<>();
+    private final List<Object> registered = new CopyOnWriteArrayList<>();
 
     private HealthCheck health;
 
@@ -44,7 +44,7 @@ class GroupStarterTest {
 
     private BundleContext context() {
         return proxy(BundleContext.class, (self, method, arguments) -> {
-            offered.add(arguments[0]);
+            registered.add(arguments[0]);
             if (arguments[0] == HealthCheck.class) {
                 health = (HealthCheck) arguments[1];
             }
@@ -57,15 +57,15 @@ class GroupStarterTest {
     }
 
     @Test
-    void offersTheGroupOnceTheDiskTakesIt() throws IOException {
+    void registersTheGroupOnceItsDirectoryIsWritable() throws IOException {
         LoopbackNetwork network = new LoopbackNetwork();
         Endpoint at = network.reserve();
         TestIdentity identity = new TestIdentity();
         MemoryTrust trust = new MemoryTrust(identity.trusted(at));
         TestHost host = TestHost.linkable("a", data, at);
-        Path inTheWay = Files.writeString(data.resolve("group"), "no directory");
+        Path obstacle = Files.writeString(data.resolve("group"), "no directory");
         try (LoopbackPeers peers = new LoopbackPeers(network.join(at, identity, trust), trust)) {
-            GroupStarter opening = new GroupStarter(
+            GroupStarter starter = new GroupStarter(
                     context(),
                     peers,
                     trust,
@@ -73,20 +73,20 @@ class GroupStarterTest {
                     host,
                     new MemoryPresence(new MemoryPresence.Board(), identity.id(), host.bootId()),
                     new Settings(800));
-            opening.start();
+            starter.start();
             await().until(() -> health.complaint().isPresent());
 
-            Files.delete(inTheWay);
+            Files.delete(obstacle);
 
-            await().until(() -> offered.contains(Group.class));
+            await().until(() -> registered.contains(Group.class));
             assertThat(health.complaint()).isEmpty();
-            opening.stop();
+            starter.stop();
         }
     }
 
-    /** What is whole and only belongs to another user must not be deleted. */
+    /** The fix must not advise deleting an intact file that merely has the wrong owner. */
     @Test
-    void aFileOfAnotherUserIsNamedWithTheWayToGetItBack() {
+    void aPermissionErrorNamesTheFileAndSuggestsChown() {
         Path meta = data.resolve("group/raft-meta");
         Exception denied = new IOException(new AccessDeniedException(meta.toString()));
 
@@ -99,8 +99,8 @@ class GroupStarterTest {
     }
 
     @Test
-    void aTimeoutDoesNotAdviseGivingUpTheState() {
-        Exception timeout = new IOException("no answer in 30000 ms", new TimeoutException());
+    void aTimeoutDoesNotAdviseDiscardingTheState() {
+        Exception timeout = new IOException("no response within 30000 ms", new TimeoutException());
 
         assertThat(GroupHealth.cannotOpen(timeout, data).fix()).doesNotContain(data.toString(), "link it again");
     }

@@ -16,22 +16,22 @@ class GroupStatusReporterTest {
     Path data;
 
     @Test
-    void everyHostSaysWhichGroupItIsInAndHowFarItIs() throws IOException {
+    void everyHostReportsItsGroupAndRevision() throws IOException {
         try (TestGroup hosts = new TestGroup(data, "b")) {
             GroupHost a = hosts.get("a");
             GroupHost b = hosts.get("b");
 
-            await().untilAsserted(() -> assertThat(said(a)).isEqualTo(at(a.view())));
-            await().untilAsserted(() -> assertThat(said(b)).isEqualTo(at(a.view())));
+            await().untilAsserted(() -> assertThat(reported(a)).isEqualTo(at(a.view())));
+            await().untilAsserted(() -> assertThat(reported(b)).isEqualTo(at(a.view())));
         }
     }
 
-    private static JsonNode said(GroupHost host) throws IOException {
+    private static JsonNode reported(GroupHost host) throws IOException {
         String text = host.presence.heard().get(host.id()).text("group").orElse("");
         return new JsonMapper().readTree(text);
     }
 
-    /** As it is on the wire. */
+    /** Builds the expected report in its wire format. */
     private static JsonNode at(GroupView view) throws IOException {
         return new JsonMapper()
                 .readTree("{\"id\":\"%s\",\"generation\":%d,\"revision\":%d}"

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Nobody who is slow holds up anybody else. */
+/** A slow watcher or follower must not delay anything else. */
 class GroupWatchTest {
     @TempDir
     Path data;
@@ -48,7 +48,7 @@ class GroupWatchTest {
     }
 
     @Test
-    void tellsOfChangesOnLeaderAndFollowerUntilClosed() throws IOException {
+    void notifiesWatchersOnLeaderAndFollowerUntilClosed() throws IOException {
         AtomicInteger here = new AtomicInteger();
         AtomicInteger there = new AtomicInteger();
         Subscription watch = leader.group().watch(here::incrementAndGet);
@@ -73,7 +73,7 @@ class GroupWatchTest {
     }
 
     @Test
-    void aWatcherThatBlocksOrFailsHoldsUpNoCommit() throws IOException {
+    void aBlockedOrFailingWatcherDoesNotDelayCommits() throws IOException {
         CountDownLatch blocked = new CountDownLatch(1);
         CountDownLatch done = new CountDownLatch(1);
         leader.group().watch(() -> {
@@ -98,7 +98,7 @@ class GroupWatchTest {
     }
 
     @Test
-    void aFollowerThatDoesNotReadSlowsNoOther() throws IOException {
+    void aStalledFollowerDoesNotSlowDownOthers() throws IOException {
         TestIdentity stalled = new TestIdentity();
         MemoryTrust trust = new MemoryTrust(leader.identity.trusted(leader.at));
         var at = network.reserve();
@@ -115,11 +115,11 @@ class GroupWatchTest {
 
             await().untilAsserted(() -> assertThat(follower.view().revision())
                     .isEqualTo(leader.view().revision()));
-            assertThat(channel.input().read()).isNotNegative(); // it was being fed all the time
+            assertThat(channel.input().read()).isNotNegative(); // the leader has kept its feed open
         }
     }
 
-    /** As it is on the wire. */
+    /** Builds a hello frame in its wire format. */
     private static byte[] hello(String group, long link) throws IOException {
         byte[] json = ("{\"v\":1,\"group\":\"" + group + "\",\"generation\":1,\"link\":" + link + ",\"revision\":0}")
                 .getBytes(StandardCharsets.UTF_8);

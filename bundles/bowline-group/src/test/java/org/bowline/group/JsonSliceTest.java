@@ -12,12 +12,12 @@ import org.bowline.base.json.Json;
 import org.junit.jupiter.api.Test;
 
 class JsonSliceTest {
-    /** A module's own word. */
+    /** A value type that belongs to a module. */
     public static final class Fact {
-        public String said = "";
+        public String text = "";
     }
 
-    /** As a bundle's class loader: it defines that word itself. */
+    /** Defines its own copy of the class, as an OSGi bundle's class loader would. */
     private static final class ModuleLoader extends ClassLoader {
         Class<?> fact() throws IOException {
             String path = Fact.class.getName().replace('.', '/') + ".class";
@@ -31,21 +31,21 @@ class JsonSliceTest {
     private final ObjectMapper shared = Json.MAPPER;
 
     @Test
-    void theClassesOfAReplacedModuleAreNotKeptByItsSlice() throws Exception {
-        WeakReference<ClassLoader> gone = sliceOfAModule();
-        TypeFactory.defaultInstance().clearCache(); // which keeps some types for a while
+    void aSliceDoesNotRetainTheClassLoaderOfAReplacedModule() throws Exception {
+        WeakReference<ClassLoader> loader = sliceOfAModule();
+        TypeFactory.defaultInstance().clearCache(); // Jackson caches recently used types
 
         Awaitility.await().until(() -> {
             System.gc();
-            return gone.get() == null;
+            return loader.get() == null;
         });
-        assertThat(shared.readValue("{\"said\":\"x\"}", Fact.class).said).isEqualTo("x");
+        assertThat(shared.readValue("{\"text\":\"x\"}", Fact.class).text).isEqualTo("x");
     }
 
     private WeakReference<ClassLoader> sliceOfAModule() throws IOException {
         Class<?> fact = new ModuleLoader().fact();
         Object slice = new JsonSlice<>("links", fact, () -> {
-            throw new IllegalStateException("nobody reads it");
+            throw new IllegalStateException("the state must not be read");
         });
         assertThat(slice).isNotNull();
         return new WeakReference<>(fact.getClassLoader());

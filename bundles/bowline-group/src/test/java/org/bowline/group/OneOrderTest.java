@@ -28,11 +28,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Three leaders change one value at the same time while lines are cut, hosts are killed, and voters come and go: all of
- * it must have had one order. {@code -Dorder.operations=3000 -Dorder.seed=7} for more.
+ * Three leaders change one value concurrently during network partitions, crashes and voter changes. The history must be
+ * linearisable. For a longer run, use {@code -Dorder.operations=3000 -Dorder.seed=7}.
  */
 class OneOrderTest {
-    /** Refusals of what never came to the log. */
+    /** Refusals which guarantee that the change never reached the log. */
     private static final Set<Refusal> NEVER = EnumSet.of(Refusal.USE_THE_LEADER, Refusal.MAJORITY_LOST);
 
     private static final int OPERATIONS = Integer.getInteger("order.operations", 150);
@@ -47,13 +47,13 @@ class OneOrderTest {
     private final List<GroupHost> hosts = new ArrayList<>();
 
     @Test
-    void whatThreeLeadersDoAtOnceHasOneOrder() throws Exception {
+    void concurrentOperationsOnThreeLeadersAreLinearisable() throws Exception {
         for (String name : List.of("a", "b", "c")) {
             hosts.add(GroupHost.start(network, name, data));
         }
         hosts.get(0).link(hosts.get(1));
         hosts.get(0).link(hosts.get(2));
-        want(3);
+        requestVoters(3);
         ExecutorService clients = Executors.newCachedThreadPool();
         List<Future<?>> busy = new ArrayList<>();
         for (GroupHost host : hosts) {
@@ -74,25 +74,25 @@ class OneOrderTest {
                 .extracting(OperationHistory.Operation::name)
                 .contains("swap", "read", "write");
         assertThat(history.isLinearizable(SharedRegister.NOTHING)).isTrue();
-        readAtTheEndWhatWasThereAtTheBeginning();
+        addStaleRead();
         assertThat(history.isLinearizable(SharedRegister.NOTHING)).isFalse();
         for (GroupHost host : hosts) {
             host.close();
         }
     }
 
-    private void readAtTheEndWhatWasThereAtTheBeginning() {
+    private void addStaleRead() {
         history.done("write", System.nanoTime(), SharedRegister.write("last"));
         history.done("read", System.nanoTime(), SharedRegister.read(SharedRegister.NOTHING));
     }
 
-    /** As many of them are to decide, and do. */
-    private void want(int voters) {
-        List<GroupHost> wanted = hosts.subList(0, voters);
-        hosts.get(0).want(wanted.toArray(GroupHost[]::new));
-        Set<HostId> ids = Set.copyOf(wanted.stream().map(GroupHost::id).toList());
+    /** Makes the given number of hosts voters, and waits for the change. */
+    private void requestVoters(int voters) {
+        List<GroupHost> desired = hosts.subList(0, voters);
+        hosts.get(0).requestVoters(desired.toArray(GroupHost[]::new));
+        Set<HostId> ids = Set.copyOf(desired.stream().map(GroupHost::id).toList());
         await().until(() ->
-                wanted.stream().allMatch(host -> host.view().voters().equals(ids)));
+                desired.stream().allMatch(host -> host.view().voters().equals(ids)));
     }
 
     private void disturb() throws IOException {
@@ -101,7 +101,7 @@ class OneOrderTest {
         switch (random.nextInt(3)) {
             case 0 -> {
                 network.isolate(victim.id());
-                awaitActs(before + 10);
+                awaitOperations(before + 10);
                 network.heal();
             }
             case 1 -> {
@@ -111,21 +111,21 @@ class OneOrderTest {
                 }
             }
             default -> {
-                want(2);
-                want(3);
+                requestVoters(2);
+                requestVoters(3);
             }
         }
-        awaitActs(before + 20);
+        awaitOperations(before + 20);
     }
 
-    private void awaitActs(int wanted) {
-        await().until(() -> history.operations().size() >= Math.min(wanted, OPERATIONS));
+    private void awaitOperations(int desired) {
+        await().until(() -> history.operations().size() >= Math.min(desired, OPERATIONS));
     }
 
     private void operate(GroupHost host, Random dice) {
         for (int i = 0; history.operations().size() < OPERATIONS; i++) {
             String value = host.host.facts().name() + i;
-            synchronized (host) { // or it is being killed
+            synchronized (host) { // prevents a concurrent kill
                 switch (dice.nextInt(3)) {
                     case 0 -> write(host, value);
                     case 1 -> swap(host, value);
@@ -142,7 +142,7 @@ class OneOrderTest {
             host.write(KEY, value);
             history.done("write", begin, effect);
         } catch (IOException e) {
-            ended("write", begin, effect, e);
+            recordFailure("write", begin, effect, e);
         }
     }
 
@@ -166,21 +166,21 @@ class OneOrderTest {
                 history.done("refused swap", begin, SharedRegister.refused(expected));
                 history.done("read what refused it", begin, SharedRegister.read(text(host)));
             } else {
-                ended("swap", begin, effect, e);
+                recordFailure("swap", begin, effect, e);
             }
         } catch (IOException e) {
-            ended("swap", begin, effect, e);
+            recordFailure("swap", begin, effect, e);
         }
     }
 
-    /** Who commits anything has seen all that was there before. */
+    /** Reads after a commit, which guarantees that all earlier changes are visible. */
     private void read(GroupHost host, String value) {
         long begin = System.nanoTime();
         try {
             host.write("seen by " + host.host.facts().name(), value);
             history.done("read", begin, SharedRegister.read(text(host)));
         } catch (IOException e) {
-            return; // nothing was read, so there is nothing to explain
+            return; // a failed read is not part of the history
         }
     }
 
@@ -188,9 +188,9 @@ class OneOrderTest {
         return host.notes().get(KEY).map(entry -> entry.value().text()).orElse(SharedRegister.NOTHING);
     }
 
-    /** It never came to the log, or nobody knows. */
-    private void ended(String name, long begin, Effect<String> effect, IOException why) {
-        boolean never = why instanceof RefusedException refused && NEVER.contains(refused.refusal());
+    /** Records a failed operation, unless it is certain that it never reached the log. */
+    private void recordFailure(String name, long begin, Effect<String> effect, IOException cause) {
+        boolean never = cause instanceof RefusedException refused && NEVER.contains(refused.refusal());
         if (!never) {
             history.perhaps(name, begin, effect);
         }

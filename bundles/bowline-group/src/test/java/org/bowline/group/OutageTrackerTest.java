@@ -18,7 +18,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A leader with the followers b and c, which have been in contact for a minute. */
+/** Each test starts with a leader that has been in contact with followers b and c for a minute. */
 class OutageTrackerTest {
     @TempDir
     private Path data;
@@ -37,7 +37,7 @@ class OutageTrackerTest {
         self = members.get(0).id();
         b = members.get(1).id();
         c = members.get(2).id();
-        group = CurrentGroup.founded(members.get(0)).knowing(Set.of(self), 1, members, null);
+        group = CurrentGroup.founded(members.get(0)).withMembership(Set.of(self), 1, members, null);
         restartAfter(0);
         run(60, b, c);
     }
@@ -99,7 +99,7 @@ class OutageTrackerTest {
     }
 
     @Test
-    void anOutageIsRememberedOverAnotherRestart() throws IOException {
+    void anOutageIsRememberedAcrossAnotherRestart() throws IOException {
         restartAfter(60);
         run(60);
 
@@ -114,7 +114,7 @@ class OutageTrackerTest {
         restartAfter(60);
         CurrentGroup complete = group;
 
-        group = complete.knowing(Set.of(self), 1, complete.members().subList(0, 1), null);
+        group = complete.withMembership(Set.of(self), 1, complete.members().subList(0, 1), null);
         run(1);
         group = complete;
         run(1);
@@ -131,7 +131,7 @@ class OutageTrackerTest {
     }
 
     @Test
-    void aFreezeIsAnOutageAlthoughPresenceIsOutdatedAfterIt() throws IOException {
+    void aFreezeIsAnOutageDespiteStalePresenceData() throws IOException {
         pass(40);
 
         run(5, b, c);
@@ -141,7 +141,7 @@ class OutageTrackerTest {
     }
 
     @Test
-    void aClockStepWhileRunningIsNoOutage() throws IOException {
+    void aClockStepWhileRunningIsNotAnOutage() throws IOException {
         time = time.plusSeconds(3600);
 
         run(42);
@@ -161,10 +161,10 @@ class OutageTrackerTest {
         tracker.resume(group);
     }
 
-    private void run(int seconds, HostId... heard) throws IOException {
+    private void run(int seconds, HostId... reachable) throws IOException {
         for (int second = 0; second < seconds; second++) {
             pass(1);
-            tracker.update(group, () -> Set.of(heard));
+            tracker.update(group, () -> Set.of(reachable));
         }
     }
 

@@ -29,21 +29,21 @@ class RestoredHostsTest {
             Map<String, byte[]> backup = c.group().backup();
             a.letVote(a, b, c);
             c.stop();
-            a.writeAtLast("three");
+            a.writeWithRetry("three");
 
             c.restore(backup);
             TestGroup.awaitSame(c, a);
             await().during(Duration.ofMillis(300))
                     .until(() -> c.group().current().voter() == null && isWaiting(c));
             long before = a.view().revision();
-            a.hearsRestored(c);
-            b.hearsRestored(c);
+            a.seeRestored(c);
+            b.seeRestored(c);
 
             await().until(() -> c.view().voter() && c.view().revision() >= before + 3);
             await().until(() -> !isWaiting(c));
             assertThat(c.view().revision()).as("removed, confirmed, added").isEqualTo(before + 3);
             a.stop();
-            c.writeAtLast("four");
+            c.writeWithRetry("four");
             a.begin();
             assertThat(c.texts()).containsExactlyInAnyOrder("one", "two", "three", "four");
         }
@@ -54,13 +54,13 @@ class RestoredHostsTest {
     }
 
     @Test
-    void aVoterStaysThoughACopyOfItWasRestored() throws IOException {
+    void aVoterIsNotRemovedWhenACopyOfItIsRestored() throws IOException {
         try (TestGroup hosts = new TestGroup(data, "b", "c")) {
             GroupHost a = hosts.get("a");
             a.letVote(a, hosts.get("b"), hosts.get("c"));
             long before = a.view().revision();
 
-            a.hearsRestored(hosts.get("c"));
+            a.seeRestored(hosts.get("c"));
 
             assertThat(a.write("three")).isEqualTo(before + 1);
             await().during(Duration.ofMillis(500)).until(() -> a.view().revision() == before + 1);
@@ -68,7 +68,7 @@ class RestoredHostsTest {
     }
 
     @Test
-    void theOnlyLeaderLeadsAgainOnlyInTheNextGeneration() throws IOException {
+    void aRestoredOnlyLeaderMustTakeOverToLeadAgain() throws IOException {
         try (TestGroup hosts = new TestGroup(data, "b")) {
             GroupHost a = hosts.get("a");
             Map<String, byte[]> backup = a.group().backup();
@@ -88,14 +88,14 @@ class RestoredHostsTest {
     }
 
     @Test
-    void aFormerOnlyLeaderFindsThoseThatLeadSinceItsBackup() throws IOException {
+    void aRestoredOnlyLeaderFindsTheCurrentLeaders() throws IOException {
         try (TestGroup hosts = new TestGroup(data, "b", "c")) {
             GroupHost a = hosts.get("a");
             GroupHost b = hosts.get("b");
             Map<String, byte[]> backup = a.group().backup();
             a.letVote(a, b, hosts.get("c"));
             a.stop();
-            b.writeAtLast("three");
+            b.writeWithRetry("three");
 
             a.restore(backup);
 
@@ -105,7 +105,7 @@ class RestoredHostsTest {
     }
 
     @Test
-    void aHostThatWasOnItsOwnGoesOnByItself() throws IOException {
+    void aRestoredStandaloneHostRecoversAutomatically() throws IOException {
         try (TestGroup hosts = new TestGroup(data)) {
             GroupHost a = hosts.get("a");
             Map<String, byte[]> backup = a.group().backup();
@@ -115,11 +115,11 @@ class RestoredHostsTest {
 
             a.restore(backup);
 
-            a.writeAtLast("three");
+            a.writeWithRetry("three");
             assertThat(a.view().generation()).isEqualTo(2);
             assertThat(a.texts()).containsExactlyInAnyOrder("one", "two", "three");
             assertThat(a.group().standing(new TestIdentity().id(), group).state())
-                    .as("what a host hears that was linked after the backup")
+                    .as("the status of a host that was linked after the backup")
                     .isEqualTo(MembershipStatus.State.OTHER_GROUP);
         }
     }

@@ -54,7 +54,7 @@ class SetAsideStorageTest {
     }
 
     @Test
-    void listsWhatIsKeptAndDroppedMeanwhile() throws IOException {
+    void theListReflectsAddedAndDroppedChanges() throws IOException {
         SetAsideStorage storage = disk();
         assertThat(storage.all()).isEmpty();
 
@@ -79,7 +79,7 @@ class SetAsideStorageTest {
     }
 
     @Test
-    void whatCannotBeReadIsNotTakenForGone() throws IOException {
+    void anUnreadableFileIsStillListed() throws IOException {
         SetAsideStorage storage = disk();
         CurrentGroup kept = keepOne(storage);
         Path file = directory.resolve("aside").resolve(kept.group() + ".json");
@@ -95,14 +95,14 @@ class SetAsideStorageTest {
 
         Files.writeString(file, "null");
         Files.writeString(copy, "null");
-        storage.drop("aaaaaaaaaaaaaaaa"); // so that it reads again
+        storage.drop("aaaaaaaaaaaaaaaa"); // invalidates the cache
         assertThat(storage.all()).extracting(SetAsideChanges::id).containsExactly(kept.group());
         storage.drop(kept.group());
         assertThat(storage.all()).isEmpty();
     }
 
     @Test
-    void aDirectoryThatCannotBeReadIsNotTakenForAnEmptyOne() throws IOException {
+    void anUnreadableDirectoryIsAnError() throws IOException {
         Files.writeString(directory.resolve("aside"), "a file in its place");
 
         assertThatThrownBy(() -> disk().all()).isInstanceOf(UncheckedIOException.class);

@@ -23,7 +23,7 @@ class SilentMemberDiallerTest {
     private final MemoryPresence.Board board = new MemoryPresence.Board();
     private final Set<HostId> fed = new HashSet<>();
     private long seconds;
-    private final SilentMemberDialler lookout = new SilentMemberDialler(
+    private final SilentMemberDialler dialler = new SilentMemberDialler(
             SELF,
             new MemoryPresence(board, SELF, "boot"),
             () -> fed,
@@ -45,43 +45,43 @@ class SilentMemberDiallerTest {
     }
 
     private Set<HostId> after(int passed, GroupState state) {
-        Set<HostId> sought = lookout.sought(state, false);
+        Set<HostId> targets = dialler.targets(state, false);
         for (int i = 0; i < passed; i++) {
             seconds++;
-            sought = lookout.sought(state, false);
+            targets = dialler.targets(state, false);
         }
-        return sought;
+        return targets;
     }
 
     @Test
-    void seeksWhomNobodyHeardForSomeSeconds() {
+    void selectsAMemberAfterSeveralSecondsWithoutContact() {
         assertThat(after(5, of(SELF, OTHER))).isEmpty();
         assertThat(after(1, of(SELF, OTHER))).containsExactly(OTHER);
     }
 
     @Test
-    void leavesThemAloneThatAreHeardOrFed() {
-        HostId heard = id(1);
-        new MemoryPresence(board, heard, "boot").say("k", "v".getBytes(StandardCharsets.UTF_8));
+    void skipsMembersThatAreReachableOrReceiveTheFeed() {
+        HostId reachableHost = id(1);
+        new MemoryPresence(board, reachableHost, "boot").say("k", "v".getBytes(StandardCharsets.UTF_8));
         fed.add(OTHER);
 
-        assertThat(after(20, of(SELF, OTHER, heard))).isEmpty();
+        assertThat(after(20, of(SELF, OTHER, reachableHost))).isEmpty();
     }
 
     @Test
-    void goesOnUntilTheOtherHasFoundThisHost() {
+    void keepsAMemberSelectedUntilItConnectsToThisHost() {
         GroupState state = of(SELF, OTHER);
         assertThat(after(6, state)).containsExactly(OTHER);
 
         new MemoryPresence(board, OTHER, "boot");
-        assertThat(after(30, state)).containsExactly(OTHER); // heard, by the channel dialled
+        assertThat(after(30, state)).containsExactly(OTHER); // reachable, but only over the outbound channel
 
         fed.add(OTHER);
         assertThat(after(1, state)).isEmpty();
     }
 
     @Test
-    void seeksWhoBecameUnreachable() {
+    void selectsAMemberThatBecomesUnreachable() {
         GroupState state = of(SELF, OTHER);
         new MemoryPresence(board, OTHER, "boot");
         assertThat(after(9, state)).isEmpty();
@@ -91,11 +91,11 @@ class SilentMemberDiallerTest {
         assertThat(after(7, state)).containsExactly(OTHER);
         board.reachable(OTHER, true);
         seconds++;
-        assertThat(lookout.sought(state, true)).isEmpty(); // another leader may feed it
+        assertThat(dialler.targets(state, true)).isEmpty(); // another leader may feed it
     }
 
     @Test
-    void seeksManyAFewAtATimeAndEachInItsTurn() {
+    void rotatesThroughALargeGroupInSmallBatches() {
         List<HostId> many = new ArrayList<>();
         for (int i = 0; i < 300; i++) {
             many.add(id(i));
@@ -104,9 +104,9 @@ class SilentMemberDiallerTest {
         Set<HostId> seen = new HashSet<>();
 
         for (int i = 0; i < 300; i++) {
-            Set<HostId> sought = after(1, state);
-            assertThat(sought).hasSizeLessThanOrEqualTo(SilentMemberDialler.MOST);
-            seen.addAll(sought);
+            Set<HostId> targets = after(1, state);
+            assertThat(targets).hasSizeLessThanOrEqualTo(SilentMemberDialler.MAX_HOSTS);
+            seen.addAll(targets);
         }
 
         assertThat(seen).containsAll(many);

@@ -17,8 +17,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * A host is killed at each step of its way to another group: it is in the old one or in the new one, whole, and the way
- * can be gone again.
+ * Kills a host at each step of a move to another group. It must restart with a complete copy of either the old or the
+ * new group, and the move must be repeatable.
  */
 class SuccessionCrashTest {
     @TempDir
@@ -47,11 +47,11 @@ class SuccessionCrashTest {
     }
 
     private void record(GroupHost host) {
-        host.awaitSettled(); // or it is told of the end of its own first group
+        host.awaitSettled(); // otherwise the steps of closing its initial group would be recorded
         host.steps(step -> steps.computeIfAbsent(step, name -> host.image(images.resolve(name.replace(' ', '-')))));
     }
 
-    /** The last steps come while the host is in the next group already. */
+    /** Waits for all steps. The last ones run after the host has joined the next group. */
     private void awaitAllSteps() {
         await().untilAsserted(() -> assertThat(List.copyOf(steps.keySet()))
                 .containsExactly("decided", "opened", "founded", "written", "ended", "kept only"));
@@ -63,7 +63,7 @@ class SuccessionCrashTest {
     }
 
     @Test
-    void whileItTakesOver() throws IOException {
+    void recoversFromACrashWhileTakingOver() throws IOException {
         hosts.network.isolate(a.id());
         String old = b.view().id();
         record(b);
@@ -86,12 +86,12 @@ class SuccessionCrashTest {
                 hosts.takeOver(b);
             }
             awaitOnly(b, b.view().id());
-            b.write("goes on");
+            b.write("still writable");
         }
     }
 
     @Test
-    void whileItFollows() throws IOException {
+    void recoversFromACrashWhileFollowing() throws IOException {
         hosts.network.isolate(a.id());
         String old = c.view().id();
         Takeover takeover = hosts.takeOver(b);
@@ -116,7 +116,7 @@ class SuccessionCrashTest {
     }
 
     @Test
-    void whileItYields() throws IOException {
+    void recoversFromACrashWhileYielding() throws IOException {
         hosts.network.isolate(a.id());
         a.write("alone");
         String old = a.view().id();
@@ -133,7 +133,7 @@ class SuccessionCrashTest {
 
             assertThat(a.view().id()).as(step.getKey()).isIn(old, takeover.group());
             if (a.view().id().equals(old)) {
-                assertThat(a.group().aside()).as(step.getKey()).isEmpty(); // it still holds it
+                assertThat(a.group().aside()).as(step.getKey()).isEmpty(); // the change is still in force
                 assertThat(a.texts()).contains("alone");
                 assertThat(a.view().challenge()).isPresent();
                 a.group().yieldTo(takeover);

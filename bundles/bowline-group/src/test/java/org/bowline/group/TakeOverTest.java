@@ -49,7 +49,7 @@ class TakeOverTest {
     }
 
     @Test
-    void theSurvivorGoesOnWithAllThatItHolds() throws IOException {
+    void theNewLeaderKeepsItsWholeState() throws IOException {
         hosts.network.isolate(a.id());
         GroupView before = b.view();
         Map<String, ?> notes = b.notes().all();
@@ -72,7 +72,7 @@ class TakeOverTest {
     }
 
     @Test
-    void itLeadsAgainAfterItWasKilled() throws IOException {
+    void theNewLeaderStillLeadsAfterACrash() throws IOException {
         hosts.network.isolate(a.id());
         Takeover takeover = hosts.takeOver(b);
         b.write("three");
@@ -88,7 +88,7 @@ class TakeOverTest {
     }
 
     @Test
-    void theOthersFollowAndAreFedOnlyWithWhatIsNew() throws IOException {
+    void otherFollowersSwitchAndReceiveOnlyNewEntries() throws IOException {
         hosts.network.isolate(a.id());
         long link = c.view().member(c.id()).orElseThrow().link();
         Takeover takeover = hosts.takeOver(b);
@@ -97,7 +97,7 @@ class TakeOverTest {
 
         c.group().consider(takeover, b.id());
 
-        assertThat(c.texts()).contains("one", "two"); // at once, and not empty meanwhile
+        assertThat(c.texts()).contains("one", "two"); // the state is never empty during the move
         assertThat(c.view().members()).hasSize(3);
         assertThat(c.view().voters()).containsExactly(b.id());
         TestGroup.awaitSame(c, b);
@@ -108,7 +108,7 @@ class TakeOverTest {
         assertThat(c.view().origin().map(Takeover::group)).contains(takeover.group());
         assertThat(c.group().aside()).isEmpty();
 
-        c.group().consider(takeover, b.id()); // shown again
+        c.group().consider(takeover, b.id()); // repeating it has no effect
 
         TestGroup.awaitFed(c);
         c.kill();
@@ -118,7 +118,7 @@ class TakeOverTest {
     }
 
     @Test
-    void whoHasItsLeaderDoesNotFollow() throws IOException {
+    void aFollowerWithAReachableLeaderDoesNotSwitch() throws IOException {
         hosts.network.cut(a.id(), b.id());
         Takeover takeover = hosts.takeOver(b);
 
@@ -131,7 +131,7 @@ class TakeOverTest {
     }
 
     @Test
-    void isRefusedWhileTheLeaderIsThereOrWasAMomentAgo() throws IOException {
+    void isRefusedIfTheLeaderIsOrWasRecentlyReachable() throws IOException {
         assertThat(TestGroup.refusal(() -> b.group().takeOver(GroupHost.ANNA))).isEqualTo(Refusal.LEADER_REACHABLE);
         assertThat(TestGroup.refusal(() -> a.group().takeOver(GroupHost.ANNA))).isEqualTo(Refusal.NOT_FOLLOWER);
 
@@ -139,7 +139,7 @@ class TakeOverTest {
         b.awaitLost();
         b.stop();
         long stopped = System.nanoTime();
-        b.start(Duration.ofHours(1)); // what is measured begins anew
+        b.start(Duration.ofHours(1)); // the restart resets the timer
 
         Duration lost = b.view().leaderLost().orElseThrow();
         assertThat(lost).isLessThanOrEqualTo(Duration.ofNanos(System.nanoTime() - stopped));
@@ -151,8 +151,8 @@ class TakeOverTest {
         assertThat(hosts.takeOver(b).generation()).isEqualTo(2);
     }
 
-    private void allDecide() throws IOException {
-        a.want(a, b, c);
+    private void makeAllVoters() throws IOException {
+        a.requestVoters(a, b, c);
         await().until(() -> Stream.of(a, b, c).allMatch(TakeOverTest::isOneOfThree));
     }
 
@@ -161,10 +161,10 @@ class TakeOverTest {
     }
 
     @Test
-    void isRefusedWhileAMajorityAnswers() throws IOException {
+    void isRefusedWhileThereIsAQuorum() throws IOException {
         b.stop();
         b.start(Duration.ofHours(1)); // on a busy machine elections can last longer than LOST
-        allDecide();
+        makeAllVoters();
 
         await().untilAsserted(() -> {
             assertThat(TestGroup.refusal(() -> b.group().takeOver(GroupHost.ANNA)))
@@ -175,8 +175,8 @@ class TakeOverTest {
     }
 
     @Test
-    void whoLostTheMajorityGoesOnAloneAndTheOthersFollowOnReturn() throws IOException {
-        allDecide();
+    void aVoterWithoutAQuorumTakesOverAndTheOthersFollowOnTheirReturn() throws IOException {
+        makeAllVoters();
         a.write("of all");
         TestGroup.awaitSame(b, a);
         a.stop();
@@ -200,8 +200,8 @@ class TakeOverTest {
     }
 
     @Test
-    void everyVoterGoesOnOnceWhoTookOverIsOut() throws IOException {
-        allDecide();
+    void allVotersAcceptChangesOnceTheChallengerIsRemoved() throws IOException {
+        makeAllVoters();
         TestGroup.awaitSame(b, a);
         a.stop();
         c.stop();
@@ -218,14 +218,14 @@ class TakeOverTest {
 
         await().until(() ->
                 Stream.of(a, c).allMatch(host -> host.view().challenge().isEmpty()));
-        a.writeAtLast("by a");
-        c.writeAtLast("by c");
+        a.writeWithRetry("by a");
+        c.writeWithRetry("by c");
     }
 
     @Test
-    void votersThatWereWantedAreNotWantedAnyMore() throws IOException {
+    void aTakeoverClearsTheDesiredVoters() throws IOException {
         c.stop();
-        a.want(a, c);
+        a.requestVoters(a, c);
         TestGroup.awaitSame(b, a);
         hosts.network.isolate(a.id());
 
@@ -240,18 +240,18 @@ class TakeOverTest {
     }
 
     @Test
-    void thousandsOfEntriesLiveOnAndASecondVoterJoinsLater() throws Exception {
-        writeMany(2100, a); // beyond Raft's own snapshot
+    void aLongHistorySurvivesATakeoverAndReachesANewVoter() throws Exception {
+        writeMany(2100, a); // enough to trigger a Raft snapshot
         TestGroup.awaitSame(b, a);
         hosts.network.isolate(a.id());
         Takeover takeover = hosts.takeOver(b);
         hosts.follow(c, takeover, b);
 
-        b.want(b, c);
+        b.requestVoters(b, c);
 
         await().until(() -> c.view().voter());
         assertThat(c.notes().all()).isEqualTo(b.notes().all()).hasSize(102);
-        c.writeAtLast("by c");
+        c.writeWithRetry("by c");
         await().untilAsserted(() -> assertThat(b.texts()).contains("by c"));
         assertThat(c.view().origin().map(Takeover::group)).contains(takeover.group());
         for (GroupHost host : List.of(b, c)) {
@@ -264,11 +264,11 @@ class TakeOverTest {
             assertThat(c.notes().all()).isEqualTo(b.notes().all());
         });
         await().until(() -> b.leads() || c.leads());
-        b.writeAtLast("again");
+        b.writeWithRetry("again");
     }
 
     @Test
-    void theNewGroupSnapshotsAndStartsAgain() throws Exception {
+    void theNewGroupRestartsFromItsOwnSnapshot() throws Exception {
         hosts.network.isolate(a.id());
         hosts.takeOver(b);
         writeMany(2100, b);

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Which takeover is believed, and which of several is followed. */
+/** Tests which takeovers are accepted, and which of several is followed. */
 class TakeoverRulesTest {
     private static final String NEW = "newnewnewnewneww";
 
@@ -69,7 +69,7 @@ class TakeoverRulesTest {
     }
 
     @Test
-    void nobodyIsBelievedButAMemberThatSigned() {
+    void aTakeoverMustBeSignedByAMember() {
         hosts.network.cut(a.id(), c.id());
         c.awaitLost();
         TestIdentity stranger = new TestIdentity();
@@ -83,25 +83,25 @@ class TakeoverRulesTest {
                 NEW, 2, b.id(), List.of(new Ancestor(c.view().id(), 1, c.view().revision() + 9)), genuine.signature()));
         assertRefused(new Takeover(NEW, 2, b.id(), genuine.ancestors(), new byte[] {1, 2}));
         assertThat(TestGroup.refusal(() -> b.group().consider(genuine, b.id())))
-                .isEqualTo(Refusal.TAKEOVER_REFUSED); // its own, which it knows nothing of
+                .isEqualTo(Refusal.TAKEOVER_REFUSED); // a takeover in its own name that it never made
     }
 
     @Test
-    void nobodyIsFollowedInAnotherGroupOrDownwards() {
+    void aTakeoverOfAnotherGroupOrWithAnInvalidGenerationIsRefused() {
         hosts.network.cut(a.id(), c.id());
         c.awaitLost();
 
         assertRefused(signed(b.identity, b.id(), 2, new Ancestor("otherotherothero", 1, 7)));
         assertRefused(signed(b.identity, b.id(), 1, here()));
         assertRefused(signed(b.identity, b.id(), 0, here()));
-        assertRefused(signed(b.identity, b.id(), 2 + TakeoverRules.LONGEST_STEP, here()));
+        assertRefused(signed(b.identity, b.id(), 2 + TakeoverRules.MAX_GENERATION_STEP, here()));
         assertRefused(signed(b.identity, b.id(), Long.MAX_VALUE, here()));
         assertRefused(signed(b.identity, b.id(), 4, here(), new Ancestor("otherotherothero", 1, 7)));
         assertRefused(signed(b.identity, b.id(), 2, here(), new Ancestor(NEW, 2, 7)));
     }
 
     @Test
-    void ofTwoOfOneGenerationRankDecides() throws IOException {
+    void rankDecidesBetweenTakeoversOfTheSameGeneration() throws IOException {
         hosts.network.isolate(a.id());
         hosts.network.cut(b.id(), c.id());
         GroupHost higher = rank(hosts.takeOver(b), hosts.takeOver(c)) > 0 ? b : c;
@@ -123,13 +123,13 @@ class TakeoverRulesTest {
         hosts.network.cut(lower.id(), d.id());
         d.awaitLost();
         assertThat(TestGroup.refusal(() -> d.group().consider(high, higher.id())))
-                .isEqualTo(Refusal.TAKEOVER_REFUSED); // it stays in the one of that generation
+                .isEqualTo(Refusal.TAKEOVER_REFUSED); // it stays in its current group of that generation
         hosts.network.heal();
 
         lower.group().yieldTo(high);
         MembershipStatus standing = lower.group().standing(d.id(), low.group());
         assertThat(standing.state()).isEqualTo(MembershipStatus.State.RETIRED);
-        d.group().consider(standing.successor(), lower.id()); // its own voter says so
+        d.group().consider(standing.successor(), lower.id()); // accepted because it comes from its own voter
 
         TestGroup.awaitSame(lower, higher);
         TestGroup.awaitSame(d, higher);
@@ -147,7 +147,7 @@ class TakeoverRulesTest {
     }
 
     @Test
-    void theChallengerOfTheHighestRankStays() throws IOException {
+    void theHighestRankedChallengeIsKept() throws IOException {
         hosts.network.isolate(a.id());
         List<Takeover> both = new ArrayList<>(List.of(hosts.takeOver(b), hosts.takeOver(c)));
         both.sort(Takeover.RANK);
@@ -162,7 +162,7 @@ class TakeoverRulesTest {
     }
 
     @Test
-    void whoSleptThroughAGenerationFollowsTheNext() throws IOException {
+    void aHostThatMissedAGenerationFollowsTheNextOne() throws IOException {
         d.stop();
         hosts.network.isolate(a.id());
         hosts.follow(c, hosts.takeOver(b), b);
@@ -201,7 +201,7 @@ class TakeoverRulesTest {
     }
 
     @Test
-    void whoFollowedAndWasNeverFedMayTakeOverAllTheSame() throws IOException {
+    void aFollowerMayTakeOverBeforeItReceivesTheNewFeed() throws IOException {
         hosts.network.isolate(a.id());
         Takeover second = hosts.takeOver(b);
         hosts.network.isolate(b.id());
@@ -222,7 +222,7 @@ class TakeoverRulesTest {
     }
 
     @Test
-    void whatLivesOnIsNoMoreThanEachGenerationKept() {
+    void theForkIsTheLowestRevisionKeptByAnyGeneration() {
         CurrentGroup current = c.group().current().current();
         Takeover shrunk = signed(
                 b.identity, b.id(), 3, new Ancestor(current.group(), 1, 20), new Ancestor("otherotherothero", 2, 15));
@@ -231,7 +231,7 @@ class TakeoverRulesTest {
     }
 
     @Test
-    void aChallengeEndsWithTheRemovalOfWhoMadeItAndNotBeforeItIsKnown() {
+    void aChallengeEndsOnlyOnceTheChallengersRemovalIsCertain() {
         GroupState state = c.group().current().state();
         long kept = state.revision();
         Takeover takeover = signed(b.identity, b.id(), 2, here());
@@ -256,7 +256,7 @@ class TakeoverRulesTest {
     }
 
     @Test
-    void whoWasLinkedLaterKnowsTheOriginFromTheLog() throws IOException {
+    void aHostLinkedLaterLearnsTheOriginFromTheLog() throws IOException {
         hosts.network.isolate(a.id());
         Takeover takeover = hosts.takeOver(b);
         GroupHost late = hosts.add("e");

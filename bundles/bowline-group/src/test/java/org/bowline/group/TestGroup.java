@@ -20,7 +20,7 @@ import org.bowline.api.identity.HostId;
 import org.bowline.testkit.LoopbackNetwork;
 import org.bowline.testkit.TestIdentity;
 
-/** A leader {@code a} and those that follow it, all of them up to date. */
+/** A leader {@code a} and its followers, all up to date. */
 final class TestGroup implements Closeable {
     private static final HostId FOLLOWER = new TestIdentity().id();
 
@@ -41,7 +41,7 @@ final class TestGroup implements Closeable {
         }
     }
 
-    /** Starts one more, linked to nobody. */
+    /** Starts an additional standalone host. */
     GroupHost add(String name) throws IOException {
         GroupHost host = GroupHost.start(network, name, data);
         hosts.put(name, host);
@@ -52,7 +52,7 @@ final class TestGroup implements Closeable {
         return Objects.requireNonNull(hosts.get(name));
     }
 
-    /** The leader is gone for all; the named one takes over, and leads when this returns. */
+    /** Waits until the survivor has lost its leader, takes over, and waits until it leads. */
     Takeover takeOver(GroupHost survivor) throws IOException {
         survivor.awaitLost();
         Takeover takeover = survivor.group().takeOver(GroupHost.ANNA);
@@ -60,27 +60,27 @@ final class TestGroup implements Closeable {
         return takeover;
     }
 
-    /** That one is shown the takeover, once it may follow, and is fed. */
-    void follow(GroupHost host, Takeover takeover, GroupHost shownBy) throws IOException {
-        if (!host.view().voter() && !host.view().voters().contains(shownBy.id())) {
+    /** Presents the takeover to the host once it may follow, and waits until it receives the feed. */
+    void follow(GroupHost host, Takeover takeover, GroupHost presenter) throws IOException {
+        if (!host.view().voter() && !host.view().voters().contains(presenter.id())) {
             host.awaitLost();
         }
-        host.group().consider(takeover, shownBy.id());
+        host.group().consider(takeover, presenter.id());
         assertThat(host.view().id()).isEqualTo(takeover.group());
         awaitFed(host);
     }
 
-    /** That voter is shown a takeover that somebody else follows already. */
-    static void challenge(GroupHost voter, Takeover takeover, GroupHost shownBy) {
-        voter.hears(FOLLOWER, takeover.group());
-        show(voter, takeover, shownBy);
+    /** Presents the voter with a takeover that another host already follows. */
+    static void challenge(GroupHost voter, Takeover takeover, GroupHost presenter) {
+        voter.seeInGroup(FOLLOWER, takeover.group());
+        show(voter, takeover, presenter);
     }
 
-    /** That voter is shown a takeover, until it knows that it feeds the other no more. */
-    static void show(GroupHost voter, Takeover takeover, GroupHost shownBy) {
+    /** Presents the takeover to the voter, retrying until it notices that the challenger has disconnected. */
+    static void show(GroupHost voter, Takeover takeover, GroupHost presenter) {
         await().until(() -> {
             try {
-                voter.group().consider(takeover, shownBy.id());
+                voter.group().consider(takeover, presenter.id());
                 return true;
             } catch (RefusedException e) {
                 assertThat(e.refusal()).isEqualTo(Refusal.LEADER_REACHABLE);
@@ -93,7 +93,7 @@ final class TestGroup implements Closeable {
         await().untilAsserted(() -> assertThat(host.view().feed()).isEqualTo(FeedState.CONNECTED));
     }
 
-    /** Waits until the one holds what the other does. */
+    /** Waits until the follower has the same state as the leader. */
     static void awaitSame(GroupHost follower, GroupHost leader) {
         await().untilAsserted(() -> {
             assertThat(follower.view().revision()).isEqualTo(leader.view().revision());
@@ -104,7 +104,7 @@ final class TestGroup implements Closeable {
 
     static RefusalType refusal(ThrowingCallable call) {
         RefusedException refused = catchThrowableOfType(RefusedException.class, call);
-        return Objects.requireNonNull(refused, "was not refused").refusal();
+        return Objects.requireNonNull(refused, "expected a refusal").refusal();
     }
 
     @Override

@@ -1,7 +1,6 @@
 package org.bowline.group;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 import static org.awaitility.Awaitility.await;
 
@@ -27,7 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class ThreeVotersTest {
-    /** Who is away for that long counts as away with every leader. */
+    /** After this long, any leader regards a stopped voter as unreachable. */
     private static final Duration SILENCE = Duration.ofSeconds(2);
 
     @TempDir
@@ -65,7 +64,7 @@ class ThreeVotersTest {
     }
 
     @Test
-    void eachOfThemCommits() throws IOException {
+    void everyVoterCanCommit() throws IOException {
         for (GroupHost host : all) {
             long revision = host.write("by " + host.host.facts().name());
 
@@ -78,23 +77,23 @@ class ThreeVotersTest {
     }
 
     @Test
-    void twoGoOnWithoutTheLeaderAndItCatchesUp() throws IOException {
+    void twoVotersContinueWithoutTheLeaderAndItCatchesUp() throws IOException {
         GroupHost dead = leading(all);
         List<GroupHost> others = all.stream().filter(host -> host != dead).toList();
         dead.kill();
         leading(others);
 
-        others.get(0).writeAtLast("without");
-        others.get(1).writeAtLast("it");
+        others.get(0).writeWithRetry("without");
+        others.get(1).writeWithRetry("it");
         dead.start();
 
         await().untilAsserted(() -> assertThat(dead.texts()).contains("without", "it"));
-        dead.writeAtLast("back");
+        dead.writeWithRetry("back");
         await().untilAsserted(() -> assertThat(others.get(0).texts()).contains("back"));
     }
 
     @Test
-    void aChangeIsAskedForAgainIfItsOutcomeIsLostAndTakesEffectOnce() throws IOException {
+    void aCommitWhoseReplyIsLostIsRetriedAndAppliedOnce() throws IOException {
         GroupHost leader = leading(all);
         GroupHost other =
                 all.stream().filter(host -> host != leader).findFirst().orElseThrow();
@@ -106,14 +105,14 @@ class ThreeVotersTest {
 
         assertThat(other.write("once")).isEqualTo(before + 1);
 
-        await().untilAsserted( // another may lead meanwhile
+        await().untilAsserted( // the leader may change
                         () -> {
                             assertThat(mute).isFalse();
                             assertThat(leader.view().revision()).isEqualTo(before + 1);
                         });
     }
 
-    /** That channel, but nothing of what is written to it arrives. */
+    /** Wraps the channel so that everything written to it is discarded. */
     private static Channel mute(Channel channel) {
         return (Channel) Proxy.newProxyInstance(
                 Channel.class.getClassLoader(),
@@ -124,24 +123,24 @@ class ThreeVotersTest {
     }
 
     @Test
-    void aVoterStaysWhileTheGroupCannotDoWithoutIt() throws IOException {
-        GroupHost away = leading(all);
-        away.stop();
-        List<GroupHost> others = all.stream().filter(host -> host != away).toList();
+    void aVoterIsNotRemovedWhileItIsNeededForAQuorum() throws IOException {
+        GroupHost stopped = leading(all);
+        stopped.stop();
+        List<GroupHost> others = all.stream().filter(host -> host != stopped).toList();
         await().pollDelay(SILENCE).until(() -> others.stream().anyMatch(GroupHost::leads));
         GroupHost next = leading(others);
 
-        next.want(next, away);
+        next.requestVoters(next, stopped);
 
         await().during(Duration.ofSeconds(1)).until(() -> next.view().voters().size() == 3);
-        next.writeAtLast("goes on");
-        away.start();
-        await().until(() -> next.view().voters().equals(Set.of(next.id(), away.id())));
-        await().untilAsserted(() -> assertThat(away.texts()).contains("goes on"));
+        next.writeWithRetry("still writable");
+        stopped.start();
+        await().until(() -> next.view().voters().equals(Set.of(next.id(), stopped.id())));
+        await().untilAsserted(() -> assertThat(stopped.texts()).contains("still writable"));
     }
 
     @Test
-    void oneAloneSaysThatThereIsNoMajority() throws IOException {
+    void aSingleRemainingVoterReportsNoQuorum() throws IOException {
         b.stop();
         c.stop();
 
@@ -149,20 +148,19 @@ class ThreeVotersTest {
 
         assertThat(refused.refusal()).isIn(Refusal.NO_QUORUM, Refusal.MAJORITY_LOST);
         assertThat(a.texts()).contains("one");
-        await().untilAsserted(() ->
-                assertThatThrownBy(() -> a.write("alone")).hasMessageContaining("have been unreachable since"));
+        await().until(() -> TestGroup.refusal(() -> a.write("alone")) == Refusal.MAJORITY_LOST);
         b.start();
         c.start();
         await().ignoreException(RefusedException.class).until(() -> a.write("together") > 0);
     }
 
     @Test
-    void becomeOneAgainThatTheOthersFollow() throws IOException {
+    void shrinkingToOneVoterMakesTheOthersFollowers() throws IOException {
         GroupHost last =
                 all.stream().filter(host -> host != leading(all)).findFirst().orElseThrow();
         List<GroupHost> others = all.stream().filter(host -> host != last).toList();
 
-        a.want(last);
+        a.requestVoters(last);
 
         await().untilAsserted(() -> {
             assertThat(last.view().voters()).containsExactly(last.id());

@@ -26,66 +26,66 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * The voters change, and at some message between them some hosts lose their power. Once all are back, those vote that
- * are wanted, and nothing is lost that the group had accepted.
+ * Crashes some hosts at a chosen message during a voter change. After they restart, the desired voters must be in place
+ * and no accepted change may be lost.
  *
- * <p>{@code -Dvoters.rounds=500} for more changes, {@code -Dvoters.seed=7} for others, {@code -Dvoters.groups=4} for
- * several groups at a time.
+ * <p>Use {@code -Dvoters.rounds=500} for more changes, {@code -Dvoters.seed=7} for different ones, and
+ * {@code -Dvoters.groups=4} to run several groups in parallel.
  */
 class VoterKillsTest {
     private static final int ROUNDS = Integer.getInteger("voters.rounds", 1);
     private static final int GROUPS = Integer.getInteger("voters.groups", 1);
     private static final long SEED = Long.getLong("voters.seed", 1);
 
-    private static final int MESSAGES = 40; // a change by one takes about 20
+    private static final int MESSAGES = 40; // changing one voter takes about 20
 
     @TempDir
     Path data;
 
     /**
-     * Who is killed, and when.
+     * The hosts to kill, and when to kill them.
      *
-     * @param message so many messages of the voters come before
-     * @param changed only those count that are sent once the leader has other voters than before
+     * @param message the number of Raft messages to let through first
+     * @param changed whether to start counting only after the leader's configuration has changed
      */
     private record Cut(List<GroupHost> killed, int message, boolean changed) {
         static Cut random(List<GroupHost> all, Random random) {
-            return new Cut(some(all, random), random.nextInt(MESSAGES), random.nextBoolean());
+            return new Cut(randomSubset(all, random), random.nextInt(MESSAGES), random.nextBoolean());
         }
 
         @Override
         public String toString() {
-            return names(killed) + " die at message " + message + (changed ? " after that" : "");
+            return names(killed) + " die at message " + message + (changed ? " after the change" : "");
         }
 
-        /** Wants these voters, and returns when the hosts are dead. */
-        void during(TestGroup hosts, GroupHost leader, List<GroupHost> wanted) throws Exception {
+        /** Requests the given voters, and returns once the hosts have been killed. */
+        void during(TestGroup hosts, GroupHost leader, List<GroupHost> desired) throws Exception {
             Set<HostId> before = leader.view().voters();
-            AtomicInteger left = new AtomicInteger(message);
+            AtomicInteger remaining = new AtomicInteger(message);
             CountDownLatch reached = new CountDownLatch(1);
             hosts.network.beforeSending(protocol -> {
                 if (protocol.equals("raft/1")
                         && !(changed && leader.view().voters().equals(before))
-                        && left.getAndDecrement() == 0) {
+                        && remaining.getAndDecrement() == 0) {
                     killed.forEach(host -> hosts.network.isolate(host.id()));
                     reached.countDown();
                 }
             });
-            Thread order = new Thread(() -> isOrdered(leader, wanted));
-            order.start();
-            reached.await(2, TimeUnit.SECONDS); // one that votes alone sends nothing
+            Thread request = new Thread(() -> tryRequestVoters(leader, desired));
+            request.start();
+            reached.await(2, TimeUnit.SECONDS); // a single voter sends no messages
             for (GroupHost host : killed) {
                 host.kill();
             }
-            order.join();
+            request.join();
             hosts.network.beforeSending(protocol -> {});
             hosts.network.heal();
         }
     }
 
-    /** The new one knows that it is to vote, and the leader that it does: neither decides alone. */
+    /** Both the leader and the new voter know about the change, so neither has a quorum by itself. */
     @Test
-    void twoComeBackThatWereKilledWhileTheSecondGotItsVote() throws Exception {
+    void twoHostsRecoverFromACrashWhileTheSecondIsAdded() throws Exception {
         try (TestGroup hosts = new TestGroup(data, "b")) {
             List<GroupHost> both = List.of(hosts.get("a"), hosts.get("b"));
             new Cut(both, 0, true).during(hosts, both.get(0), both);
@@ -98,9 +98,9 @@ class VoterKillsTest {
         }
     }
 
-    /** All have heard that two of them are to go, and the leader no answer: all still decide. */
+    /** All voters have received the removal, but the leader has no acknowledgement, so all four still vote. */
     @Test
-    void fourComeBackThatWereKilledWhileTwoOfThemWereTakenOut() throws Exception {
+    void fourVotersRecoverFromACrashWhileTwoAreRemoved() throws Exception {
         try (TestGroup hosts = new TestGroup(data, "b", "c", "d")) {
             List<GroupHost> all = Stream.of("a", "b", "c", "d").map(hosts::get).toList();
             GroupHost leader = all.get(0);
@@ -116,14 +116,14 @@ class VoterKillsTest {
     }
 
     @Test
-    void aGroupHealsWhoeverIsKilledWhileItsVotersChange() throws Exception {
-        AtomicInteger left = new AtomicInteger(ROUNDS);
+    void aGroupRecoversFromRandomCrashesDuringVoterChanges() throws Exception {
+        AtomicInteger remaining = new AtomicInteger(ROUNDS);
         ExecutorService threads = Executors.newFixedThreadPool(GROUPS);
         try {
             List<Callable<Void>> groups = new ArrayList<>();
             for (int i = 0; i < GROUPS; i++) {
                 long seed = SEED + i;
-                groups.add(() -> changes(seed, left));
+                groups.add(() -> changes(seed, remaining));
             }
             for (Future<Void> group : threads.invokeAll(groups)) {
                 group.get();
@@ -133,45 +133,45 @@ class VoterKillsTest {
         }
     }
 
-    private Void changes(long seed, AtomicInteger left) throws Exception {
+    private Void changes(long seed, AtomicInteger remaining) throws Exception {
         Random random = new Random(seed);
         List<String> accepted = new ArrayList<>(List.of("one", "two"));
         try (TestGroup hosts = new TestGroup(data.resolve("group" + seed), "b", "c", "d")) {
             List<GroupHost> all = Stream.of("a", "b", "c", "d").map(hosts::get).toList();
-            for (int round = 0; left.getAndDecrement() > 0; round++) {
+            for (int round = 0; remaining.getAndDecrement() > 0; round++) {
                 long began = System.nanoTime();
                 String name = "seed " + seed + ", round " + round;
                 try {
                     change(hosts, all, random, name, accepted);
                 } catch (AssertionError | Exception e) {
-                    System.out.println(name + ": not well: " + e);
+                    System.out.println(name + ": failed: " + e);
                     throw e;
                 }
                 Duration took = Duration.ofNanos(System.nanoTime() - began);
-                System.out.println(name + ": well after " + took.toMillis() + " ms");
+                System.out.println(name + ": recovered after " + took.toMillis() + " ms");
             }
         }
         return null;
     }
 
-    /** Notes are written meanwhile; those that the group took are accepted. */
+    /** Runs one voter change with concurrent writes, and adds the successful ones to {@code accepted}. */
     private static void change(TestGroup hosts, List<GroupHost> all, Random random, String name, List<String> accepted)
             throws Exception {
-        List<GroupHost> wanted = some(all, random);
+        List<GroupHost> desired = randomSubset(all, random);
         Cut cut = Cut.random(all, random);
-        System.out.println(name + ": " + names(wanted) + " are to vote; " + cut);
+        System.out.println(name + ": " + names(desired) + " should vote; " + cut);
         GroupHost leader = leader(all);
         Thread writer = new Thread(() -> write(leader, name, accepted));
         writer.start();
-        cut.during(hosts, leader, wanted);
+        cut.during(hosts, leader, desired);
         writer.join();
         for (GroupHost host : cut.killed()) {
-            TimeUnit.SECONDS.sleep(random.nextInt(3)); // the leader gives up in between
+            TimeUnit.SECONDS.sleep(random.nextInt(3)); // may let the leader time out
             host.begin();
         }
-        await(name).until(() -> isOrdered(leader(all), wanted)); // it may have come to nothing
-        awaitVoters(name, all, wanted);
-        leader(all).writeAtLast(name);
+        await(name).until(() -> tryRequestVoters(leader(all), desired)); // the first request may have been lost
+        awaitVoters(name, all, desired);
+        leader(all).writeWithRetry(name);
         accepted.add(name);
         await(name).untilAsserted(() -> {
             for (GroupHost host : all) {
@@ -183,25 +183,25 @@ class VoterKillsTest {
     }
 
     private static void write(GroupHost leader, String name, List<String> accepted) {
-        for (int i = 0; i < 20 && takes(leader, name + ", note " + i); i++) {
+        for (int i = 0; i < 20 && tryWrite(leader, name + ", note " + i); i++) {
             accepted.add(name + ", note " + i);
         }
     }
 
-    private static boolean takes(GroupHost leader, String note) {
+    private static boolean tryWrite(GroupHost leader, String note) {
         try {
             return leader.write(note) > 0;
         } catch (IOException e) {
-            return false; // it was killed, or leads no more
+            return false; // the leader was killed or has stepped down
         }
     }
 
-    private static boolean isOrdered(GroupHost leader, List<GroupHost> voters) {
+    private static boolean tryRequestVoters(GroupHost leader, List<GroupHost> voters) {
         try {
             leader.group().wantVoters(ids(voters));
             return true;
         } catch (IOException e) {
-            return false; // it was killed, or leads no more
+            return false; // the leader was killed or has stepped down
         }
     }
 
@@ -209,8 +209,8 @@ class VoterKillsTest {
         return hosts.stream().map(GroupHost::id).collect(Collectors.toSet());
     }
 
-    private static void awaitVoters(String round, List<GroupHost> all, List<GroupHost> wanted) {
-        Set<HostId> ids = ids(wanted);
+    private static void awaitVoters(String round, List<GroupHost> all, List<GroupHost> desired) {
+        Set<HostId> ids = ids(desired);
         await(round)
                 .untilAsserted(() -> assertThat(all)
                         .as(() -> round + ": " + all)
@@ -222,7 +222,7 @@ class VoterKillsTest {
                 .orElseThrow();
     }
 
-    private static List<GroupHost> some(List<GroupHost> all, Random random) {
+    private static List<GroupHost> randomSubset(List<GroupHost> all, Random random) {
         List<GroupHost> shuffled = new ArrayList<>(all);
         Collections.shuffle(shuffled, random);
         return shuffled.subList(0, 1 + random.nextInt(all.size()));

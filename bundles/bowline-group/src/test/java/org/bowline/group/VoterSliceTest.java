@@ -25,7 +25,7 @@ class VoterSliceTest {
     }
 
     @Test
-    void saysWhatEachStateSaysWhicheverIsAskedFirst() {
+    void returnsTheValueOfEachStateInAnyOrder() {
         GroupState one = after(GroupState.EMPTY, voters.settle(Set.of(a)));
         GroupState two = after(one, voters.settle(Set.of(a, b)));
         GroupState gone = after(two, new Change.Remove(VoterSlice.SLICE, "voters"));
@@ -40,7 +40,7 @@ class VoterSliceTest {
     }
 
     @Test
-    void whatALaterReleaseWroteIsLeftOut() {
+    void ignoresAValueFromANewerRelease() {
         byte[] other = "{\"a\":1}".getBytes(StandardCharsets.UTF_8);
         GroupState later = after(GroupState.EMPTY, new Change.Put(VoterSlice.SLICE, "wanted", other));
 

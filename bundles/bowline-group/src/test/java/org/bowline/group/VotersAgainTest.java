@@ -41,8 +41,8 @@ class VotersAgainTest {
     }
 
     @Test
-    void votersThatWereRemovedAMomentAgoVoteAgain() {
-        b.want(b);
+    void recentlyRemovedVotersCanBeAddedAgain() {
+        b.requestVoters(b);
         await().until(() -> b.view().voters().equals(Set.of(b.id())));
 
         b.letVote(b, c, d);
@@ -51,11 +51,11 @@ class VotersAgainTest {
     }
 
     @Test
-    void votersThatWereRemovedWhileTheyWereOffVoteAgain() throws IOException {
+    void votersRemovedWhileOfflineCanBeAddedAgain() throws IOException {
         d.stop();
-        b.want(b, c);
+        b.requestVoters(b, c);
         await().until(() -> b.view().voters().equals(Set.of(b.id(), c.id())));
-        b.want(b, c, d);
+        b.requestVoters(b, c, d);
 
         d.start();
 
@@ -64,9 +64,9 @@ class VotersAgainTest {
     }
 
     private void assertAllCommit() {
-        b.writeAtLast("b");
-        c.writeAtLast("c");
-        d.writeAtLast("d");
+        b.writeWithRetry("b");
+        c.writeWithRetry("c");
+        d.writeWithRetry("d");
         assertThat(d.texts()).containsExactlyInAnyOrder("one", "two", "b", "c", "d");
     }
 }

@@ -58,10 +58,10 @@ class VotersMoveTest {
     }
 
     @Test
-    void aFollowerThatWasAwayFindsTheNewVoter() throws IOException {
+    void aFollowerThatWasOfflineFindsTheNewVoter() throws IOException {
         running.remove(c);
         c.stop();
-        a.want(b);
+        a.requestVoters(b);
         await().until(() ->
                 b.leads() && b.view().voters().size() == 1 && !a.view().voter());
 
@@ -75,10 +75,10 @@ class VotersMoveTest {
     }
 
     @Test
-    void aFollowerBelievesNobodyButItsOldVoterWhoVotesNow() throws IOException {
+    void aFollowerLearnsOfANewVoterOnlyFromItsOldVoter() throws IOException {
         running.remove(c);
         c.stop();
-        a.want(b);
+        a.requestVoters(b);
         await().until(() ->
                 b.leads() && b.view().voters().size() == 1 && !a.view().voter());
         b.write("new");
@@ -97,12 +97,12 @@ class VotersMoveTest {
     }
 
     @Test
-    void aFollowerThatWasAwayFindsANewVoterThatWasLinkedMeanwhile() throws IOException {
+    void aFollowerFindsAVoterThatWasLinkedWhileItWasOffline() throws IOException {
         running.remove(c);
         c.stop();
         GroupHost d = start("d");
         a.link(d);
-        a.want(d);
+        a.requestVoters(d);
         await().until(() ->
                 d.leads() && d.view().voters().size() == 1 && !a.view().voter());
 
@@ -115,15 +115,15 @@ class VotersMoveTest {
     }
 
     @Test
-    void aJoinerThatIsAwayHoldsUpNeitherTheOtherNorTheGroup() throws IOException {
+    void anUnreachableNewVoterBlocksNeitherOtherVotersNorCommits() throws IOException {
         running.remove(c);
         c.stop();
 
-        a.want(a, b, c);
+        a.requestVoters(a, b, c);
 
         await().until(() -> b.view().voter());
         assertThat(b.view().voters()).containsExactlyInAnyOrder(a.id(), b.id());
-        b.writeAtLast("by two");
+        b.writeWithRetry("by two");
         c.start();
         running.add(c);
         await().until(() -> c.view().voter());
@@ -131,12 +131,12 @@ class VotersMoveTest {
     }
 
     @Test
-    void aJoinerThatIsAwayKeepsNobodyWhoIsToGo() throws IOException {
+    void anUnreachableNewVoterDoesNotBlockARemoval() throws IOException {
         a.letVote(a, b);
         running.remove(c);
         c.stop();
 
-        a.want(b, c);
+        a.requestVoters(b, c);
 
         await().until(() -> b.view().voters().equals(Set.of(b.id())));
         b.write("alone");
@@ -147,59 +147,59 @@ class VotersMoveTest {
     }
 
     @Test
-    void oneAloneRemainsThoughAnotherIsAway() throws IOException {
+    void shrinksToOneVoterWhileAnotherIsUnreachable() throws IOException {
         a.letVote(a, b, c);
-        GroupHost away = b.id().compareTo(c.id()) > 0 ? b : c; // else it would go first
-        running.remove(away);
-        away.stop();
+        GroupHost stopped = b.id().compareTo(c.id()) > 0 ? b : c; // choose the voter that would be removed last
+        running.remove(stopped);
+        stopped.stop();
 
-        a.want(a);
+        a.requestVoters(a);
 
         await().until(() -> a.view().voters().equals(Set.of(a.id())));
         a.write("alone");
     }
 
     @Test
-    void theLeadIsNotHandedToAVoterThatIsAway() throws IOException {
+    void leadershipIsNotTransferredToAnUnreachableVoter() throws IOException {
         GroupHost d = start("d");
         a.link(d);
         a.letVote(a, b, c, d);
-        List<GroupHost> heirs = new ArrayList<>(List.of(b, c, d));
-        heirs.sort(Comparator.comparing(GroupHost::id));
-        GroupHost away = heirs.remove(0);
-        running.remove(away);
-        away.stop();
+        List<GroupHost> successors = new ArrayList<>(List.of(b, c, d));
+        successors.sort(Comparator.comparing(GroupHost::id));
+        GroupHost stopped = successors.remove(0);
+        running.remove(stopped);
+        stopped.stop();
 
-        a.want(b, c, d);
+        a.requestVoters(b, c, d);
 
         await().until(() -> !a.view().voter());
-        heirs.get(0).writeAtLast("goes on");
-        await().untilAsserted(() -> assertThat(a.texts()).containsExactly("goes on"));
+        successors.get(0).writeWithRetry("still writable");
+        await().untilAsserted(() -> assertThat(a.texts()).containsExactly("still writable"));
     }
 
     @Test
-    void whoIsToRemainAloneButDiesTakesNobodyWithIt() throws IOException {
+    void theGroupKeepsWorkingIfTheOnlyDesiredVoterIsDown() throws IOException {
         a.letVote(a, b, c);
         running.remove(c);
         c.stop();
-        a.want(c);
+        a.requestVoters(c);
 
-        b.writeAtLast("goes on");
-        a.want(a);
+        b.writeWithRetry("still writable");
+        a.requestVoters(a);
 
         await().until(() -> a.view().voters().equals(Set.of(a.id())));
-        assertThat(a.texts()).containsExactly("goes on");
+        assertThat(a.texts()).containsExactly("still writable");
     }
 
     @Test
-    void aVoterThatWasRemovedWhileItWasAwayFollows() throws IOException {
+    void aVoterRemovedWhileOfflineBecomesAFollower() throws IOException {
         a.letVote(a, b, c);
         running.remove(c);
         c.stop();
 
-        a.want(a, b);
+        a.requestVoters(a, b);
         await().until(() -> a.view().voters().equals(Set.of(a.id(), b.id())));
-        a.writeAtLast("without c");
+        a.writeWithRetry("without c");
         c.start();
         running.add(c);
 
@@ -211,13 +211,13 @@ class VotersMoveTest {
     }
 
     @Test
-    void aVoterThatWasAwayWhileAllOthersWereReplacedFollows() throws IOException {
+    void anOfflineVoterBecomesAFollowerAfterAllVotersWereReplaced() throws IOException {
         GroupHost d = start("d");
         a.link(d);
         a.letVote(a, b, c);
         running.remove(c);
         c.stop();
-        a.want(d);
+        a.requestVoters(d);
         await().until(() -> d.leads() && !a.view().voter() && !b.view().voter());
 
         c.start();
@@ -230,49 +230,49 @@ class VotersMoveTest {
     }
 
     @Test
-    void aVoterThatWasAwayBelievesALeaderThatCameMeanwhile() throws IOException {
+    void aVoterAcceptsALeaderThatWasAddedWhileItWasOffline() throws IOException {
         GroupHost d = start("d");
         a.link(d);
         a.letVote(a, c, d);
         running.remove(d);
         d.stop();
-        a.want(a, b, c, d);
+        a.requestVoters(a, b, c, d);
         await().until(() -> b.view().voters().contains(b.id()) && b.view().voter());
-        a.want(b, d);
+        a.requestVoters(b, d);
         await().until(b::leads);
 
         d.start();
         running.add(d);
 
         await().until(() -> d.view().voters().equals(Set.of(b.id(), d.id())));
-        b.writeAtLast("by two");
+        b.writeWithRetry("by two");
         await().untilAsserted(() -> assertThat(d.texts()).containsExactly("by two"));
     }
 
-    /** Waits until a follower knows who decides: the leader settles that after the change. */
+    /** Waits until a follower knows the voters, which the leader records after the change. */
     private static void awaitVoters(GroupHost follower, GroupHost... voters) {
         Set<HostId> ids = Stream.of(voters).map(GroupHost::id).collect(Collectors.toSet());
         await().untilAsserted(() -> assertThat(follower.view().voters()).isEqualTo(ids));
     }
 
     @Test
-    void aVoterWhoseLogCannotBeDeletedFollowsAllTheSame() throws IOException {
-        a.want(a, b);
+    void aVoterBecomesAFollowerEvenIfItsLogCannotBeDeleted() throws IOException {
+        a.requestVoters(a, b);
         await().until(() -> b.view().voter());
         Path group = b.host.data().resolve("group");
         Path upper = Files.createDirectories(deep(group.resolve(b.view().id()).resolve("raft")));
         Path lower = data.resolve("lower");
         Files.createDirectories(deep(lower));
-        Files.move(lower, upper.resolve("lower")); // now its path is too long for any call
+        Files.move(lower, upper.resolve("lower")); // the path now exceeds the system's limit
 
         try {
-            a.want(a);
+            a.requestVoters(a);
             await().until(() -> !b.view().voter());
             a.write("new");
 
             await().untilAsserted(() -> assertThat(b.texts()).containsExactly("new"));
             assertThat(upper).doesNotExist();
-            assertThat(b.groupsOnDisk()).hasSize(2); // until the next start
+            assertThat(b.groupsOnDisk()).hasSize(2); // deleted at the next start
         } finally {
             for (String kept : b.groupsOnDisk()) {
                 Path tooLong = deep(group.resolve(kept)).resolve("lower");
@@ -292,7 +292,7 @@ class VotersMoveTest {
     }
 
     @Test
-    void aJoinerGetsASnapshotWhenTheLogIsCutOff() throws Exception {
+    void aNewVoterReceivesASnapshotIfTheLogWasCompacted() throws Exception {
         ExecutorService writers = Executors.newFixedThreadPool(16);
         try {
             List<Callable<Long>> notes = new ArrayList<>();
@@ -307,11 +307,11 @@ class VotersMoveTest {
             writers.shutdownNow();
         }
 
-        a.want(a, b);
+        a.requestVoters(a, b);
 
         await().until(() -> b.view().voter());
         assertThat(b.notes().all()).isEqualTo(a.notes().all()).hasSize(100);
-        b.writeAtLast("later");
+        b.writeWithRetry("later");
         running.remove(b);
         b.kill();
         b.start();

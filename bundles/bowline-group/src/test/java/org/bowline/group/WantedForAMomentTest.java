@@ -24,7 +24,7 @@ class WantedForAMomentTest {
     @TempDir
     Path data;
 
-    private final CompletableFuture<Void> asked = new CompletableFuture<>();
+    private final CompletableFuture<Void> contacted = new CompletableFuture<>();
     private final CompletableFuture<Void> unwanted = new CompletableFuture<>();
     private final CompletableFuture<Void> healed = new CompletableFuture<>();
     private TestGroup hosts;
@@ -43,47 +43,47 @@ class WantedForAMomentTest {
         hosts.close();
     }
 
-    /** The leader may be taking it in at that very moment, and would wait for it from then on. */
+    /** The leader may be adding the voter at that moment, and would then wait for it indefinitely. */
     @Test
-    void whoIsWantedNoMoreWhileItComesInLeavesTheLeaderAbleToDecide() throws Exception {
+    void cancellingAJoinDoesNotCostTheLeaderItsQuorum() throws Exception {
         for (int round = 0; round < ROUNDS; round++) {
-            a.want(a, b);
-            TimeUnit.MILLISECONDS.sleep(40L * round); // another moment each time
-            a.want(a);
+            a.requestVoters(a, b);
+            TimeUnit.MILLISECONDS.sleep(40L * round); // vary the timing in each round
+            a.requestVoters(a);
 
             await().until(() -> a.view().voters().equals(Set.of(a.id())));
-            a.writeAtLast("after round " + round);
+            a.writeWithRetry("after round " + round);
         }
     }
 
     @Test
-    void soDoesOneThatLearnsLateThatItIsIn() {
+    void aVoterThatLearnsLateOfItsAdditionDoesNotCostTheLeaderItsQuorum() {
         ProtocolHandler raft = b.group().handlers().get(0);
         b.serve(new ServedProtocol(raft.protocol(), channel -> raft.handle(stalling(channel))));
 
-        a.want(a, b);
-        await().until(() -> asked.isDone() && b.group().current().voter() != null);
-        a.want(a);
+        a.requestVoters(a, b);
+        await().until(() -> contacted.isDone() && b.group().current().voter() != null);
+        a.requestVoters(a);
         unwanted.complete(null);
-        CompletableFuture<Void> orders = CompletableFuture.runAsync(this::wantItUntilItIsIn);
+        CompletableFuture<Void> requests = CompletableFuture.runAsync(this::requestUntilAdded);
         await().until(() -> a.view().voters().contains(b.id()));
         await().during(Duration.ofSeconds(4)).until(() -> b.group().current().voter() != null);
         healed.complete(null);
-        orders.join();
+        requests.join();
 
         await().until(() -> a.view().voters().equals(Set.of(a.id())));
-        a.writeAtLast("goes on");
+        a.writeWithRetry("still writable");
     }
 
-    /** It may have been given up for its silence. Once it is in, nothing is decided without it. */
-    private void wantItUntilItIsIn() {
+    /** Retries, since the leader may time out on the stalled voter. Once added, it is needed for a quorum. */
+    private void requestUntilAdded() {
         while (!a.view().voters().contains(b.id())) {
-            a.want(a, b);
-            a.want(a);
+            a.requestVoters(a, b);
+            a.requestVoters(a);
         }
     }
 
-    /** That channel, but what the leader says is read when the test wants it. */
+    /** Wraps the channel so that the test controls when the leader's messages are read. */
     private Channel stalling(Channel channel) {
         InputStream input = new FilterInputStream(channel.input()) {
             @Override
@@ -108,9 +108,9 @@ class WantedForAMomentTest {
     }
 
     private void stall() {
-        asked.complete(null);
+        contacted.complete(null);
         unwanted.join();
-        if (a.view().voters().contains(b.id())) { // as the leader has logged it
+        if (a.view().voters().contains(b.id())) { // the leader has logged the change
             healed.join();
         }
     }

@@ -27,8 +27,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Listens on every transport and gives each accepted channel to the handler of its protocol, on a thread of
- * {@code bowline-peers}. Transports and handlers come and go meanwhile; the channels of one that goes are closed.
+ * Listens on every transport and passes each accepted channel to its protocol handler on a {@code bowline-peers}
+ * thread. Transports and handlers can be added and removed at any time; removing one closes its channels.
  */
 @Component(
         service = {},
@@ -41,7 +41,7 @@ public final class ChannelAcceptor {
     private final KnownAddresses knownAddresses;
     private final Duration strangerIdle;
     private final Duration strangerLife;
-    private final InboundChannelLimiter counter;
+    private final InboundChannelLimiter limiter;
     final ThreadPoolExecutor threads;
     private final List<ProtocolHandler> handlers = new CopyOnWriteArrayList<>();
     private final Map<Channel, ProtocolHandler> served = new ConcurrentHashMap<>();
@@ -61,7 +61,7 @@ public final class ChannelAcceptor {
         this.knownAddresses = knownAddresses;
         strangerIdle = Duration.ofMillis(limits.stranger_idle_ms());
         strangerLife = Duration.ofMillis(limits.stranger_life_ms());
-        counter = new InboundChannelLimiter(limits, registry::closeSoon);
+        limiter = new InboundChannelLimiter(limits, registry::closeSoon);
         threads = ThreadPools.direct("bowline-peers", limits.channels());
     }
 
@@ -108,7 +108,7 @@ public final class ChannelAcceptor {
 
     @Reference(cardinality = ReferenceCardinality.MULTIPLE, policy = ReferencePolicy.DYNAMIC)
     void addHandler(ProtocolHandler handler) {
-        handlers.add(0, handler); // of two releases of one handler, the newer one serves
+        handlers.add(0, handler); // if a handler is registered twice, the newer one wins
     }
 
     void removeHandler(ProtocolHandler handler) {
@@ -123,30 +123,30 @@ public final class ChannelAcceptor {
     private void accepted(Channel channel, Transport via) {
         HostId peer = channel.peer();
         boolean stranger = trust.find(peer).isEmpty();
-        if (!counter.enter(channel, stranger)) {
-            LOG.debug("{} has too many channels; one more for {} is closed", peer, channel.protocol());
+        if (!limiter.enter(channel, stranger)) {
+            LOG.debug("Host {} has too many open channels; closing its new {} channel", peer, channel.protocol());
             registry.closeSoon(channel);
             return;
         }
         try {
             threads.execute(() -> receive(channel, via, stranger));
-        } catch (RejectedExecutionException | OutOfMemoryError e) { // or no thread can be made
-            full(channel, e);
-            counter.leave(channel, stranger);
+        } catch (RejectedExecutionException | OutOfMemoryError e) { // also thrown if no thread can be created
+            logNoThread(channel, e);
+            limiter.leave(channel, stranger);
             registry.closeSoon(channel);
         }
     }
 
-    private void full(Channel channel, Throwable e) {
+    private void logNoThread(Channel channel, Throwable e) {
         if (fullWarnings.allows()) {
             LOG.warn(
-                    "{} of {} threads for other hosts are taken and there is no other; channels are"
-                            + " closed until one is free (setting channels of {})",
+                    "No thread is available for incoming channels ({} of {} in use); new channels are closed until"
+                            + " one is free. The limit is the 'channels' setting of {}",
                     threads.getPoolSize(),
                     threads.getMaximumPoolSize(),
                     PeerLimits.PID);
         }
-        LOG.debug("No thread for {} of {}", channel.protocol(), channel.peer(), e);
+        LOG.debug("No thread is available for the {} channel from {}", channel.protocol(), channel.peer(), e);
     }
 
     private void receive(Channel channel, Transport via, boolean stranger) {
@@ -158,9 +158,9 @@ public final class ChannelAcceptor {
             }
             serve(watched, stranger);
         } catch (IOException e) {
-            LOG.debug("{} of {} ended", channel.protocol(), channel.peer(), e);
+            LOG.debug("The {} channel from {} was closed", channel.protocol(), channel.peer(), e);
         } finally {
-            counter.leave(channel, stranger);
+            limiter.leave(channel, stranger);
         }
     }
 
@@ -173,15 +173,15 @@ public final class ChannelAcceptor {
         ProtocolHandler handler = found.get();
         served.put(channel, handler);
         try {
-            if (handlers.contains(handler)) { // else it went before it could be found in served
+            if (handlers.contains(handler)) { // the handler may have been removed concurrently
                 ChannelAck.ACCEPTED.write(channel);
                 handler.handle(channel);
             }
         } catch (RuntimeException | Error e) {
             if (!stranger || strangerWarnings.allows()) {
-                LOG.warn("{} failed and is closed", channel, e);
+                LOG.warn("Closing channel {} after an error", channel, e);
             } else {
-                LOG.debug("{} failed and is closed", channel, e);
+                LOG.debug("Closing channel {} after an error", channel, e);
             }
         } finally {
             served.remove(channel);

@@ -6,13 +6,13 @@ import org.bowline.api.transport.Channel;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The first byte on every channel, from the side that accepted it: only then does the dialler know that it is trusted
- * and that somebody serves the protocol.
+ * The first byte on every channel, sent by the accepting side. It confirms to the connecting side that it is trusted
+ * and that the protocol is served.
  */
 enum ChannelAck {
     /** Byte 0. */
     ACCEPTED,
-    /** Byte 1; the channel ends. */
+    /** Byte 1, after which the channel is closed. */
     NO_SUCH_PROTOCOL;
 
     void write(Channel channel) throws IOException {
@@ -20,17 +20,17 @@ enum ChannelAck {
         channel.output().flush();
     }
 
-    /** Waits for the byte; returns if the protocol is served. */
+    /** Waits for the acknowledgement, and throws unless the channel was accepted. */
     static void expect(WatchedChannel channel) throws IOException {
         int first = read(channel);
         if (first == NO_SUCH_PROTOCOL.ordinal()) {
-            throw new IOException(channel.peer() + " does not serve " + channel.protocol() + " now");
+            throw new IOException(channel.peer() + " is not currently serving " + channel.protocol());
         }
         if (first < 0) {
-            throw new IOException(channel.peer() + " closed the channel: it may not trust this host, or is busy");
+            throw new IOException(channel.peer() + " closed the channel; it is busy or does not trust this host");
         }
         if (first != ACCEPTED.ordinal()) {
-            throw new IOException(channel.peer() + " greets with byte " + first + ", expected 0");
+            throw new IOException(channel.peer() + " sent acknowledgement byte " + first + ", expected 0");
         }
     }
 
@@ -45,8 +45,8 @@ enum ChannelAck {
         }
     }
 
-    /** Says that the byte did not come, or was not read, in time. */
+    /** Creates the exception for an acknowledgement that was not received in time. */
     static IOException late(Channel channel, @Nullable IOException cause) {
-        return new IOException(channel.peer() + " connected, but did not answer in time", cause);
+        return new IOException(channel.peer() + " connected, but did not respond in time", cause);
     }
 }

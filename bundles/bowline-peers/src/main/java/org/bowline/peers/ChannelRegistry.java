@@ -29,18 +29,18 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Knows every open channel, dialled or accepted, and closes those whose peer is no longer trusted with them, reads
- * nothing, does not greet in time, or is a stranger that stays too long. A service inside this module only.
+ * Tracks every open channel, inbound or outbound. Closes a channel if its peer is no longer trusted, stops reading,
+ * does not acknowledge in time, or is a non-member that exceeds its time limit. This service is internal to the module.
  *
- * <p>Owns the thread {@code bowline-peers-watch}, and while channels are being closed {@code bowline-peers-close}: a
- * close may wait for a peer that reads nothing, and must not hold up anything else.
+ * <p>Owns the thread {@code bowline-peers-watch}, and temporary {@code bowline-peers-close} threads. Closing can block
+ * on a peer that is not reading, and must not delay anything else.
  */
 @Component(service = ChannelRegistry.class, configurationPid = PeerLimits.PID)
 @Designate(ocd = PeerLimits.class)
 public final class ChannelRegistry {
     private static final Logger LOG = LoggerFactory.getLogger(ChannelRegistry.class);
     private static final int CLOSERS = 16;
-    private static final long LONGEST_ROUND_MS = 1000;
+    private static final long MAX_INTERVAL_MS = 1000;
 
     private final Trust trust;
     private final PeerLimits limits;
@@ -63,7 +63,7 @@ public final class ChannelRegistry {
 
     @Activate
     void start() {
-        long round = Math.min(LONGEST_ROUND_MS, limits.write_deadline_ms() / 4 + 1);
+        long round = Math.min(MAX_INTERVAL_MS, limits.write_deadline_ms() / 4 + 1);
         timer.scheduleWithFixedDelay(this::closeStuck, round, round, TimeUnit.MILLISECONDS);
         trustWatch = trust.watch(this::closeUntrusted);
     }
@@ -78,10 +78,10 @@ public final class ChannelRegistry {
     }
 
     /**
-     * Watches a channel from now on.
+     * Starts tracking a channel.
      *
-     * @param via the transport it came over
-     * @throws IOException if its peer may not have it; it is closed then
+     * @param via the channel's transport
+     * @throws IOException if the channel is not allowed; it is then closed
      */
     WatchedChannel watch(Channel channel, Transport via) throws IOException {
         WatchedChannel watched = new WatchedChannel(channel, via, this::forget, this::hold);
@@ -89,13 +89,13 @@ public final class ChannelRegistry {
         open.add(watched);
         if (stopped) {
             closeSoon(watched);
-            throw new IOException("this host closes all channels now");
+            throw new IOException("this host is closing all channels");
         }
-        if (!mayStay(watched)) {
+        if (!isAllowed(watched)) {
             closeSoon(watched);
             throw new IOException(
                     withdrawn
-                            ? "another machine has this host's key and its place in the group"
+                            ? "another machine is using this host's key in the group"
                             : channel.peer() + " is not a member");
         }
         return watched;
@@ -107,25 +107,25 @@ public final class ChannelRegistry {
     }
 
     private void hold(WatchedChannel channel, long bytes) throws IOException {
-        List<WatchedChannel> givingWay = memory.hold(channel, bytes);
-        for (WatchedChannel largest : givingWay) {
+        List<WatchedChannel> evicted = memory.hold(channel, bytes);
+        for (WatchedChannel largest : evicted) {
             if (memoryWarnings.allows()) {
                 LOG.warn(
-                        "Messages of other hosts take more than {} bytes, most of them those of {}:" + " {} is closed",
+                        "Incoming messages exceed the limit of {} bytes, mostly from host {}; closing channel {}",
                         limits.message_bytes(),
                         largest.peer(),
                         largest);
             }
             closeSoon(largest);
         }
-        if (givingWay.contains(channel)) {
-            throw new IOException(channel + " held more memory than this host allows");
+        if (evicted.contains(channel)) {
+            throw new IOException("channel " + channel + " exceeded this host's memory limit");
         }
     }
 
     /**
-     * Whether this host talks to no member from now on, since another machine with its key has its place: it may only
-     * pair, and learn by presence when the place is free.
+     * Sets whether this host withdraws from the group because another machine is using its key. A withdrawn host can
+     * only pair, and use presence to detect when the other machine is gone.
      */
     public void withdraw(boolean now) {
         if (withdrawn != now) {
@@ -134,42 +134,42 @@ public final class ChannelRegistry {
         }
     }
 
-    /** Whether the peer that dialled this host wants the machine that has its place. */
+    /** Whether the inbound channel is meant for the other machine that is using this host's key. */
     boolean isForReplacement(WatchedChannel accepted) {
         return withdrawn && !accepted.protocol().startsWith("pair/");
     }
 
-    private boolean mayStay(WatchedChannel channel) {
+    private boolean isAllowed(WatchedChannel channel) {
         return trust.mayOpen(channel.peer(), channel.protocol())
                 && (!withdrawn || channel.protocol().matches("(pair|presence)/.*"));
     }
 
-    /** Whether such a channel is open now. */
-    boolean any(Predicate<WatchedChannel> which) {
-        return open.stream().anyMatch(which);
+    /** Whether any open channel matches the predicate. */
+    boolean any(Predicate<WatchedChannel> filter) {
+        return open.stream().anyMatch(filter);
     }
 
-    /** Closes all such channels, without waiting. */
-    void closeAll(Predicate<WatchedChannel> which) {
-        open.stream().filter(which).forEach(this::closeSoon);
+    /** Closes all matching channels without blocking. */
+    void closeAll(Predicate<WatchedChannel> filter) {
+        open.stream().filter(filter).forEach(this::closeSoon);
     }
 
-    /** Closes on a thread that may wait, or on this one if no other can be made. */
+    /** Closes the channel on a background thread, or on the calling thread if none can be created. */
     public void closeSoon(Channel channel) {
         try {
             closers.execute(channel::close);
         } catch (OutOfMemoryError e) {
-            LOG.debug("No thread to close {}", channel, e);
+            LOG.debug("Cannot create a thread to close channel {}", channel, e);
             channel.close();
         }
     }
 
-    /** Runs a short task later, on the thread that watches; nothing runs once this has stopped. */
+    /** Schedules a short task on the watch thread. No tasks run after this component has stopped. */
     void later(Runnable task, Duration delay) {
         timer.schedule(task, delay.toMillis(), TimeUnit.MILLISECONDS);
     }
 
-    /** Over which transports channels with each host are open now. */
+    /** Returns the transports of the open channels, by host. */
     Map<HostId, Set<String>> transports() {
         Map<HostId, Set<String>> byHost = new TreeMap<>();
         for (WatchedChannel channel : open) {
@@ -179,7 +179,7 @@ public final class ChannelRegistry {
         return byHost;
     }
 
-    /** Where the members are with whom channels are open now. */
+    /** Returns the IP addresses of the members that have open channels. */
     Set<String> addresses() {
         return open.stream()
                 .filter(channel -> trust.find(channel.peer()).isPresent())
@@ -187,13 +187,13 @@ public final class ChannelRegistry {
                 .collect(Collectors.toSet());
     }
 
-    /** How many channels are open now. */
+    /** Returns the number of open channels. */
     int count() {
         return open.size();
     }
 
     private void closeUntrusted() {
-        closeAll(channel -> !mayStay(channel));
+        closeAll(channel -> !isAllowed(channel));
     }
 
     private void closeStuck() {
@@ -201,10 +201,10 @@ public final class ChannelRegistry {
         for (WatchedChannel channel : open) {
             countUnread(channel);
             if (channel.stuck(deadline)) {
-                LOG.warn("{} reads nothing for {}; closed, it may dial again", channel, deadline);
+                LOG.warn("Closing channel {} because the peer has not read anything for {}", channel, deadline);
                 closeSoon(channel);
             } else if (channel.outlived()) {
-                LOG.debug("{} took longer than it may; closed", channel);
+                LOG.debug("Closing channel {} because it exceeded its time limit", channel);
                 closeSoon(channel);
             }
         }
@@ -214,7 +214,7 @@ public final class ChannelRegistry {
         try {
             channel.countUnread();
         } catch (IOException e) {
-            LOG.debug("{} is closed, or has to close", channel, e);
+            LOG.debug("Channel {} is closed or closing", channel, e);
         }
     }
 }

@@ -9,15 +9,15 @@ import org.bowline.api.transport.Channel;
 import org.bowline.base.connection.ConnectionAdmission;
 
 /**
- * Counts the channels that are served, so that no host takes every thread. A stranger makes as many keys as it likes,
- * so strangers are counted by their address too, and those of the address that has most give way to a new one.
+ * Limits inbound channels, so that no host can occupy every thread. A stranger (a non-member) can generate any number
+ * of keys, so strangers are also limited by address. A new channel evicts one from the address that has the most.
  */
 final class InboundChannelLimiter {
     private final int perHost;
     private final ConnectionAdmission<Channel> strangers;
     private final Map<HostId, Integer> served = new HashMap<>(); // guarded by this
 
-    /** @param close ends the channel of a stranger that gives way */
+    /** @param close closes an evicted stranger's channel */
     InboundChannelLimiter(PeerLimits limits, Consumer<Channel> close) {
         perHost = limits.channels_per_host();
         strangers = new ConnectionAdmission<>(
@@ -28,7 +28,7 @@ final class InboundChannelLimiter {
                 close);
     }
 
-    /** Whether the channel may be served; if so, {@link #leave} must follow with the same arguments. */
+    /** Admits the channel if the limits allow. If it returns true, call {@link #leave} with the same arguments. */
     boolean enter(Channel channel, boolean stranger) {
         synchronized (this) {
             if (served.getOrDefault(channel.peer(), 0) >= perHost) {

@@ -25,23 +25,22 @@ import org.osgi.service.component.annotations.Deactivate;
 import org.osgi.service.component.annotations.Reference;
 
 /**
- * Where members were seen, in addition to where the group lists them: a host whose address changed dials the others
- * from its new one, and is found there again. A service inside this module only.
+ * Remembers the addresses at which members were seen, in addition to those in the member list. A host whose address has
+ * changed connects from its new address, and can then be reached there. This service is internal to the module.
  *
- * <p>One address per member, from which it has proven its key; it goes with the membership. Ports are always the listed
- * ones, so that nobody can make this host dial a port of its choice.
+ * <p>It stores one authenticated address per member, until the member is removed. Ports always come from the member
+ * list, so that a peer cannot make this host connect to an arbitrary port.
  */
 @Component(service = KnownAddresses.class)
 public final class KnownAddresses {
-    /** A leader dials those that it does not hear by turns, which take so long in a large group. */
-    private static final Duration MISSED = Duration.ofMinutes(10);
+    /** A leader tries unreachable members in rotation, which can take this long in a large group. */
+    private static final Duration MISSED_RETENTION = Duration.ofMinutes(10);
 
     /**
-     * Where to dial one member in one try.
+     * The endpoints for one attempt to connect to a member.
      *
-     * @param best where it answered last, and where the group lists it first: each gets all the time that one endpoint
-     *     may have
-     * @param others share what is left; the first of them is another one in each try
+     * @param best the last working endpoint and the first one in the member list; each gets the full connect timeout
+     * @param others the endpoints that share the remaining time, rotated on each attempt
      */
     record DialRoute(List<Endpoint> best, List<Endpoint> others) {
         List<Endpoint> all() {
@@ -74,11 +73,11 @@ public final class KnownAddresses {
         trustWatch.close();
     }
 
-    /** That host has proven its key there, on a channel that either side opened. */
+    /** Records that the host authenticated at this address, on an inbound or outbound channel. */
     void seen(HostId host, String ip) {
         boolean diallable = IpLiteral.parse(ip)
                 .filter(a -> !(a instanceof Inet6Address && a.isLinkLocalAddress()))
-                .isPresent(); // link-local: needs a zone, which an endpoint has not
+                .isPresent(); // a link-local address needs a zone, which endpoints lack
         if (diallable) {
             seenAt.put(host, ip);
             missedAt.remove(host);
@@ -86,26 +85,26 @@ public final class KnownAddresses {
         }
     }
 
-    /** No endpoint of that host that is known here has answered. */
+    /** Records that none of the host's known endpoints responded. */
     void missed(HostId host) {
         missedAt.put(host, System.nanoTime());
         forgetIfStranger(host);
         missedListener.run();
     }
 
-    /** Sets the one listener that is called whenever a host is missed. It must not block. */
+    /** Sets the listener that is called whenever a host fails to respond. It must not block. */
     void onMissed(Runnable listener) {
         missedListener = listener;
     }
 
-    /** Members that were dialled lately, and have neither answered nor come by since. */
+    /** Returns the members that recently failed to respond and have not connected since. */
     Set<HostId> missed() {
         long now = System.nanoTime();
-        missedAt.values().removeIf(at -> now - at > MISSED.toNanos());
+        missedAt.values().removeIf(at -> now - at > MISSED_RETENTION.toNanos());
         return Set.copyOf(missedAt.keySet());
     }
 
-    /** That endpoint of that host has just answered, and is dialled first from now on. */
+    /** Records that the endpoint responded. It is tried first from now on. */
     void worked(HostId host, Endpoint endpoint) {
         workedLast.put(host, endpoint);
         missedAt.remove(host);
@@ -113,8 +112,8 @@ public final class KnownAddresses {
     }
 
     /**
-     * That endpoint of that host has just answered, as the first that was tried: it gives way to one that has taken its
-     * place meanwhile.
+     * Records that the first endpoint tried has responded, without overriding an endpoint that was recorded
+     * concurrently.
      */
     void stillWorks(HostId host, Endpoint endpoint) {
         workedLast.putIfAbsent(host, endpoint);
@@ -123,9 +122,9 @@ public final class KnownAddresses {
     }
 
     /**
-     * Where to dial that member: over the transport that this host prefers, then over others; as the group lists it,
-     * then where it was seen last; whichever worked last comes first, over whatever transport. Empty if the group lists
-     * nothing.
+     * Returns the member's endpoints in the order to try them. The last working endpoint comes first, then those of the
+     * preferred transport, then the rest. Within a transport, addresses from the member list precede the last seen
+     * address. Empty if the member list has no endpoints.
      */
     List<Endpoint> of(TrustedHost host) {
         List<Endpoint> inOrder = preferredFirst(host.endpoints());
@@ -150,8 +149,8 @@ public final class KnownAddresses {
     }
 
     /**
-     * How to dial that member in one try. What comes after the two best begins with another one in each try, so that
-     * each has its turn though the time is not enough for all.
+     * Returns the endpoints for one connection attempt. The fallback endpoints are rotated on each attempt, so that all
+     * are eventually tried even if one attempt times out.
      */
     DialRoute route(TrustedHost host) {
         List<Endpoint> inOrder = of(host);
@@ -166,7 +165,7 @@ public final class KnownAddresses {
         return new DialRoute(List.copyOf(inOrder.subList(0, best)), List.copyOf(others));
     }
 
-    /** Of how many hosts something is remembered. */
+    /** Returns the number of hosts with stored data. */
     int count() {
         return (int) remembered().flatMap(Set::stream).distinct().count();
     }
@@ -175,7 +174,7 @@ public final class KnownAddresses {
         remembered().forEach(hosts -> hosts.removeIf(host -> trust.find(host).isEmpty()));
     }
 
-    /** Trust may have changed while the host was remembered. */
+    /** The host may have been removed from the trust list concurrently. */
     private void forgetIfStranger(HostId host) {
         if (trust.find(host).isEmpty()) {
             remembered().forEach(hosts -> hosts.remove(host));

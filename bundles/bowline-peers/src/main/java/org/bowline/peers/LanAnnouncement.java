@@ -20,17 +20,17 @@ import org.bowline.base.json.Json;
  * length of the JSON: 2 bytes | {"host":"…","addresses":["…"]} | signature by the host's key
  * </pre>
  *
- * <p>It has neither time nor number: who sends an old one again only makes others dial without success, since a host
- * that answers has to prove its key.
+ * <p>There is no timestamp or sequence number. A replayed announcement only causes a failed connection, since the
+ * responding host must authenticate with its key.
  *
- * @param addresses 1 to {@value #MOST_ADDRESSES}
+ * @param addresses between 1 and {@value #MAX_ADDRESSES} addresses
  */
 record LanAnnouncement(HostId host, List<InetAddress> addresses) {
-    static final int MOST_ADDRESSES = 4;
-    /** Bytes of a datagram: more than four IPv6 addresses and the longest signature take. */
-    static final int MOST_BYTES = 320;
+    static final int MAX_ADDRESSES = 4;
+    /** The maximum datagram size, enough for four IPv6 addresses and the longest signature. */
+    static final int MAX_BYTES = 320;
 
-    /** Signed with the JSON, so that no signature for another purpose is valid here, nor this one there. */
+    /** A prefix of the signed data, so that signatures cannot be reused for or from another purpose. */
     private static final byte[] PURPOSE = "Bowline: a host tells where it is\n".getBytes(StandardCharsets.US_ASCII);
 
     private record Content(HostId host, List<String> addresses) {}
@@ -39,10 +39,10 @@ record LanAnnouncement(HostId host, List<InetAddress> addresses) {
         addresses = List.copyOf(addresses);
     }
 
-    /** The datagram that announces this host. */
+    /** Creates the signed datagram that announces this host. */
     static byte[] signed(Identity self, List<InetAddress> addresses) {
         List<String> first =
-                addresses.stream().limit(MOST_ADDRESSES).map(IpLiteral::of).toList();
+                addresses.stream().limit(MAX_ADDRESSES).map(IpLiteral::of).toList();
         byte[] json = Json.bytes(new Content(self.id(), first));
         byte[] signature = self.sign(withPurpose(json));
         return ByteBuffer.allocate(2 + json.length + signature.length)
@@ -53,13 +53,13 @@ record LanAnnouncement(HostId host, List<InetAddress> addresses) {
     }
 
     /**
-     * Reads a datagram that may have come from anybody.
+     * Parses and verifies an untrusted datagram.
      *
-     * @param wanted the host of that id; empty for hosts that are not looked for, whose signature is not even checked
-     * @return empty if it is none, or not from one of those
+     * @param wanted looks up a host by id; returns empty to ignore the host without checking its signature
+     * @return empty if the datagram is invalid or comes from an ignored host
      */
     static Optional<LanAnnouncement> read(ByteBuffer datagram, Function<HostId, Optional<TrustedHost>> wanted) {
-        if (datagram.remaining() > MOST_BYTES) {
+        if (datagram.remaining() > MAX_BYTES) {
             return Optional.empty();
         }
         try {
@@ -73,7 +73,7 @@ record LanAnnouncement(HostId host, List<InetAddress> addresses) {
                     ? Optional.of(new LanAnnouncement(content.host(), addresses(content)))
                     : Optional.empty();
         } catch (IOException | RuntimeException e) {
-            return Optional.empty(); // anybody may send anything: it is not even worth a log line
+            return Optional.empty(); // anyone can send junk to this port, so do not log it
         }
     }
 
@@ -82,14 +82,14 @@ record LanAnnouncement(HostId host, List<InetAddress> addresses) {
                 .map(ip -> IpLiteral.parse(ip).orElseThrow())
                 .toList();
         if (addresses.isEmpty()
-                || addresses.size() > MOST_ADDRESSES
+                || addresses.size() > MAX_ADDRESSES
                 || !addresses.stream().allMatch(LanAnnouncement::isDiallable)) {
-            throw new IllegalArgumentException("nobody is dialled at " + addresses);
+            throw new IllegalArgumentException("invalid addresses in announcement: " + addresses);
         }
         return addresses;
     }
 
-    /** Whether another host may be there: link-local addresses need a zone, which nobody stores. */
+    /** Whether another host can be reached at the address. Link-local addresses need a zone, which is not stored. */
     static boolean isDiallable(InetAddress address) {
         return IpLiteral.isUnicast(address) && !address.isLoopbackAddress() && !address.isLinkLocalAddress();
     }

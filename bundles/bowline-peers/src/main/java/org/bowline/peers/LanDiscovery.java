@@ -35,12 +35,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Finds members again that no known address leads to, as when a whole group was moved to another subnet. While this
- * host misses one, it announces its own addresses on its networks, less and less often, and listens for announcements
- * of others. A missed member is dialled at the address that it announces, and has to prove its key. While nobody is
- * missed, nothing runs, and no port is open.
+ * Finds members that are unreachable at all known addresses, for example after the group was moved to another subnet.
+ * While a member is missing, this host announces its own addresses at increasing intervals and listens for
+ * announcements. It connects to a missing member at the announced address, where the member must authenticate. While no
+ * member is missing, nothing runs and no port is open.
  *
- * <p>Owns the threads {@code bowline-discovery}, one for each member that is being dialled.
+ * <p>Owns one {@code bowline-discovery} thread per connection attempt.
  */
 @Component(
         service = {},
@@ -49,32 +49,32 @@ import org.slf4j.LoggerFactory;
 public final class LanDiscovery {
     static final String PID = "bowline.discovery";
 
-    /** Set by {@code discovery} in the operator's file. */
+    /** Set by {@code discovery} in {@code bowline.yaml}. */
     @ObjectClassDefinition(name = "Bowline discovery")
     public @interface Config {
-        @AttributeDefinition(name = "Whether members that moved are looked for on the LAN")
+        @AttributeDefinition(name = "Search the LAN for members whose address has changed")
         boolean enabled() default true;
     }
 
     private static final Logger LOG = LoggerFactory.getLogger(LanDiscovery.class);
     private static final Duration ROUND = Duration.ofSeconds(1);
 
-    /** A host that only restarts is mostly back before anything is sent. */
-    private static final Duration SOON = Duration.ofSeconds(5);
+    /** The maximum initial delay. A host that is only restarting is usually back before anything is sent. */
+    private static final Duration MAX_INITIAL_DELAY = Duration.ofSeconds(5);
 
-    /** With the random part, an announcement is sent at least once a minute: a host that was off gets it by then. */
-    private static final Duration LONGEST_PAUSE = Duration.ofSeconds(40);
+    /** Including jitter, an announcement is sent at least once a minute, so a returning host soon receives one. */
+    private static final Duration MAX_BACKOFF = Duration.ofSeconds(40);
 
-    /** For so long an announcement that led to nobody is ignored. */
+    /** How long to ignore an announcement after connecting to its addresses failed. */
     private static final Duration IGNORED_FOR = Duration.ofSeconds(10);
 
-    private static final int DIALLED_AT_ONCE = 8;
-    private static final int MOST_TRANSPORTS = 4;
+    private static final int MAX_CONCURRENT_DIALS = 8;
+    private static final int MAX_TRANSPORTS = 4;
 
-    // What is read in one round.
-    private static final int MOST_DATAGRAMS = 1024;
-    private static final int MOST_OF_ONE_SENDER = 4;
-    private static final int MOST_SIGNATURES = 32;
+    // Limits on the input that is processed in one round.
+    private static final int MAX_DATAGRAMS = 1024;
+    private static final int MAX_PER_SENDER = 4;
+    private static final int MAX_SIGNATURES = 32;
 
     private final Identity identity;
     private final Host self;
@@ -83,14 +83,14 @@ public final class LanDiscovery {
     private final KnownAddresses knownAddresses;
     private final Peers peers;
     private final Duration dialTimeout = Duration.ofSeconds(3);
-    private final ByteBuffer buffer = ByteBuffer.allocate(LanAnnouncement.MOST_BYTES + 1);
+    private final ByteBuffer buffer = ByteBuffer.allocate(LanAnnouncement.MAX_BYTES + 1);
     private final Set<HostId> dialling = ConcurrentHashMap.newKeySet();
-    private final Map<LanAnnouncement, Long> failed = new ConcurrentHashMap<>(); // when, nanoTime
-    final ThreadPoolExecutor threads = ThreadPools.queued("bowline-discovery", DIALLED_AT_ONCE);
+    private final Map<LanAnnouncement, Long> failed = new ConcurrentHashMap<>(); // nanoTime of the failure
+    final ThreadPoolExecutor threads = ThreadPools.queued("bowline-discovery", MAX_CONCURRENT_DIALS);
 
     final AtomicBoolean resting = new AtomicBoolean(true); // no round is scheduled
 
-    // Used by the rounds alone.
+    // Accessed only by round().
     private Set<HostId> missed = Set.of();
     private List<Card> cards = List.of();
     private List<LanSocket> sockets = List.of();
@@ -147,19 +147,19 @@ public final class LanDiscovery {
                 announce();
             }
         } catch (RuntimeException e) {
-            LOG.warn("Looking for members on the LAN failed; tried again", e);
+            LOG.warn("LAN discovery failed; retrying", e);
         } finally {
-            resting.set(true); // first, so that no host that is missed meanwhile is overlooked
+            resting.set(true); // set before the check, so that a concurrent miss is not overlooked
             if (!missed.isEmpty() || !knownAddresses.missed().isEmpty()) {
                 wake();
             }
         }
     }
 
-    /** A member that is missed only now, or a new address of this host, leads to an announcement soon. */
+    /** Schedules an early announcement if another member goes missing or this host's addresses change. */
     private void update(Set<HostId> nowMissed, List<Card> nowCards) {
         if (!missed.containsAll(nowMissed) || !cards.equals(nowCards)) {
-            long soon = System.nanoTime() + random(SOON.toNanos());
+            long soon = System.nanoTime() + random(MAX_INITIAL_DELAY.toNanos());
             due = missed.isEmpty() || soon - due < 0 ? soon : due;
             pause = ROUND;
         }
@@ -174,9 +174,9 @@ public final class LanDiscovery {
     private void announce() {
         due = System.nanoTime() + pause.toNanos() / 2 + random(pause.toNanos());
         pause = pause.multipliedBy(2);
-        pause = pause.compareTo(LONGEST_PAUSE) < 0 ? pause : LONGEST_PAUSE;
+        pause = pause.compareTo(MAX_BACKOFF) < 0 ? pause : MAX_BACKOFF;
         if (self.facts().endpoints().stream().allMatch(LanDiscovery::isOnLoopback)) {
-            return; // nobody else could reach it
+            return; // other hosts cannot reach this host anyway
         }
         for (Card card : cards) {
             byte[] datagram = LanAnnouncement.signed(identity, card.addresses());
@@ -184,7 +184,7 @@ public final class LanDiscovery {
         }
     }
 
-    /** Not all hosts of a rack that got its power back should send in the same moment. */
+    /** Adds jitter, so that hosts that boot together do not all send at the same moment. */
     private static long random(long nanos) {
         return ThreadLocalRandom.current().nextLong(nanos);
     }
@@ -198,63 +198,67 @@ public final class LanDiscovery {
     private void receive(LanSocket socket) {
         Map<InetAddress, Integer> bySender = new HashMap<>();
         int[] signatures = new int[1];
-        for (int i = 0; i < MOST_DATAGRAMS; i++) {
+        for (int i = 0; i < MAX_DATAGRAMS; i++) {
             Optional<InetAddress> sender = socket.receive(buffer);
             if (sender.isEmpty()) {
                 return;
             }
-            if (bySender.merge(sender.get(), 1, Integer::sum) <= MOST_OF_ONE_SENDER) {
+            if (bySender.merge(sender.get(), 1, Integer::sum) <= MAX_PER_SENDER) {
                 LanAnnouncement.read(
                                 buffer,
-                                host -> missed.contains(host) && signatures[0]++ < MOST_SIGNATURES
+                                host -> missed.contains(host) && signatures[0]++ < MAX_SIGNATURES
                                         ? trust.find(host)
                                         : Optional.empty())
-                        .ifPresent(this::heard);
+                        .ifPresent(this::onAnnouncement);
             }
         }
     }
 
-    /** Dials a member where it says that it is, unless that failed a moment ago. */
-    void heard(LanAnnouncement said) {
+    /** Connects to a member at its announced addresses, unless that has recently failed. */
+    void onAnnouncement(LanAnnouncement announcement) {
         long now = System.nanoTime();
         failed.values().removeIf(at -> now - at > IGNORED_FOR.toNanos());
-        if (failed.containsKey(said) || !dialling.add(said.host())) {
+        if (failed.containsKey(announcement) || !dialling.add(announcement.host())) {
             return;
         }
         try {
-            threads.execute(() -> dial(said));
-        } catch (OutOfMemoryError e) { // no thread can be made now
-            LOG.debug("No thread to dial {}; it will say again where it is", said.host(), e);
-            dialling.remove(said.host());
+            threads.execute(() -> dial(announcement));
+        } catch (OutOfMemoryError e) { // no thread can be created
+            LOG.debug(
+                    "Cannot create a thread to connect to {}; waiting for its next announcement",
+                    announcement.host(),
+                    e);
+            dialling.remove(announcement.host());
         }
     }
 
-    private void dial(LanAnnouncement said) {
+    private void dial(LanAnnouncement announcement) {
         try {
-            if (said.addresses().stream().noneMatch(ip -> answers(ip, said.host()))) {
-                failed.put(said, System.nanoTime()); // it may reach this host instead
+            if (announcement.addresses().stream().noneMatch(ip -> responds(ip, announcement.host()))) {
+                failed.put(announcement, System.nanoTime()); // the member may still be able to connect to this host
             }
         } finally {
-            dialling.remove(said.host());
+            dialling.remove(announcement.host());
         }
     }
 
-    /** Tries the listed ports at that address, one for each transport. */
-    private boolean answers(InetAddress ip, HostId host) {
+    /** Tries the member's known ports at the address, one per transport. */
+    private boolean responds(InetAddress ip, HostId host) {
         return trust.find(host).map(TrustedHost::endpoints).orElse(List.of()).stream()
                 .map(at -> new Endpoint(at.transport(), IpLiteral.of(ip), at.port()))
                 .distinct()
-                .limit(MOST_TRANSPORTS)
-                .anyMatch(there -> answers(there, host));
+                .limit(MAX_TRANSPORTS)
+                .anyMatch(endpoint -> responds(endpoint, host));
     }
 
-    private boolean answers(Endpoint endpoint, HostId host) {
+    private boolean responds(Endpoint endpoint, HostId host) {
         try {
-            peers.open(endpoint, host, TransportSelection.TRIAL, dialTimeout).close();
-            LOG.info("{} is found again, at {}", host, endpoint);
+            peers.open(endpoint, host, TransportSelection.PROBE_PROTOCOL, dialTimeout)
+                    .close();
+            LOG.info("Found host {} at {}", host, endpoint);
             return true;
         } catch (IOException e) {
-            LOG.debug("{} says that it is at {}, and does not answer there", host, endpoint, e);
+            LOG.debug("Host {} announced {} but does not respond there", host, endpoint, e);
             return false;
         }
     }

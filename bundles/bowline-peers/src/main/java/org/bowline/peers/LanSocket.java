@@ -22,19 +22,19 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Datagrams to and from all hosts on the links of this machine, over IPv4 or IPv6. They go to the groups to which every
- * host belongs (224.0.0.1, ff02::1): no router passes them on, and a switch passes them without having been asked to.
- * Safe for use by one thread; no call waits.
+ * Sends and receives datagrams on this machine's local networks, over IPv4 or IPv6. It uses the all-hosts multicast
+ * groups (224.0.0.1, ff02::1), which routers never forward and switches deliver without a subscription. Not
+ * thread-safe. No call blocks.
  */
 final class LanSocket implements Closeable {
-    /** UDP, on all hosts alike. Several agents on one machine share it. */
+    /** The UDP port, which is the same on all hosts. Agents on the same machine share it. */
     static final int PORT = 5083;
 
     private static final Logger LOG = LoggerFactory.getLogger(LanSocket.class);
 
-    /** A network card with the addresses at which others may reach this host. */
+    /** A network interface and the addresses at which other hosts may reach it. */
     record Card(int index, String name, List<InetAddress> addresses) {
-        /** Those that are up now and have any; empty if the machine does not tell. */
+        /** Returns the interfaces that are up and have a usable address; empty if they cannot be listed. */
         static List<Card> all() {
             List<Card> cards = new ArrayList<>();
             try {
@@ -47,21 +47,21 @@ final class LanSocket implements Closeable {
                     }
                 }
             } catch (IOException e) {
-                LOG.debug("The machine does not tell its network cards now", e);
+                LOG.debug("Cannot list the network interfaces", e);
             }
             return cards;
         }
     }
 
     private final DatagramChannel channel;
-    private final InetSocketAddress everybody;
+    private final InetSocketAddress allHosts;
 
-    private LanSocket(DatagramChannel channel, InetSocketAddress everybody) {
+    private LanSocket(DatagramChannel channel, InetSocketAddress allHosts) {
         this.channel = channel;
-        this.everybody = everybody;
+        this.allHosts = allHosts;
     }
 
-    /** One for IPv4 and one for IPv6, as far as this machine has them; hears through those cards. */
+    /** Opens one socket each for IPv4 and IPv6, where supported, and listens on the given interfaces. */
     static List<LanSocket> open(Collection<Card> cards) {
         List<LanSocket> sockets = new ArrayList<>();
         open(StandardProtocolFamily.INET, "0.0.0.0", "224.0.0.1", cards).ifPresent(sockets::add);
@@ -71,9 +71,9 @@ final class LanSocket implements Closeable {
 
     private static Optional<LanSocket> open(ProtocolFamily family, String any, String group, Collection<Card> cards) {
         try {
-            InetAddress everybody = InetAddress.getByName(group);
+            InetAddress allHosts = InetAddress.getByName(group);
             DatagramChannel channel = DatagramChannel.open(family);
-            LanSocket socket = new LanSocket(channel, new InetSocketAddress(everybody, PORT));
+            LanSocket socket = new LanSocket(channel, new InetSocketAddress(allHosts, PORT));
             try {
                 channel.configureBlocking(false);
                 channel.setOption(StandardSocketOptions.SO_REUSEADDR, true);
@@ -86,41 +86,41 @@ final class LanSocket implements Closeable {
             cards.stream().filter(socket::reaches).forEach(socket::join);
             return Optional.of(socket);
         } catch (IOException | UnsupportedOperationException e) {
-            LOG.debug("Hosts are not looked for through {}", group, e);
+            LOG.debug("Cannot use multicast group {} for discovery", group, e);
             return Optional.empty();
         }
     }
 
     private void join(Card card) {
         try {
-            channel.join(everybody.getAddress(), NetworkInterface.getByIndex(card.index()));
-        } catch (IOException | RuntimeException e) { // null: the card has gone
-            LOG.debug("Nothing is heard through {}", card.name(), e);
+            channel.join(allHosts.getAddress(), NetworkInterface.getByIndex(card.index()));
+        } catch (IOException | RuntimeException e) { // NullPointerException if the interface is gone
+            LOG.debug("Cannot listen for announcements on {}", card.name(), e);
         }
     }
 
-    /** Whether that card has an address of this socket's kind. */
+    /** Whether the interface has an address in this socket's address family. */
     boolean reaches(Card card) {
-        boolean ipv4 = everybody.getAddress() instanceof Inet4Address;
+        boolean ipv4 = allHosts.getAddress() instanceof Inet4Address;
         return card.addresses().stream().anyMatch(ip -> ip instanceof Inet4Address == ipv4);
     }
 
-    /** Sends to everybody on that card's link; whether it comes there is not known. */
+    /** Sends the datagram to all hosts on the interface's network. Delivery is not guaranteed. */
     void send(Card card, byte[] datagram) {
         try {
             NetworkInterface out = NetworkInterface.getByIndex(card.index());
             channel.setOption(StandardSocketOptions.IP_MULTICAST_IF, out);
-            channel.send(ByteBuffer.wrap(datagram), everybody);
-        } catch (IOException | RuntimeException e) { // null: the card has gone
-            LOG.debug("Nothing is said through {}", card.name(), e);
+            channel.send(ByteBuffer.wrap(datagram), allHosts);
+        } catch (IOException | RuntimeException e) { // NullPointerException if the interface is gone
+            LOG.debug("Cannot send an announcement on {}", card.name(), e);
         }
     }
 
     /**
-     * Takes the next datagram that has come.
+     * Receives the next pending datagram.
      *
-     * @param into is cleared, filled and flipped; what is longer is cut
-     * @return who sent it; empty if there is none
+     * @param into the buffer, which is cleared, filled and flipped; longer datagrams are truncated
+     * @return the sender, or empty if no datagram is pending
      */
     Optional<InetAddress> receive(ByteBuffer into) {
         into.clear();
@@ -129,7 +129,7 @@ final class LanSocket implements Closeable {
             into.flip();
             return Optional.ofNullable(from).map(at -> ((InetSocketAddress) at).getAddress());
         } catch (IOException e) {
-            LOG.debug("Nothing can be heard now", e);
+            LOG.debug("Cannot receive announcements", e);
             return Optional.empty();
         }
     }
@@ -139,7 +139,7 @@ final class LanSocket implements Closeable {
         try {
             channel.close();
         } catch (IOException e) {
-            LOG.debug("Closing UDP port {}", PORT, e);
+            LOG.debug("Cannot close UDP port {}", PORT, e);
         }
     }
 }

@@ -9,17 +9,17 @@ import java.util.Map;
 import org.bowline.api.identity.HostId;
 
 /**
- * Counts the memory that messages of other hosts take here, over all channels and protocols. When it is too much, the
- * largest channel of the host that holds most gives way, whichever channel wants more: so a host that leaves messages
- * unfinished harms itself alone.
+ * Limits the memory used by incoming messages across all channels and protocols. When the limit is exceeded, it evicts
+ * the largest channel of the host that uses the most, regardless of which channel requested more. A host that leaves
+ * messages unfinished therefore harms only itself.
  */
 final class MessageMemoryBudget {
-    private final long most; // bytes
+    private final long maxBytes;
     private final Map<WatchedChannel, Long> held = new HashMap<>(); // guarded by this
-    private long inAll; // guarded by this
+    private long total; // guarded by this
 
-    MessageMemoryBudget(long most) {
-        this.most = most;
+    MessageMemoryBudget(long maxBytes) {
+        this.maxBytes = maxBytes;
     }
 
     synchronized void enter(WatchedChannel channel) {
@@ -28,34 +28,34 @@ final class MessageMemoryBudget {
 
     synchronized void leave(WatchedChannel channel) {
         Long freed = held.remove(channel);
-        inAll -= freed == null ? 0 : freed;
+        total -= freed == null ? 0 : freed;
     }
 
     /**
-     * Notes what a channel holds now.
+     * Records how much memory a channel currently uses.
      *
-     * @return those that give way: they have to be closed, and do not count any more
-     * @throws IOException if the channel has left
+     * @return the evicted channels, which the caller must close
+     * @throws IOException if the channel is no longer tracked
      */
     synchronized List<WatchedChannel> hold(WatchedChannel channel, long bytes) throws IOException {
         Long before = held.replace(channel, bytes);
         if (before == null) {
             throw new IOException("the channel is closed");
         }
-        inAll += bytes - before;
-        List<WatchedChannel> givingWay = new ArrayList<>();
-        while (inAll > most) {
-            WatchedChannel largest = largestOfWhoHoldsMost();
+        total += bytes - before;
+        List<WatchedChannel> evicted = new ArrayList<>();
+        while (total > maxBytes) {
+            WatchedChannel largest = selectVictim();
             leave(largest);
-            givingWay.add(largest);
+            evicted.add(largest);
         }
-        return givingWay;
+        return evicted;
     }
 
-    private WatchedChannel largestOfWhoHoldsMost() {
+    private WatchedChannel selectVictim() {
         Map<HostId, Long> byHost = new HashMap<>();
         held.forEach((channel, bytes) -> byHost.merge(channel.peer(), bytes, Long::sum));
-        Comparator<WatchedChannel> byItsHost = Comparator.comparing(channel -> byHost.get(channel.peer()));
-        return held.keySet().stream().max(byItsHost.thenComparing(held::get)).orElseThrow();
+        Comparator<WatchedChannel> byHostTotal = Comparator.comparing(channel -> byHost.get(channel.peer()));
+        return held.keySet().stream().max(byHostTotal.thenComparing(held::get)).orElseThrow();
     }
 }

@@ -14,22 +14,22 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Makes this host list that address first over which it is connected with others: they reach it there, and a cluster
- * uses it. When the machine loses that address, TCP notices only after minutes that connections over it are dead: so
- * all are closed, and dialled again.
+ * Selects this host's primary address: the one that it uses to communicate with other members, which a cluster also
+ * uses. If the machine loses that address, TCP takes minutes to detect the dead connections, so all channels are closed
+ * and reopened.
  */
 @Component(service = {})
 public final class OwnAddressSelector {
     private static final Logger LOG = LoggerFactory.getLogger(OwnAddressSelector.class);
-    private static final Duration PAUSE = Duration.ofSeconds(2);
-    private static final Duration IDLE_PAUSE = Duration.ofSeconds(10);
+    private static final Duration INTERVAL = Duration.ofSeconds(2);
+    private static final Duration IDLE_INTERVAL = Duration.ofSeconds(10);
 
     private final Host self;
     private final ChannelRegistry registry;
     private final IdleDetector activity = new IdleDetector(Duration.ofMinutes(1), System::nanoTime);
-    private long reviewedAt; // nanoTime; used by the rounds alone
-    private String first = ""; // of this host's addresses at the last round; used by the rounds alone
-    private Set<String> peers = Set.of(); // their addresses at the last round; used by the rounds alone
+    private long reviewedAt; // nanoTime; accessed only by round()
+    private String first = ""; // the last primary address; accessed only by round()
+    private Set<String> peers = Set.of(); // the last peer addresses; accessed only by round()
     private volatile boolean stopped;
 
     @Activate // wiring only
@@ -44,31 +44,31 @@ public final class OwnAddressSelector {
             return;
         }
         Set<String> now = registry.addresses();
-        if (!now.equals(peers)) { // as when a lost address has let the connections time out
+        if (!now.equals(peers)) { // for example, connections timed out after an address was lost
             peers = now;
             activity.touch();
         }
-        if (!activity.isIdle() || System.nanoTime() - reviewedAt >= IDLE_PAUSE.toNanos()) {
+        if (!activity.isIdle() || System.nanoTime() - reviewedAt >= IDLE_INTERVAL.toNanos()) {
             review();
         }
-        registry.later(this::round, PAUSE);
+        registry.later(this::round, INTERVAL);
     }
 
-    /** Asks the kernel for the machine's addresses, which is too costly for each round of an idle host. */
+    /** Queries the kernel for the machine's addresses, which is too expensive to do in every idle round. */
     private void review() {
         reviewedAt = System.nanoTime();
         closeIfMoved();
         try {
             self.talksWith(peers);
         } catch (IOException | RuntimeException e) {
-            LOG.debug("Which address comes first cannot be kept now", e);
+            LOG.debug("Cannot save this host's primary address", e);
         }
     }
 
     private void closeIfMoved() {
         List<String> now = self.facts().addresses();
         if (!first.isEmpty() && !now.contains(first)) {
-            LOG.info("This host is no longer at {}; its connections are made anew", first);
+            LOG.info("This host no longer has the address {}; reconnecting to all hosts", first);
             registry.closeAll(channel -> true);
         }
         first = now.isEmpty() ? "" : now.get(0);

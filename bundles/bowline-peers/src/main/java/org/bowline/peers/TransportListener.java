@@ -9,17 +9,17 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** One transport that is listened on, and tried again for as long as its port cannot be had. */
+/** Listens on one transport, and retries for as long as its port is unavailable. */
 final class TransportListener implements Closeable {
     private static final Logger LOG = LoggerFactory.getLogger(TransportListener.class);
-    private static final Duration FIRST_PAUSE = Duration.ofMillis(500);
-    private static final Duration LONGEST_PAUSE = Duration.ofSeconds(15);
+    private static final Duration INITIAL_BACKOFF = Duration.ofMillis(500);
+    private static final Duration MAX_BACKOFF = Duration.ofSeconds(15);
 
     private final Transport transport;
     private final Transport.Acceptor acceptor;
     private final ChannelRegistry registry;
-    private final Backoff backoff = new Backoff(System::nanoTime, FIRST_PAUSE, LONGEST_PAUSE); // guarded by this
-    private String lastFailure = ""; // why the port could not be had, as it was logged; guarded by this
+    private final Backoff backoff = new Backoff(System::nanoTime, INITIAL_BACKOFF, MAX_BACKOFF); // guarded by this
+    private String lastFailure = ""; // the last logged cause; guarded by this
     private @Nullable Closeable listener; // guarded by this
     private boolean closed; // guarded by this
 
@@ -29,7 +29,7 @@ final class TransportListener implements Closeable {
         this.registry = registry;
     }
 
-    /** Listens, now or as soon as it can. */
+    /** Starts listening, and schedules a retry if that fails. */
     synchronized void begin() {
         if (closed) {
             return;
@@ -37,22 +37,22 @@ final class TransportListener implements Closeable {
         try {
             listener = transport.listen(acceptor);
             lastFailure = "";
-            LOG.info("Other hosts reach this one over {}, port {}", transport.name(), transport.port());
+            LOG.info("Listening for other hosts over {} on port {}", transport.name(), transport.port());
         } catch (IOException e) {
             logFailure(String.valueOf(e.getMessage()));
             registry.later(this::begin, backoff.failed());
         }
     }
 
-    /** Once for each cause: the port may be taken for days. */
+    /** Warns only once per cause, because the port may stay in use for days. */
     private void logFailure(String cause) {
         if (cause.equals(lastFailure)) {
-            LOG.debug("Port {} still cannot be had: {}", transport.port(), cause);
+            LOG.debug("Port {} is still unavailable: {}", transport.port(), cause);
             return;
         }
         lastFailure = cause;
         LOG.warn(
-                "Nobody reaches this host over {}: port {} cannot be had ({}); tried again until" + " it can",
+                "Cannot listen for other hosts over {}: port {} is unavailable ({}); retrying",
                 transport.name(),
                 transport.port(),
                 cause);
@@ -67,7 +67,7 @@ final class TransportListener implements Closeable {
         try {
             listener.close();
         } catch (IOException e) {
-            LOG.debug("Closing the port of {}", transport.name(), e);
+            LOG.debug("Cannot close the {} listener", transport.name(), e);
         }
     }
 }

@@ -19,8 +19,8 @@ import org.osgi.service.component.annotations.ReferenceCardinality;
 import org.osgi.service.component.annotations.ReferencePolicy;
 
 /**
- * Dials over the transports that are there now. A component of its own beside {@link ChannelAcceptor}, so that a
- * protocol handler may depend on it.
+ * Opens channels over the currently available transports. It is a separate component from {@link ChannelAcceptor}, so
+ * that protocol handlers can depend on it.
  */
 @Component(configurationPid = PeerLimits.PID)
 public final class TransportPeers implements Peers {
@@ -48,11 +48,11 @@ public final class TransportPeers implements Peers {
 
     @Override
     public Channel open(HostId member, String protocol) throws IOException {
-        TrustedHost host = trust.find(member).orElseThrow(() -> new IOException("no member " + member));
+        TrustedHost host = trust.find(member).orElseThrow(() -> new IOException(member + " is not a member"));
         DialRoute route = knownAddresses.route(host);
         if (route.all().isEmpty()) {
             knownAddresses.missed(member);
-            throw new IOException("no endpoint of member " + member + " is known");
+            throw new IOException("host " + member + " has no known endpoint");
         }
         long deadline = System.nanoTime() + openTimeout.toNanos();
         List<String> causes = new ArrayList<>();
@@ -62,11 +62,11 @@ public final class TransportPeers implements Peers {
             Duration left = Duration.ofNanos(deadline - System.nanoTime());
             Duration share = route.best().contains(endpoint) ? left : share(left, untried--);
             if (left.toMillis() <= 0) {
-                causes.add(endpoint + ": not tried, " + openTimeout.toMillis() + " ms are over");
+                causes.add(endpoint + ": not tried, timed out after " + openTimeout.toMillis() + " ms");
                 continue;
             }
             try {
-                Channel channel = dial(endpoint, member, protocol, least(share, dialTimeout));
+                Channel channel = dial(endpoint, member, protocol, min(share, dialTimeout));
                 if (causes.isEmpty()) {
                     knownAddresses.stillWorks(member, endpoint);
                 } else {
@@ -79,7 +79,7 @@ public final class TransportPeers implements Peers {
             }
         }
         knownAddresses.missed(member);
-        IOException failed = new IOException("no endpoint of " + member + " answers: " + String.join("; ", causes));
+        IOException failed = new IOException("cannot connect to " + member + ": " + String.join("; ", causes));
         failures.forEach(failed::addSuppressed);
         throw failed;
     }
@@ -87,7 +87,7 @@ public final class TransportPeers implements Peers {
     @Override
     public Channel open(Endpoint endpoint, HostId expected, String protocol, Duration timeout) throws IOException {
         Channel channel = dial(endpoint, expected, protocol, timeout);
-        knownAddresses.seen(expected, endpoint.ip()); // if it is a member, it is found there from now on
+        knownAddresses.seen(expected, endpoint.ip()); // remember the address if the host is a member
         return channel;
     }
 
@@ -99,10 +99,10 @@ public final class TransportPeers implements Peers {
         WatchedChannel channel = registry.watch(transport.open(endpoint, expected, protocol, timeout), transport);
         boolean accepted = false;
         try {
-            channel.restrict(timeout, timeout); // each piece that comes renews a read's own limit
+            channel.restrict(timeout, timeout); // also limit the lifetime: each partial read resets the timeout
             ChannelAck.expect(channel);
             channel.restrict(Duration.ZERO, Duration.ZERO);
-            if (channel.outlived(timeout)) { // the watch may have seen it, and be closing it
+            if (channel.outlived(timeout)) { // the registry may already be closing it
                 throw ChannelAck.late(channel, null);
             }
             channel.dialled();
@@ -115,25 +115,25 @@ public final class TransportPeers implements Peers {
         }
     }
 
-    /** What one of the endpoints gets that share the time; too little would be in vain for each. */
+    /** Returns one endpoint's share of the remaining time, with a minimum that gives the attempt a chance. */
     private Duration share(Duration left, int untried) {
         Duration even = left.dividedBy(untried);
         Duration enough = dialTimeout.dividedBy(2);
-        return least(left, even.compareTo(enough) < 0 ? enough : even);
+        return min(left, even.compareTo(enough) < 0 ? enough : even);
     }
 
     private Transport transport(String name) throws IOException {
         List<Transport> present = transports;
         if (present.isEmpty()) {
-            throw new IOException("no transport is present on this host now");
+            throw new IOException("no transport is available on this host");
         }
         return present.stream()
                 .filter(transport -> transport.name().equals(name))
                 .findFirst()
-                .orElseThrow(() -> new IOException("no transport " + name + " on this host now"));
+                .orElseThrow(() -> new IOException("transport " + name + " is not available on this host"));
     }
 
-    private static Duration least(Duration one, Duration other) {
+    private static Duration min(Duration one, Duration other) {
         return one.compareTo(other) < 0 ? one : other;
     }
 

@@ -25,20 +25,20 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The choice of a transport. Hosts that this one dials over another transport are tried over the preferred one, when it
- * is chosen and once a minute; hosts that do not answer there keep their channels. With those that do, channels over
- * the other transport stay open for two seconds, which is enough for most requests; the rest is closed and dialled
- * again by its owner, as after any lost connection.
+ * Moves connections to the preferred transport. Hosts that are connected over another transport are probed over the
+ * preferred one when it is selected, and then once a minute. If a host does not respond, its channels stay open. If it
+ * does, its old channels are closed after two seconds, which is enough for most requests, and their owners reconnect as
+ * usual.
  *
- * <p>Owns the threads {@code bowline-peers-move}, one for each host that is being tried.
+ * <p>Owns one {@code bowline-peers-move} thread per host that is being probed.
  */
 @Component(immediate = true, configurationPid = PeerLimits.PID)
 public final class TransportSelection implements Transports {
     static final Duration GRACE = Duration.ofSeconds(2);
     private static final Logger LOG = LoggerFactory.getLogger(TransportSelection.class);
-    private static final Duration PAUSE = Duration.ofMinutes(1);
-    private static final int AT_ONCE = 16;
-    static final String TRIAL = "pair/1"; // every host serves it, and waits for the first message
+    private static final Duration INTERVAL = Duration.ofMinutes(1);
+    private static final int MAX_CONCURRENT_PROBES = 16;
+    static final String PROBE_PROTOCOL = "pair/1"; // served by every host; waits for the first message
 
     private final Host host;
     private final Trust trust;
@@ -46,7 +46,7 @@ public final class TransportSelection implements Transports {
     private final KnownAddresses knownAddresses;
     private final Peers peers;
     private final Duration dialTimeout;
-    final ThreadPoolExecutor threads = ThreadPools.queued("bowline-peers-move", AT_ONCE);
+    final ThreadPoolExecutor threads = ThreadPools.queued("bowline-peers-move", MAX_CONCURRENT_PROBES);
 
     @Activate // wiring only
     public TransportSelection(
@@ -66,7 +66,7 @@ public final class TransportSelection implements Transports {
 
     @Activate
     void start() {
-        registry.later(this::round, PAUSE);
+        registry.later(this::round, INTERVAL);
     }
 
     @Deactivate
@@ -89,9 +89,9 @@ public final class TransportSelection implements Transports {
         if (!offered().contains(transport)) {
             throw new RefusedException(
                     Refusal.SETTING_IN_FILE,
-                    "It offers "
+                    "This host offers only "
                             + String.join(" and ", offered())
-                            + ", and nothing else; the setting is transports: [tls, ssh]");
+                            + ". To offer both transports, set transports: [tls, ssh]");
         }
         host.prefer(transport);
         moveAll();
@@ -101,57 +101,58 @@ public final class TransportSelection implements Transports {
         if (threads.isShutdown()) {
             return;
         }
-        registry.later(this::round, PAUSE);
-        if (threads.getQueue().isEmpty()) { // else the last round goes on
+        registry.later(this::round, INTERVAL);
+        if (threads.getQueue().isEmpty()) { // otherwise the previous round is still running
             moveAll();
         }
     }
 
-    /** Tries all that are dialled over another transport than the preferred one. Waits for none. */
+    /** Probes every host that is not using the preferred transport. Does not block. */
     void moveAll() {
         String preferred = offered().get(0);
         for (TrustedHost peer : trust.all()) {
-            if (isElsewhere(peer, preferred)) {
+            if (usesOtherTransport(peer, preferred)) {
                 try {
                     threads.execute(() -> move(peer, preferred));
-                } catch (OutOfMemoryError e) { // no thread can be made now
-                    LOG.debug("No thread to try {} over {}", peer.id(), preferred, e);
+                } catch (OutOfMemoryError e) { // no thread can be created
+                    LOG.debug("Cannot create a thread to probe {} over {}", peer.id(), preferred, e);
                 }
             }
         }
     }
 
-    private boolean isElsewhere(TrustedHost peer, String preferred) {
+    private boolean usesOtherTransport(TrustedHost peer, String preferred) {
         List<Endpoint> known = knownAddresses.of(peer);
         return known.stream().anyMatch(at -> at.transport().equals(preferred))
-                && (!known.get(0).transport().equals(preferred) || registry.any(leftBehind(peer.id(), preferred)));
+                && (!known.get(0).transport().equals(preferred)
+                        || registry.any(onOtherTransport(peer.id(), preferred)));
     }
 
     private void move(TrustedHost peer, String preferred) {
         for (Endpoint endpoint : knownAddresses.of(peer)) {
-            if (endpoint.transport().equals(preferred) && answers(endpoint, peer.id())) {
-                if (!offered().get(0).equals(preferred)) { // another was chosen meanwhile
+            if (endpoint.transport().equals(preferred) && responds(endpoint, peer.id())) {
+                if (!offered().get(0).equals(preferred)) { // the preference changed during the probe
                     return;
                 }
                 knownAddresses.worked(peer.id(), endpoint);
-                registry.later(() -> registry.closeAll(leftBehind(peer.id(), preferred)), GRACE);
+                registry.later(() -> registry.closeAll(onOtherTransport(peer.id(), preferred)), GRACE);
                 return;
             }
         }
     }
 
-    private boolean answers(Endpoint endpoint, HostId peer) {
+    private boolean responds(Endpoint endpoint, HostId peer) {
         try {
-            peers.open(endpoint, peer, TRIAL, dialTimeout).close();
+            peers.open(endpoint, peer, PROBE_PROTOCOL, dialTimeout).close();
             return true;
         } catch (IOException e) {
-            LOG.debug("{} does not answer at {}; it is dialled as before", peer, endpoint, e);
+            LOG.debug("Host {} does not respond at {}; keeping the current transport", peer, endpoint, e);
             return false;
         }
     }
 
-    /** What this host has dialled over another transport, as long as that one is preferred. */
-    private Predicate<WatchedChannel> leftBehind(HostId peer, String preferred) {
+    /** Matches outbound channels to the peer over other transports, as long as the preference is unchanged. */
+    private Predicate<WatchedChannel> onOtherTransport(HostId peer, String preferred) {
         return channel -> channel.peer().equals(peer)
                 && channel.movesTo(preferred)
                 && offered().get(0).equals(preferred);

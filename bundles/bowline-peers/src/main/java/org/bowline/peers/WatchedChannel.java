@@ -9,9 +9,9 @@ import org.bowline.api.transport.ForwardingChannel;
 import org.bowline.api.transport.Transport;
 import org.bowline.base.io.BulkOutputStream;
 
-/** A channel that measures how long its write has been waiting, and calls back when it closes. */
+/** A channel that tracks how long a write has been blocked, and invokes a callback when it is closed. */
 final class WatchedChannel extends ForwardingChannel {
-    /** A larger write is done in pieces of so many bytes, so that a slow peer is not a stuck one. */
+    /** Large writes are split into pieces of this size, so that a slow peer is not mistaken for a stuck one. */
     private static final int PIECE = 64 << 10;
 
     private final Transport via;
@@ -21,18 +21,18 @@ final class WatchedChannel extends ForwardingChannel {
     private final long opened = System.nanoTime();
     private volatile boolean dialled;
     private volatile long writingSince; // nanoTime, never 0 while writing
-    private volatile Duration longestRead = Duration.ZERO; // zero: no limit
-    private volatile Duration longestLife = Duration.ZERO; // zero: no limit
-    private volatile int read; // bytes in memory, as its reader said last
-    private volatile int unread; // bytes that the transport holds, as they were counted last
+    private volatile Duration maxReadTimeout = Duration.ZERO; // zero: no limit
+    private volatile Duration maxLifetime = Duration.ZERO; // zero: no limit
+    private volatile int read; // bytes in memory, as last reported by the reader
+    private volatile int unread; // bytes buffered in the transport at the last count
 
-    /** Called with the memory that the peer's messages take. */
+    /** Receives the amount of memory that the peer's messages use. */
     interface Holding {
-        /** @throws IOException if the channel has to close */
+        /** @throws IOException if the channel must be closed */
         void hold(WatchedChannel channel, long bytes) throws IOException;
     }
 
-    /** @param closed called at every close, which may be more than once */
+    /** @param closed called on every close, possibly more than once */
     WatchedChannel(Channel channel, Transport via, Consumer<WatchedChannel> closed, Holding holding) {
         super(channel);
         this.via = via;
@@ -44,38 +44,38 @@ final class WatchedChannel extends ForwardingChannel {
         return via;
     }
 
-    /** This host dialled it, and was accepted. */
+    /** Marks this as an outbound channel that the peer has accepted. */
     void dialled() {
         dialled = true;
     }
 
     /**
-     * Whether it is to be dialled again over that transport: this host dialled it over another one. Pairing is short
-     * and has one try, so it is never moved.
+     * Whether this outbound channel should be reopened over the given transport. Pairing channels are never moved,
+     * because they are short-lived and cannot be retried.
      */
     boolean movesTo(String transport) {
         return dialled && !protocol().startsWith("pair/") && !via.name().equals(transport);
     }
 
-    /** Bounds every read, whatever the handler asks for, and the life of the channel; zero is no limit. */
+    /** Caps the read timeout, overriding the handler's, and limits the channel's lifetime. Zero means no limit. */
     void restrict(Duration read, Duration life) throws IOException {
-        longestRead = read;
-        longestLife = life;
+        maxReadTimeout = read;
+        maxLifetime = life;
         readTimeout(read);
     }
 
-    /** Whether the present write has waited for longer than that. */
+    /** Whether the current write has been blocked for longer than the limit. */
     boolean stuck(Duration limit) {
         long since = writingSince;
         return since != 0 && System.nanoTime() - since > limit.toNanos();
     }
 
-    /** Whether the channel has lived longer than it may. */
+    /** Whether the channel has exceeded its maximum lifetime. */
     boolean outlived() {
-        return outlived(longestLife);
+        return outlived(maxLifetime);
     }
 
-    /** Whether the channel has lived longer than that; zero is no limit. */
+    /** Whether the channel is older than the given lifetime. Zero means no limit. */
     boolean outlived(Duration life) {
         return !life.isZero() && System.nanoTime() - opened > life.toNanos();
     }
@@ -87,9 +87,9 @@ final class WatchedChannel extends ForwardingChannel {
 
     @Override
     public void readTimeout(Duration timeout) throws IOException {
-        Duration longest = longestRead;
-        boolean over = timeout.isZero() || timeout.compareTo(longest) > 0;
-        channel.readTimeout(!longest.isZero() && over ? longest : timeout);
+        Duration max = maxReadTimeout;
+        boolean over = timeout.isZero() || timeout.compareTo(max) > 0;
+        channel.readTimeout(!max.isZero() && over ? max : timeout);
     }
 
     @Override
@@ -98,7 +98,7 @@ final class WatchedChannel extends ForwardingChannel {
         holding.hold(this, (long) bytes + unread);
     }
 
-    /** Counts what has arrived and waits in the transport: its handler may never read it. */
+    /** Counts the bytes buffered in the transport, because the handler may never read them. */
     void countUnread() throws IOException {
         int waiting = channel.input().available();
         if (waiting != unread) {

@@ -1,4 +1,4 @@
-/** Opens and accepts named streams over whichever transports there are, and watches them. */
+/** Opens, accepts and monitors named streams over the available transports. */
 @NullMarked
 package org.bowline.peers;
 

@@ -25,10 +25,10 @@ class ChannelAcceptorTest {
     }
 
     @Test
-    void aTransportIsListenedOnWheneverItIsThere() throws IOException {
+    void listensOnATransportWhileItIsRegistered() throws IOException {
         try (Node there = member()) {
             there.acceptor.removeTransport(there.transport);
-            assertThatThrownBy(() -> feed(there)).hasMessageContaining("nobody listens");
+            assertThatThrownBy(() -> feed(there)).hasMessageContaining(there.endpoint.toString());
 
             there.acceptor.addTransport(there.transport);
             Channel channel = feed(there);
@@ -44,7 +44,7 @@ class ChannelAcceptorTest {
     }
 
     @Test
-    void aPortThatIsTakenIsTriedAgain() throws IOException {
+    void retriesAPortThatIsInUse() throws IOException {
         try (Node there = member()) {
             there.acceptor.removeTransport(there.transport);
             Closeable other = there.transport.listen(Channel::close);
@@ -58,7 +58,7 @@ class ChannelAcceptorTest {
     }
 
     @Test
-    void noHostTakesMoreThanItsShare() throws IOException {
+    void limitsTheChannelsPerHost() throws IOException {
         limits.channelsPerHost = 2;
         try (Node there = member()) {
             Channel first = feed(there);
@@ -73,7 +73,7 @@ class ChannelAcceptorTest {
     }
 
     @Test
-    void overTheCapChannelsAreClosedUntilOneEnds() throws IOException {
+    void rejectsChannelsOverTheLimitUntilOneCloses() throws IOException {
         limits.channels = 2;
         limits.channelsPerHost = 100;
         try (Node there = member()) {
@@ -88,7 +88,7 @@ class ChannelAcceptorTest {
     }
 
     @Test
-    void aChannelThatGetsNoThreadKeepsNoPlace() throws IOException {
+    void aChannelThatGetsNoThreadReleasesItsSlot() throws IOException {
         limits.channelsPerHost = 1;
         try (Node there = member()) {
             there.acceptor.threads.setThreadFactory(new Shortage(1));
@@ -100,7 +100,7 @@ class ChannelAcceptorTest {
     }
 
     @Test
-    void strangersTogetherHaveFewChannelsAndMembersAreNotHeldUp() throws IOException {
+    void limitsStrangersWithoutAffectingMembers() throws IOException {
         try (Node there = member();
                 Node one = new Node(network);
                 Node other = new Node(network);
@@ -118,7 +118,7 @@ class ChannelAcceptorTest {
     }
 
     @Test
-    void strangersAtOneAddressLeavePlacesToOthers() throws IOException {
+    void limitsStrangersPerAddress() throws IOException {
         limits.strangerChannels = 4;
         limits.strangerChannelsPerAddress = 1;
         try (Node there = member();
@@ -135,12 +135,12 @@ class ChannelAcceptorTest {
     }
 
     @Test
-    void aStrangerThatSaysNothingIsSentAway() throws IOException {
+    void disconnectsAnIdleStranger() throws IOException {
         limits.strangerIdle = 50;
         try (Node there = member();
                 Node stranger = new Node(network)) {
             there.serve(new Echo("pair/1"));
-            Channel silent = hurriedPair(stranger, there);
+            Channel silent = pairWithRetry(stranger, there);
             Channel member = feed(there);
 
             silent.readTimeout(AwaitDefaults.LIMIT);
@@ -150,13 +150,13 @@ class ChannelAcceptorTest {
     }
 
     @Test
-    void aStrangerThatDribblesIsSentAwayToo() throws IOException {
+    void disconnectsAnActiveStrangerAfterItsMaximumLifetime() throws IOException {
         limits.strangerLife = 300;
         limits.writeDeadline = 400;
         try (Node there = member();
                 Node stranger = new Node(network)) {
             there.serve(new Echo("pair/1"));
-            Channel dribbling = hurriedPair(stranger, there);
+            Channel dribbling = pairWithRetry(stranger, there);
 
             await().until(() -> !stillAnswers(dribbling));
         }
@@ -166,13 +166,13 @@ class ChannelAcceptorTest {
         try {
             return Echo.answers(channel);
         } catch (SocketTimeoutException e) {
-            throw new AssertionError("the channel neither answers nor ends", e);
+            throw new AssertionError("the channel neither responded nor closed", e);
         } catch (IOException e) {
             return false;
         }
     }
 
-    /** A host that is in one group with this one and serves it a feed. */
+    /** Creates a host in the same group that serves the feed protocol. */
     private Node member() {
         Node there = new Node(network, limits);
         Node.link(here, there);
@@ -185,8 +185,8 @@ class ChannelAcceptorTest {
         return channel;
     }
 
-    /** On a busy machine one that may stay for a moment can be sent away before it is greeted. */
-    private static Channel hurriedPair(Node from, Node to) {
+    /** Retries, because on a busy machine a short-lived channel can be closed before it is acknowledged. */
+    private static Channel pairWithRetry(Node from, Node to) {
         return await().ignoreExceptions().until(() -> pair(from, to), channel -> true);
     }
 

@@ -4,7 +4,7 @@ import java.io.IOException;
 import org.bowline.api.peers.ProtocolHandler;
 import org.bowline.api.transport.Channel;
 
-/** Sends back whatever comes. */
+/** Echoes every byte that it receives. */
 record Echo(String protocol) implements ProtocolHandler {
     @Override
     public void handle(Channel channel) throws IOException {
@@ -13,7 +13,7 @@ record Echo(String protocol) implements ProtocolHandler {
         }
     }
 
-    /** Whether the other end answers. */
+    /** Whether the other end echoes a byte. */
     static boolean answers(Channel channel) throws IOException {
         channel.output().write(7);
         return channel.input().read() == 7;

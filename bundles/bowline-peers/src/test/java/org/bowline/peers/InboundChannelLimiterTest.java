@@ -16,7 +16,7 @@ class InboundChannelLimiterTest {
     private final TestLimits limits = new TestLimits();
 
     @Test
-    void strangersOfAFewAddressesKeepNobodyOut() {
+    void aFloodFromAFewAddressesDoesNotLockOutOthers() {
         limits.strangerChannels = 8;
         limits.strangerChannelsPerAddress = 4;
         InboundChannelLimiter counter = new InboundChannelLimiter(limits, closed::add);

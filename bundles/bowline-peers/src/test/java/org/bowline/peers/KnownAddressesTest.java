@@ -35,7 +35,7 @@ class KnownAddressesTest {
     private final Node moved = new Node(network, new TestLimits(), at(NEW_IP, listed.port()));
 
     @BeforeEach
-    void membersOfWhomOneHasMoved() {
+    void linkAMemberThatHasMoved() {
         here.peers.transports = List.of(new WithoutOldIp(here.transport, dialled, timeouts));
         here.serve(new Echo("feed/1"));
         moved.serve(new Echo("feed/1"));
@@ -50,9 +50,9 @@ class KnownAddressesTest {
     }
 
     @Test
-    void aMemberWhoseAddressChangedIsReachedWhereItCameFrom() throws IOException {
+    void aMovedMemberIsReachedAtTheAddressItConnectedFrom() throws IOException {
         assertThatThrownBy(() -> here.peers().open(moved.id(), "feed/1")).hasMessageContaining(listed.toString());
-        comesBy(moved);
+        connectFrom(moved);
         dialled.clear();
 
         try (Channel channel = here.peers().open(moved.id(), "feed/1")) {
@@ -65,15 +65,15 @@ class KnownAddressesTest {
 
     @Test
     void theListedEndpointsComeFirstUntilAnotherOneWorked() throws IOException {
-        comesBy(moved);
-        here.knownAddresses.worked(moved.id(), at("192.0.2.77", 1)); // no longer known: means nothing
+        connectFrom(moved);
+        here.knownAddresses.worked(moved.id(), at("192.0.2.77", 1)); // an unknown endpoint is ignored
 
         assertThat(here.knownAddresses.of(here.trust.find(moved.id()).orElseThrow()))
                 .containsExactly(listed, moved.endpoint);
     }
 
     @Test
-    void afterTheTwoBestEachHasItsTurnToBeFirst() {
+    void rotatesTheFallbackEndpoints() {
         Endpoint first = at("192.0.2.1", 1);
         Endpoint second = at("192.0.2.2", 1);
         Endpoint third = at("192.0.2.3", 1);
@@ -104,12 +104,12 @@ class KnownAddressesTest {
         here.knownAddresses.worked(moved.id(), tls);
         assertThat(here.knownAddresses.route(host).best()).containsExactly(tls, ssh);
         here.knownAddresses.worked(moved.id(), ssh);
-        here.knownAddresses.stillWorks(moved.id(), tls); // as of a dial that began before
+        here.knownAddresses.stillWorks(moved.id(), tls); // simulates a slower attempt that started earlier
         assertThat(here.knownAddresses.of(host)).containsExactly(ssh, tls);
     }
 
     @Test
-    void theBestGetAllTheTimeOfOneDialAndTheOthersEnough() {
+    void theBestEndpointsGetTheFullTimeoutAndTheOthersAtLeastHalf() {
         List<Endpoint> eight =
                 IntStream.rangeClosed(1, 8).mapToObj(i -> at(OLD_IP, i)).toList();
         here.trust.replace(
@@ -134,8 +134,8 @@ class KnownAddressesTest {
             rebuilt.serve(new Echo("feed/1"));
             Node.link(rebuilt, here);
             here.trust.replace(List.of(here.identity.trusted(), rebuilt.identity.trusted(listed)), 9);
-            moved.close(); // nobody listens at the listed port now
-            comesBy(rebuilt);
+            moved.close(); // nothing listens on the listed port now
+            connectFrom(rebuilt);
 
             assertThatThrownBy(() -> here.peers().open(rebuilt.id(), "feed/1")).isInstanceOf(IOException.class);
 
@@ -144,7 +144,7 @@ class KnownAddressesTest {
     }
 
     @Test
-    void aStrangersAddressMeansNothing() throws IOException {
+    void aStrangersAddressIsNotRemembered() throws IOException {
         try (Node stranger = new Node(network, new TestLimits(), at("127.0.0.3", 77))) {
             here.serve(new Echo("pair/1"));
             Channel pairing = stranger.peers().open(here.endpoint, here.id(), "pair/1", AwaitDefaults.LIMIT);
@@ -155,14 +155,14 @@ class KnownAddressesTest {
     }
 
     @Test
-    void whoIsExpelledIsForgotten() throws IOException {
-        comesBy(moved);
+    void aRemovedMemberIsForgotten() throws IOException {
+        connectFrom(moved);
         here.peers().open(moved.id(), "feed/1").close();
         assertThat(here.knownAddresses.count()).isOne();
 
         here.trusts(here);
         assertThat(here.knownAddresses.count()).isZero();
-        here.knownAddresses.seen(moved.id(), NEW_IP); // as of a channel that was accepted just before
+        here.knownAddresses.seen(moved.id(), NEW_IP); // simulates a channel accepted just before the removal
         here.knownAddresses.worked(moved.id(), moved.endpoint);
 
         assertThat(here.knownAddresses.count()).isZero();
@@ -171,7 +171,7 @@ class KnownAddressesTest {
     }
 
     @Test
-    void anAddressThatNeedsAZoneIsNoneToDial() {
+    void aLinkLocalAddressIsIgnored() {
         here.knownAddresses.seen(moved.id(), "fe80::1");
 
         assertThat(here.knownAddresses.count()).isZero();
@@ -181,8 +181,8 @@ class KnownAddressesTest {
         here.trust.replace(List.of(here.identity.trusted(), moved.identity.trusted(listed)), here.trust.revision() + 1);
     }
 
-    /** The host opens a channel to this one and is answered. */
-    private void comesBy(Node host) throws IOException {
+    /** Makes the host connect to this one and exchange a byte. */
+    private void connectFrom(Node host) throws IOException {
         try (Channel channel = host.peers().open(here.id(), "feed/1")) {
             assertThat(Echo.answers(channel)).isTrue();
         }
@@ -193,7 +193,7 @@ class KnownAddressesTest {
         return new Endpoint(LoopbackNetwork.NAME, ip, port);
     }
 
-    /** Notes what is dialled; nobody answers at the old address. */
+    /** Records connection attempts, and fails those to the old address. */
     record WithoutOldIp(Transport transport, List<Endpoint> dialled, List<Duration> timeouts) implements Transport {
         @Override
         public String name() {
@@ -210,7 +210,7 @@ class KnownAddressesTest {
             dialled.add(endpoint);
             timeouts.add(timeout);
             if (endpoint.ip().equals(OLD_IP)) {
-                throw new ConnectException("nobody listens at " + endpoint);
+                throw new ConnectException("connection refused at " + endpoint);
             }
             return transport.open(endpoint, expected, protocol, timeout);
         }

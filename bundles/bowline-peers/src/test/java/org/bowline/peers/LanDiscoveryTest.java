@@ -15,15 +15,15 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Both hosts were moved to another subnet, and know each other's old addresses alone. */
+/** Both hosts have moved to another subnet and know only each other's old addresses. */
 class LanDiscoveryTest {
     private static final String OLD_IP = KnownAddressesTest.OLD_IP;
     private static final String NEW_IP = "198.51.100.2";
 
     private final LoopbackNetwork network = new LoopbackNetwork();
     private final Node here = new Node(network);
-    private final Endpoint newPlace = at(NEW_IP, network.reserve().port());
-    private final Node moved = new Node(network, new TestLimits(), newPlace);
+    private final Endpoint newEndpoint = at(NEW_IP, network.reserve().port());
+    private final Node moved = new Node(network, new TestLimits(), newEndpoint);
     private final List<Endpoint> dialled = new CopyOnWriteArrayList<>();
     private final LanDiscovery discovery =
             new LanDiscovery(here.identity, here.host, here.trust, here.registry, here.knownAddresses, here.peers());
@@ -34,10 +34,10 @@ class LanDiscoveryTest {
         here.peers.transports =
                 List.of(new KnownAddressesTest.WithoutOldIp(here.transport, dialled, new ArrayList<>()));
         here.trust.replace(
-                List.of(here.identity.trusted(), moved.identity.trusted(at(OLD_IP, newPlace.port()))),
+                List.of(here.identity.trusted(), moved.identity.trusted(at(OLD_IP, newEndpoint.port()))),
                 here.trust.revision() + 1);
         moved.serve(new Echo("feed/1"));
-        moved.serve(new Echo(TransportSelection.TRIAL));
+        moved.serve(new Echo(TransportSelection.PROBE_PROTOCOL));
     }
 
     @AfterEach
@@ -48,20 +48,20 @@ class LanDiscoveryTest {
     }
 
     @Test
-    void aMissedMemberIsFoundWhereItSaysThatItIs() throws IOException {
+    void aMissingMemberIsFoundAtItsAnnouncedAddress() throws IOException {
         assertThatThrownBy(() -> here.peers().open(moved.id(), "feed/1")).isInstanceOf(IOException.class);
         assertThat(here.knownAddresses.missed()).containsExactly(moved.id());
 
-        discovery.heard(said(OLD_IP, NEW_IP));
+        discovery.onAnnouncement(announcement(OLD_IP, NEW_IP));
 
         await().until(() -> here.knownAddresses.missed().isEmpty());
         dialled.clear();
         here.peers().open(moved.id(), "feed/1").close();
-        assertThat(dialled).endsWith(newPlace);
+        assertThat(dialled).endsWith(newEndpoint);
     }
 
     @Test
-    void roundsRunOnlyWhileAMemberIsMissed() {
+    void roundsRunOnlyWhileAMemberIsMissing() {
         discovery.start(new LanDiscovery.Config() {
             @Override
             public boolean enabled() {
@@ -78,28 +78,28 @@ class LanDiscoveryTest {
         assertThatThrownBy(() -> here.peers().open(moved.id(), "feed/1")).isInstanceOf(IOException.class);
         assertThat(discovery.resting).isFalse();
 
-        discovery.heard(said(NEW_IP));
+        discovery.onAnnouncement(announcement(NEW_IP));
         await().untilTrue(discovery.resting);
     }
 
     @Test
-    void anOldWordThatIsSentAgainMakesOneDialInVain() {
-        discovery.heard(said(OLD_IP));
+    void aReplayedAnnouncementCausesOnlyOneFailedAttempt() {
+        discovery.onAnnouncement(announcement(OLD_IP));
         await().until(() -> discovery.threads.getCompletedTaskCount() == 1);
-        discovery.heard(said(OLD_IP));
+        discovery.onAnnouncement(announcement(OLD_IP));
         assertThat(here.knownAddresses.count()).isZero();
 
-        discovery.heard(said(NEW_IP));
+        discovery.onAnnouncement(announcement(NEW_IP));
 
         await().until(() -> here.knownAddresses.count() == 1);
-        assertThat(dialled).containsExactly(at(OLD_IP, newPlace.port()), newPlace);
+        assertThat(dialled).containsExactly(at(OLD_IP, newEndpoint.port()), newEndpoint);
     }
 
     private static Endpoint at(String ip, int port) {
         return new Endpoint(LoopbackNetwork.NAME, ip, port);
     }
 
-    private LanAnnouncement said(String... ips) {
+    private LanAnnouncement announcement(String... ips) {
         return new LanAnnouncement(
                 moved.id(),
                 List.of(ips).stream()

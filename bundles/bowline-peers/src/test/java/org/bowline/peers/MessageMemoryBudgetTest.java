@@ -17,13 +17,13 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** What other hosts send and leave unfinished has one bound, over all channels. */
+/** Unfinished messages from other hosts share one memory limit across all channels. */
 class MessageMemoryBudgetTest {
     private static final int KIB = 1 << 10;
 
     /**
-     * Unread bytes are sampled, so they count twice for a moment after they have been read. An honest message is less
-     * than a quarter of the budget, so its host does not hold the most even then.
+     * Unread bytes are sampled, so they briefly count twice after they are read. An honest message is smaller than a
+     * quarter of the budget, so its host is not the largest consumer even then.
      */
     private static final int HONEST = 60 * KIB;
 
@@ -36,7 +36,7 @@ class MessageMemoryBudgetTest {
     @BeforeEach
     void start() {
         limits.messageBytes = 256 * KIB;
-        limits.writeDeadline = 400; // so that the rounds are short
+        limits.writeDeadline = 400; // shortens the check interval
         there = new Node(network, limits);
         there.serve(new FrameEcho());
         there.serve(new Deaf());
@@ -51,11 +51,11 @@ class MessageMemoryBudgetTest {
     }
 
     @Test
-    void whoHoldsMostGivesWayAndOthersGoOn() throws IOException {
+    void evictsOnlyTheHostThatUsesTheMostMemory() throws IOException {
         Channel busy = open(honest, "feed/1");
         begin(busy, HONEST, 40 * KIB);
         Channel[] many = new Channel[8];
-        for (int i = 0; i < many.length; i++) { // 32 KiB each, less than the honest one's
+        for (int i = 0; i < many.length; i++) { // 32 KiB each, less than the honest message
             many[i] = open(hostile, "feed/1");
             begin(many[i], 32 * KIB, 20 * KIB);
         }
@@ -67,7 +67,7 @@ class MessageMemoryBudgetTest {
     }
 
     @Test
-    void whatNobodyReadsCountsToo() throws IOException {
+    void unreadBytesCountTowardsTheLimit() throws IOException {
         Channel[] many = new Channel[5];
         for (int i = 0; i < many.length; i++) {
             many[i] = open(hostile, "deaf/1");
@@ -80,7 +80,7 @@ class MessageMemoryBudgetTest {
     }
 
     @Test
-    void anAnnouncedLengthTakesNothing() throws IOException {
+    void anAnnouncedLengthUsesNoMemory() throws IOException {
         for (int i = 0; i < 6; i++) {
             begin(open(hostile, "feed/1"), 200 * KIB, 0);
         }
@@ -90,7 +90,7 @@ class MessageMemoryBudgetTest {
     }
 
     @Test
-    void whatWasReadIsFreeForTheNext() throws IOException {
+    void memoryIsReleasedAfterAMessageIsRead() throws IOException {
         Channel channel = open(honest, "feed/1");
         for (int i = 0; i < 10; i++) {
             assertThat(answers(channel, HONEST)).isTrue();
@@ -139,7 +139,7 @@ class MessageMemoryBudgetTest {
         }
     }
 
-    /** Reads nothing for as long as the channel lives. */
+    /** Never reads from the channel. */
     private record Deaf() implements ProtocolHandler {
         @Override
         public String protocol() {
@@ -151,7 +151,7 @@ class MessageMemoryBudgetTest {
             try {
                 new CountDownLatch(1).await();
             } catch (InterruptedException e) {
-                Thread.currentThread().interrupt(); // this host stops
+                Thread.currentThread().interrupt(); // the host is stopping
             }
         }
     }

@@ -14,7 +14,7 @@ import org.bowline.testkit.MemoryTrust;
 import org.bowline.testkit.TestHost;
 import org.bowline.testkit.TestIdentity;
 
-/** This module of one host, on a network in memory. */
+/** The peers module of one host, on an in-memory network. */
 public final class Node implements AutoCloseable {
     public final TestIdentity identity = new TestIdentity();
     public final MemoryTrust trust = new MemoryTrust();
@@ -58,12 +58,12 @@ public final class Node implements AutoCloseable {
         return peers;
     }
 
-    /** Trusts exactly these from now on. */
+    /** Replaces the trust list with the given nodes. */
     public void trusts(Node... nodes) {
         trust.replace(Stream.of(nodes).map(Node::trusted).toList(), trust.revision() + 1);
     }
 
-    /** Makes these members of one group. */
+    /** Makes the nodes members of one group. */
     public static void link(Node... nodes) {
         for (Node node : nodes) {
             node.trusts(nodes);
@@ -78,7 +78,7 @@ public final class Node implements AutoCloseable {
         acceptor.removeHandler(handler);
     }
 
-    /** How many channels are open, dialled and accepted. */
+    /** Returns the number of open inbound and outbound channels. */
     public int channels() {
         return registry.count();
     }

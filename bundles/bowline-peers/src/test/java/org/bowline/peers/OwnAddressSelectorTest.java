@@ -13,7 +13,7 @@ class OwnAddressSelectorTest {
     private final LoopbackNetwork network = new LoopbackNetwork();
 
     @Test
-    void channelsOverAnAddressThatTheMachineHasLostAreClosed() throws Exception {
+    void channelsAreClosedWhenTheMachineLosesItsAddress() throws Exception {
         try (Node here = new Node(network);
                 Node there = new Node(network)) {
             Node.link(here, there);

@@ -35,7 +35,7 @@ class PeersTest {
     }
 
     @Test
-    void aMemberIsReachedAtTheEndpointThatTrustKnows() throws IOException {
+    void aMemberIsReachedAtItsEndpointInTheTrustList() throws IOException {
         Node.link(here, there);
         there.serve(new Echo("feed/1"));
 
@@ -57,20 +57,20 @@ class PeersTest {
     }
 
     @Test
-    void whatNobodyServesIsNamed() {
+    void theErrorNamesAProtocolThatIsNotServed() {
         Node.link(here, there);
 
         assertThatThrownBy(() -> here.peers().open(there.id(), "feed/1"))
                 .isInstanceOf(IOException.class)
-                .hasMessageContaining("does not serve feed/1")
+                .hasMessageContaining("serving feed/1")
                 .hasMessageContaining(there.endpoint.toString());
         await().until(() -> here.registry.count() == 0);
     }
 
     @Test
-    void aHostThatIsNoMemberIsNotDialled() {
+    void aNonMemberIsNotDialled() {
         assertThatThrownBy(() -> here.peers().open(there.id(), "feed/1"))
-                .hasMessageContaining("no member " + there.id());
+                .hasMessageContaining(there.id() + " is not a member");
         assertThatThrownBy(() -> here.peers().open(there.endpoint, there.id(), "feed/1", AwaitDefaults.LIMIT))
                 .hasMessageContaining("not a member");
     }
@@ -84,7 +84,7 @@ class PeersTest {
     }
 
     @Test
-    void aStrangerReachesPairingOnly() throws IOException {
+    void aStrangerCanOpenAPairingChannel() throws IOException {
         there.serve(new Echo("pair/1"));
 
         try (Channel channel = here.peers().open(there.endpoint, there.id(), "pair/1", AwaitDefaults.LIMIT)) {
@@ -93,7 +93,7 @@ class PeersTest {
     }
 
     @Test
-    void anotherKeyAtTheEndpointIsNamed() {
+    void aWrongKeyAtTheEndpointIsReported() {
         there.serve(new Echo("pair/1"));
 
         assertThatThrownBy(() -> here.peers().open(there.endpoint, here.id(), "pair/1", AwaitDefaults.LIMIT))
@@ -101,13 +101,13 @@ class PeersTest {
     }
 
     @Test
-    void everyEndpointThatFailedIsNamedWithItsCause() {
+    void theErrorListsEveryFailedEndpointWithItsCause() {
         Endpoint nobody = network.reserve();
-        Endpoint otherWay = new Endpoint("ssh", "127.0.0.1", 1);
-        here.trust.replace(List.of(there.identity.trusted(otherWay, nobody)), 1);
+        Endpoint otherTransport = new Endpoint("ssh", "127.0.0.1", 1);
+        here.trust.replace(List.of(there.identity.trusted(otherTransport, nobody)), 1);
 
         assertThatThrownBy(() -> here.peers().open(there.id(), "feed/1"))
-                .hasMessageContaining(otherWay + ": no transport ssh")
+                .hasMessageContaining(otherTransport + ": transport ssh")
                 .hasMessageContaining(nobody + ": nobody listens");
     }
 
@@ -127,36 +127,35 @@ class PeersTest {
     }
 
     @Test
-    void withoutATransportTheReasonSaysSo() {
+    void theErrorReportsAMissingTransport() {
         Node.link(here, there);
         here.peers.transports = List.of();
 
-        assertThatThrownBy(() -> here.peers().open(there.id(), "feed/1"))
-                .hasMessageContaining("no transport is present");
+        assertThatThrownBy(() -> here.peers().open(there.id(), "feed/1")).hasMessageContaining("no transport");
     }
 
     @Test
-    void whoAcceptsButNeverGreetsIsGivenUp() throws IOException {
+    void aPeerThatNeverAcknowledgesTimesOut() throws IOException {
         Node.link(here, there);
         there.acceptor.removeTransport(there.transport);
-        Duration moment = Duration.ofMillis(50);
+        Duration limit = Duration.ofMillis(50);
 
         try (Closeable listening = there.transport.listen(channel -> {})) {
             assertThat(listening).isNotNull();
-            assertThatThrownBy(() -> here.peers().open(there.endpoint, there.id(), "feed/1", moment))
-                    .hasMessageContaining("did not answer in time");
+            assertThatThrownBy(() -> here.peers().open(there.endpoint, there.id(), "feed/1", limit))
+                    .hasMessageContaining("in time");
         }
         await().until(() -> here.registry.count() == 0);
     }
 
     @Test
-    void whoGreetsInPiecesIsGivenUpToo() throws Exception {
+    void aPeerThatAcknowledgesTooSlowlyTimesOut() throws Exception {
         Node.link(here, there);
         here.peers.transports = List.of(new Dribbling(-1));
-        long moment = Duration.ofMillis(50).toNanos();
+        long limit = Duration.ofMillis(50).toNanos();
 
         CompletableFuture<Void> dialling = CompletableFuture.runAsync(
-                () -> assertThatThrownBy(() -> dialled(moment)).isInstanceOf(IOException.class));
+                () -> assertThatThrownBy(() -> dialled(limit)).isInstanceOf(IOException.class));
 
         await().until(dialling::isDone);
         dialling.get();
@@ -164,23 +163,23 @@ class PeersTest {
     }
 
     @Test
-    void aGreetingThatIsReadTooLateIsNone() {
+    void aLateAcknowledgementIsRejected() {
         Node.link(here, there);
         here.peers.transports = List.of(new Dribbling(ChannelAck.ACCEPTED.ordinal()));
-        long moment = Duration.ofMillis(50).toNanos();
+        long limit = Duration.ofMillis(50).toNanos();
 
-        assertThatThrownBy(() -> dialled(moment)).hasMessageContaining("did not answer in time");
+        assertThatThrownBy(() -> dialled(limit)).hasMessageContaining("in time");
     }
 
     @Test
-    void whoHasGreetedMayStay() throws IOException {
+    void anAcknowledgedChannelOutlivesTheConnectTimeout() throws IOException {
         Node.link(here, there);
         there.serve(new Echo("feed/1"));
-        long moment = Duration.ofMillis(200).toNanos();
-        WatchedChannel channel = await().ignoreExceptions().until(() -> dialled(moment), c -> true);
+        long limit = Duration.ofMillis(200).toNanos();
+        WatchedChannel channel = await().ignoreExceptions().until(() -> dialled(limit), c -> true);
         long greeted = System.nanoTime();
 
-        await().until(() -> System.nanoTime() - greeted > moment);
+        await().until(() -> System.nanoTime() - greeted > limit);
 
         assertThat(channel.outlived()).isFalse();
         assertThat(Echo.answers(channel)).isTrue();
@@ -204,7 +203,7 @@ class PeersTest {
     }
 
     @Test
-    void aHandlerThatGoesTakesItsChannelsAlong() throws IOException {
+    void removingAHandlerClosesItsChannels() throws IOException {
         Node.link(here, there);
         Echo old = new Echo("feed/1");
         there.serve(old);
@@ -217,11 +216,11 @@ class PeersTest {
         feed.readTimeout(AwaitDefaults.LIMIT);
         assertThat(feed.input().read()).isEqualTo(-1);
         assertThat(Echo.answers(raft)).isTrue();
-        assertThatThrownBy(() -> here.peers().open(there.id(), "feed/1")).hasMessageContaining("does not serve feed/1");
+        assertThatThrownBy(() -> here.peers().open(there.id(), "feed/1")).hasMessageContaining("serving feed/1");
     }
 
     @Test
-    void whoIsExpelledLosesEveryChannelButPairing() throws IOException {
+    void aRemovedMemberLosesEveryChannelExceptPairing() throws IOException {
         Node.link(here, there);
         there.serve(new Echo("feed/1"));
         there.serve(new Echo("pair/1"));
@@ -230,7 +229,7 @@ class PeersTest {
         Channel pairing = here.peers().open(there.id(), "pair/1");
         Channel accepted = there.peers().open(here.id(), "feed/1");
 
-        here.trusts(here); // only here: what was dialled must end too
+        here.trusts(here); // only on this side, which must also close its outbound channel
 
         accepted.readTimeout(AwaitDefaults.LIMIT);
         dialled.readTimeout(AwaitDefaults.LIMIT);
@@ -240,7 +239,7 @@ class PeersTest {
     }
 
     @Test
-    void whoseKeyAnotherMachineHasSpeaksInPresenceOnly() throws IOException {
+    void aWithdrawnHostOpensOnlyPresenceChannels() throws IOException {
         Node.link(here, there);
         there.serve(new Echo("feed/1"));
         there.serve(new Echo("presence/1"));
@@ -249,8 +248,7 @@ class PeersTest {
         here.registry.withdraw(true);
 
         await().until(() -> here.registry.count() == 0);
-        assertThatThrownBy(() -> here.peers().open(there.id(), "feed/1"))
-                .hasMessageContaining("another machine has this host's key");
+        assertThatThrownBy(() -> here.peers().open(there.id(), "feed/1")).hasMessageContaining("another machine");
         here.peers().open(there.id(), "presence/1").close();
         here.serve(new Echo("presence/1"));
         assertThatThrownBy(() -> there.peers().open(here.id(), "presence/1")).isInstanceOf(IOException.class);
@@ -283,7 +281,7 @@ class PeersTest {
         return (WatchedChannel) here.peers().open(there.endpoint, there.id(), "feed/1", timeout);
     }
 
-    /** Fails on every channel. */
+    /** Throws on every channel. */
     private static final class Failing implements ProtocolHandler {
         @Override
         public String protocol() {
@@ -292,11 +290,11 @@ class PeersTest {
 
         @Override
         public void handle(Channel channel) {
-            throw new IllegalStateException("as the test wants it");
+            throw new IllegalStateException("simulated failure");
         }
     }
 
-    /** Reads nothing. */
+    /** Never reads from the channel. */
     private static final class Deaf implements ProtocolHandler {
         private final CompletableFuture<Void> never = new CompletableFuture<>();
 
@@ -312,9 +310,9 @@ class PeersTest {
     }
 
     /**
-     * Its peers send parts of a record, so that a read lasts as long as the channel.
+     * Simulates peers that send partial records, so that a read blocks until the channel is closed.
      *
-     * @param last what that read answers then
+     * @param last the value that the read then returns
      */
     private record Dribbling(int last) implements Transport {
         @Override
@@ -338,7 +336,7 @@ class PeersTest {
         }
     }
 
-    /** Notes what is dialled. */
+    /** Records connection attempts. */
     private record Listed(Transport transport, List<Endpoint> dialled) implements Transport {
         @Override
         public String name() {

@@ -3,19 +3,19 @@ package org.bowline.peers;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** Threads of a machine that allows one too few: the one of that number cannot start. */
+/** A thread factory that simulates a thread shortage: the n-th thread fails to start. */
 public final class Shortage implements ThreadFactory {
     private final int number;
-    private final AtomicInteger asked = new AtomicInteger();
+    private final AtomicInteger starts = new AtomicInteger();
 
-    /** @param number from 1 */
+    /** @param number which thread fails, counting from 1 */
     public Shortage(int number) {
         this.number = number;
     }
 
-    /** Whether it has come to that. */
-    public boolean isOver() {
-        return asked.get() >= number;
+    /** Whether the failure has occurred. */
+    public boolean hasFailed() {
+        return starts.get() >= number;
     }
 
     @Override
@@ -23,7 +23,7 @@ public final class Shortage implements ThreadFactory {
         return new Thread(work) {
             @Override
             public void start() {
-                if (asked.incrementAndGet() == number) {
+                if (starts.incrementAndGet() == number) {
                     throw new OutOfMemoryError("unable to create native thread");
                 }
                 super.start();

@@ -2,11 +2,11 @@ package org.bowline.peers;
 
 import java.lang.annotation.Annotation;
 
-/** Limits that a test can reach in no time. */
+/** Small limits that a test can reach quickly. */
 public final class TestLimits implements PeerLimits {
     int channels = 16;
     int channelsPerHost = 8;
-    int strangerChannels = 4; // one address may have half of them
+    int strangerChannels = 4; // one address may use half of them
     int strangerChannelsPerAddress = 2;
     long strangerIdle = 30_000;
     long strangerLife = 30_000;

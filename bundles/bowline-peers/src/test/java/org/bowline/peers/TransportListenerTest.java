@@ -37,7 +37,7 @@ class TransportListenerTest {
     }
 
     @Test
-    void tellsOnceForEachCauseThatThePortCannotBeHad() {
+    void warnsOncePerCauseThatThePortIsUnavailable() {
         port.lastFailure = "in use";
         listening.begin();
         listening.begin();
@@ -56,7 +56,7 @@ class TransportListenerTest {
         return log.toString(StandardCharsets.UTF_8).lines().toArray(String[]::new);
     }
 
-    /** A transport whose port somebody else has. */
+    /** A transport whose port is unavailable. */
     private static final class Port implements Transport {
         private volatile String lastFailure = "";
 
@@ -72,7 +72,7 @@ class TransportListenerTest {
 
         @Override
         public Channel open(Endpoint to, HostId expected, String protocol, Duration timeout) throws IOException {
-            throw new IOException("nobody is dialled here");
+            throw new IOException("this transport cannot connect");
         }
 
         @Override

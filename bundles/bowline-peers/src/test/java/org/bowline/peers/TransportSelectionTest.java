@@ -35,7 +35,7 @@ class TransportSelectionTest {
     }
 
     @Test
-    void saysOverWhatEachHostIsConnected() throws Exception {
+    void reportsTheTransportsOfEachHost() throws Exception {
         Node.link(here, there);
         there.serve(new Echo("feed/1"));
 
@@ -46,7 +46,7 @@ class TransportSelectionTest {
     }
 
     @Test
-    void whatWasDialledOverAnotherTransportIsClosedInAMoment() throws Exception {
+    void channelsOverAnotherTransportAreClosedAfterAGracePeriod() throws Exception {
         bothOfferBoth();
         here.peers.transports = List.of(here.transport, new Named("other"));
         Channel feed = here.peers().open(there.id(), "feed/1");
@@ -65,7 +65,7 @@ class TransportSelectionTest {
     }
 
     @Test
-    void whoDoesNotAnswerOverThePreferredOneIsLeftAsItIs() throws Exception {
+    void aPeerThatIsUnreachableOverThePreferredTransportKeepsItsChannels() throws Exception {
         bothOfferBoth();
         Channel feed = here.peers().open(there.id(), "feed/1");
 
@@ -79,7 +79,7 @@ class TransportSelectionTest {
     }
 
     @Test
-    void whoAnswersAfterAnotherChangeOfMindIsLeftAsItIs() throws Exception {
+    void aProbeIsIgnoredIfThePreferenceChangedAgain() throws Exception {
         bothOfferBoth();
         Named slow = new Named("other") {
             @Override
@@ -113,7 +113,7 @@ class TransportSelectionTest {
     }
 
     @Test
-    void whatWasDialledWhileThePreferredOneDidNotWorkFollowsItByItself() throws Exception {
+    void channelsMoveAutomaticallyOnceThePreferredTransportWorks() throws Exception {
         bothOfferBoth();
         here.host.prefer("other");
         here.peers().open(there.id(), "feed/1");
@@ -127,7 +127,7 @@ class TransportSelectionTest {
         assertThat(transports.inUse().get(there.id())).containsExactly("other");
     }
 
-    /** The same network under another name. */
+    /** The loopback transport under a different name. */
     private class Named implements Transport {
         private final String name;
 
@@ -153,15 +153,15 @@ class TransportSelectionTest {
 
         @Override
         public Closeable listen(Acceptor acceptor) {
-            throw new IllegalStateException("nobody listens here");
+            throw new IllegalStateException("this transport cannot listen");
         }
     }
 
     @Test
-    void whatIsNotOfferedCannotBePreferred() {
+    void aTransportThatIsNotOfferedCannotBePreferred() {
         assertThatThrownBy(() -> transports.prefer("ssh"))
                 .isInstanceOf(RefusedException.class)
-                .hasMessageContaining("offers " + LoopbackNetwork.NAME);
+                .hasMessageContaining("only " + LoopbackNetwork.NAME);
         assertThat(transports.offered()).containsExactly(LoopbackNetwork.NAME);
     }
 

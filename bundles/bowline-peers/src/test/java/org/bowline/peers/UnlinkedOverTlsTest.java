@@ -26,8 +26,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /**
- * Over real TLS: whoever trust drops is out, whatever its streams do. No deadline would end them here, so it is that
- * alone.
+ * Verifies over real TLS that a host that loses trust is disconnected, whatever the state of its streams. The write
+ * timeout is set too high to be the cause.
  */
 class UnlinkedOverTlsTest {
     private final Host here = new Host();
@@ -46,7 +46,7 @@ class UnlinkedOverTlsTest {
     }
 
     @Test
-    void aLiveStreamEndsOnBothSides() throws IOException {
+    void anActiveStreamIsClosedOnBothSides() throws IOException {
         here.acceptor.addHandler(new Echo("feed/1"));
         Channel stream = there.peers.open(here.id(), "feed/1");
         CompletableFuture<Void> talking = ends(() -> Echo.answers(stream));
@@ -58,10 +58,10 @@ class UnlinkedOverTlsTest {
     }
 
     @Test
-    void aStreamThatTheOtherSideDoesNotReadEndsToo() throws IOException {
+    void aStreamThatThePeerDoesNotReadIsClosed() throws IOException {
         Flood flood = new Flood();
         here.acceptor.addHandler(flood);
-        there.peers.open(here.id(), "content/1"); // and nothing of it is read
+        there.peers.open(here.id(), "content/1"); // never read
         await().until(flood::isStuck);
 
         here.trusts(here);
@@ -70,7 +70,7 @@ class UnlinkedOverTlsTest {
     }
 
     @Test
-    void aStreamThatThisHostDialledEndsToo() throws IOException {
+    void anOutboundStreamIsClosed() throws IOException {
         there.acceptor.addHandler(new Echo("feed/1"));
         Channel stream = here.peers.open(there.id(), "feed/1");
         CompletableFuture<Void> talking = ends(() -> Echo.answers(stream));
@@ -81,7 +81,7 @@ class UnlinkedOverTlsTest {
     }
 
     @Test
-    void manyStreamsEndAsFastAsOne() throws IOException {
+    void manyStreamsAreClosedPromptly() throws IOException {
         here.acceptor.addHandler(new Flood());
         here.acceptor.addHandler(new Echo("feed/1"));
         List<CompletableFuture<Void>> talking = new ArrayList<>();
@@ -102,7 +102,7 @@ class UnlinkedOverTlsTest {
     }
 
     @Test
-    void aNewConnectionIsRefusedAtOnceButPairingIsNot() throws IOException {
+    void newConnectionsAreRefusedImmediatelyExceptForPairing() throws IOException {
         here.acceptor.addHandler(new Echo("feed/1"));
         here.acceptor.addHandler(new Echo("pair/1"));
         there.peers.open(here.id(), "feed/1").close();
@@ -118,17 +118,17 @@ class UnlinkedOverTlsTest {
         }
     }
 
-    private interface Talk {
-        boolean goesOn() throws IOException;
+    private interface Exchange {
+        boolean succeeds() throws IOException;
     }
 
-    /** Talks on a thread of its own; done once the channel has failed or ended. */
-    private static CompletableFuture<Void> ends(Talk talk) {
+    /** Repeats the exchange on a new thread. The future completes when the channel fails or closes. */
+    private static CompletableFuture<Void> ends(Exchange exchange) {
         CompletableFuture<Void> ended = new CompletableFuture<>();
         Thread thread = new Thread(
                 () -> {
                     try {
-                        while (talk.goesOn()) {
+                        while (exchange.succeeds()) {
                             Thread.onSpinWait();
                         }
                     } catch (IOException e) {
@@ -142,18 +142,18 @@ class UnlinkedOverTlsTest {
         return ended;
     }
 
-    /** Sends without end. */
+    /** Writes until the channel fails. */
     private static final class Flood implements ProtocolHandler {
         private final CompletableFuture<Void> ended = new CompletableFuture<>();
         private volatile long sent;
-        private long seen = -1; // of the waiting test
+        private long seen = -1; // test thread only
 
         @Override
         public String protocol() {
             return "content/1";
         }
 
-        /** Whether nothing has been sent since it was asked last. */
+        /** Whether nothing has been sent since the previous call. */
         boolean isStuck() {
             long before = seen;
             seen = sent;
@@ -174,7 +174,7 @@ class UnlinkedOverTlsTest {
         }
     }
 
-    /** The two lower modules of a host, over TLS on loopback. */
+    /** The peers and TLS transport modules of one host, on the loopback interface. */
     private static final class Host {
         private final TestIdentity identity = new TestIdentity();
         private final MemoryTrust trust = new MemoryTrust();
@@ -211,12 +211,12 @@ class UnlinkedOverTlsTest {
         void trusts(Host... hosts) {
             trust.replace(
                     List.of(hosts).stream()
-                            .map(host -> host.identity.trusted(host.place()))
+                            .map(host -> host.identity.trusted(host.endpoints()))
                             .toList(),
                     trust.revision() + 1);
         }
 
-        private Endpoint[] place() {
+        private Endpoint[] endpoints() {
             return transport.port() == 0 ? new Endpoint[0] : new Endpoint[] {endpoint()};
         }
 

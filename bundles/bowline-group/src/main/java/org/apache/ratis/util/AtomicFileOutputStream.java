@@ -13,49 +13,50 @@ import java.nio.file.StandardOpenOption;
 import java.util.zip.CRC32C;
 
 /**
- * Writes a small file of Ratis anew: {@link #close} waits until it is whole and on the disk, and then puts it in the
- * place of the old one.
+ * Atomically replaces a small Ratis file: {@link #close} syncs a temporary file to disk and then renames it over the
+ * old file.
  *
- * <p>It stands in for the class of that name in Ratis, which on a full disk puts an empty file there: a voter lost its
- * term and its vote by that, and never started again. Here {@code close} throws, and the vote stays as it was. Not safe
- * for use by several threads.
+ * <p>Replaces the Ratis class of the same name, which leaves an empty file when the disk is full. The voter then loses
+ * its term and vote, and cannot start again. Here {@code close} throws instead and preserves the previous vote. Not
+ * thread-safe.
  */
 public final class AtomicFileOutputStream extends OutputStream {
-    /** How the name of one ends that is not whole. */
+    /** The suffix of a file that is still being written. */
     public static final String TMP_EXTENSION = ".tmp";
 
     /**
-     * Who votes. Ratis goes on if it cannot write that, and drops the entry that said it from its log later: then an
-     * old file would count at a start, and without one what this host knows.
+     * The file with the voter configuration. Ratis continues if it cannot write this file, and later purges the
+     * corresponding log entry. A stale file would then be used at startup, so it is deleted after a failed write and
+     * the host falls back to the voters it last knew.
      */
     private static final String VOTERS = "raft-meta.conf";
 
-    /** The term of this voter and whom it voted for in it: it must not vote without. */
+    /** The file with the voter's current term and vote. The voter must not vote unless it can write this file. */
     private static final String VOTE = "raft-meta";
 
     private static final String COPY = ".copy";
 
-    /** The last line of a vote, with the CRC-32C of all bytes before it. Ratis reads it as a comment. */
+    /** The last line of the vote file: the CRC-32C of all preceding bytes. Ratis treats it as a comment. */
     private static final String CHECKSUM = "#crc32c=%08x\n";
 
     private final File file;
     private final FileOutputStream out;
     private final CRC32C crc = new CRC32C();
-    private boolean whole = true;
+    private boolean complete = true;
     private boolean closed;
 
-    /** @param file what is replaced, or made */
+    /** @param file the file to replace or create */
     public AtomicFileOutputStream(File file) throws IOException {
         this.file = file.getAbsoluteFile();
         try {
             out = new FileOutputStream(getTemporaryFile(this.file));
         } catch (IOException e) {
-            giveUp(e);
+            abort(e);
             throw e;
         }
     }
 
-    /** Where a file is written until it is whole. */
+    /** Returns the temporary file that is written before the rename. */
     public static File getTemporaryFile(File file) {
         return new File(file.getPath() + TMP_EXTENSION);
     }
@@ -67,11 +68,11 @@ public final class AtomicFileOutputStream extends OutputStream {
 
     @Override
     public void write(byte[] bytes, int from, int length) throws IOException {
-        boolean before = whole;
-        whole = false; // whatever is thrown
+        boolean before = complete;
+        complete = false; // stays false if the write throws
         out.write(bytes, from, length);
         crc.update(bytes, from, length);
-        whole = before;
+        complete = before;
     }
 
     @Override
@@ -87,12 +88,12 @@ public final class AtomicFileOutputStream extends OutputStream {
                 }
                 out.getFD().sync();
             }
-            if (!whole) {
-                throw new IOException("not all of " + file + " could be written");
+            if (!complete) {
+                throw new IOException(file + " was only partially written");
             }
             replace();
         } catch (IOException | RuntimeException e) {
-            giveUp(e);
+            abort(e);
             throw e;
         }
     }
@@ -104,13 +105,13 @@ public final class AtomicFileOutputStream extends OutputStream {
                 path,
                 StandardCopyOption.ATOMIC_MOVE,
                 StandardCopyOption.REPLACE_EXISTING);
-        force(path.getParent()); // or a power cut brings back the vote before
+        force(path.getParent()); // otherwise a power failure could restore the previous vote
         if (file.getName().equals(VOTE) || file.getName().equals(VOTERS)) {
             copy(path, copyOf(path));
         }
     }
 
-    /** Waits for the disk: an outdated copy must not replace a vote that others already count on. */
+    /** Copies the file and syncs it to disk: a stale copy must never replace a vote that other voters rely on. */
     private static void copy(Path from, Path to) throws IOException {
         Files.copy(from, to, StandardCopyOption.REPLACE_EXISTING);
         force(to);
@@ -164,7 +165,7 @@ public final class AtomicFileOutputStream extends OutputStream {
         return vote.equals(content + CHECKSUM.formatted(actual.getValue()));
     }
 
-    private void giveUp(Exception cause) {
+    private void abort(Exception cause) {
         try {
             if (file.getName().equals(VOTERS)) {
                 Files.deleteIfExists(file.toPath());

@@ -27,15 +27,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Follows the feed of whichever voter answers: stores each entry, then publishes it. Owns one thread,
+ * Follows the feed of any reachable voter, storing each entry and then publishing it. Owns the thread
  * {@code bowline-feed}.
  */
 public final class FeedFollower implements Closeable {
     /**
-     * Whom and what to follow.
+     * The group to follow and the hosts to follow it from.
      *
      * @param link this host's link number
-     * @param voters by the newest state; they alone feed, or say who does now
+     * @param voters supplies the voters of the latest state; only they may send the feed or name their successors
      */
     public record Target(
             HostId self, String group, long generation, long link, Peers peers, Supplier<Set<HostId>> voters) {}
@@ -45,11 +45,11 @@ public final class FeedFollower implements Closeable {
     }
 
     private static final Logger LOG = LoggerFactory.getLogger(FeedFollower.class);
-    private static final int MAX_STATE = 32 << 20; // bytes; the heap holds it some three times
-    private static final Duration SILENCE = Duration.ofSeconds(5);
-    private static final long FIRST_PAUSE = 100; // ms
-    private static final long LONGEST_PAUSE = 2000; // ms
-    private static final long SYNC_EVERY = Duration.ofMillis(200).toNanos();
+    private static final int MAX_STATE = 32 << 20; // bytes; loading needs about three times as much heap
+    private static final Duration READ_TIMEOUT = Duration.ofSeconds(5);
+    private static final long INITIAL_BACKOFF = 100; // ms
+    private static final long MAX_BACKOFF = 2000; // ms
+    private static final long SYNC_INTERVAL = Duration.ofMillis(200).toNanos();
 
     private final Target target;
     private final FeedStorage storage;
@@ -61,11 +61,11 @@ public final class FeedFollower implements Closeable {
     private boolean closed; // guarded by lock
     private volatile FeedState state = FeedState.SEARCHING;
     private volatile @Nullable HostId source;
-    private volatile long fedAt = System.nanoTime(); // or since when it waits to be
-    private final FeedSources feeders; // the feed's thread alone
-    private long pause = FIRST_PAUSE; // the feed's thread alone
-    private long syncedAt; // the feed's thread alone
-    private String lastError = ""; // the feed's thread alone
+    private volatile long fedAt = System.nanoTime(); // when data last arrived, or when the follower was created
+    private final FeedSources feeders; // feed thread only
+    private long pause = INITIAL_BACKOFF; // feed thread only
+    private long syncedAt; // feed thread only
+    private String lastError = ""; // feed thread only
 
     /** @param changed called when the source or {@link #state} changed; must not block */
     public FeedFollower(Target target, FeedStorage storage, ReplicatedState replicated, Runnable changed) {
@@ -84,24 +84,24 @@ public final class FeedFollower implements Closeable {
         return state;
     }
 
-    /** The voter that feeds this host now. */
+    /** Returns the voter that currently feeds this host. */
     public Optional<HostId> source() {
         return Optional.ofNullable(source);
     }
 
-    /** For how long nobody has fed this host, if nobody does. */
+    /** Returns how long this host has had no feed, or empty while it is connected. */
     public Optional<Duration> lost() {
         return source == null ? Optional.of(Duration.ofNanos(System.nanoTime() - fedAt)) : Optional.empty();
     }
 
     private Duration round() {
-        boolean kept = isFed() && lastError.isEmpty();
-        pause = kept ? FIRST_PAUSE : Math.min(pause * 2, LONGEST_PAUSE);
+        boolean succeeded = tryAllSources() && lastError.isEmpty();
+        pause = succeeded ? INITIAL_BACKOFF : Math.min(pause * 2, MAX_BACKOFF);
         return Duration.ofMillis(pause);
     }
 
-    /** Tries each voter once, also those that are named meanwhile; whether one fed anything. */
-    private boolean isFed() {
+    /** Tries each voter once, including those discovered along the way. Returns whether any sent data. */
+    private boolean tryAllSources() {
         Set<HostId> tried = new HashSet<>();
         for (Optional<HostId> next = untried(tried); next.isPresent(); next = untried(tried)) {
             tried.add(next.get());
@@ -118,14 +118,14 @@ public final class FeedFollower implements Closeable {
                 : feeders.all().stream().filter(host -> !tried.contains(host)).findFirst();
     }
 
-    /** Follows one voter to its end; whether it fed anything. */
+    /** Follows one voter until the connection ends. Returns whether it sent any data. */
     private boolean follow(HostId voter) {
         boolean fed = false;
         try (Channel open = target.peers().open(voter, FeedFrame.PROTOCOL)) {
-            if (!take(open)) {
+            if (!setChannel(open)) {
                 return false;
             }
-            open.readTimeout(SILENCE);
+            open.readTimeout(READ_TIMEOUT);
             greet(open);
             for (Optional<FeedFrame> frame = FeedFrame.read(open); frame.isPresent(); frame = FeedFrame.read(open)) {
                 FeedFrame next = frame.get();
@@ -136,22 +136,22 @@ public final class FeedFollower implements Closeable {
                 if (!fed) {
                     feeders.begin(voter);
                 } else if (!feeders.has(voter)) {
-                    throw new IOException("it votes no more");
+                    throw new IOException("the feed source is no longer a voter");
                 }
                 apply(voter, next, open);
                 fed = true;
                 fedAt = System.nanoTime();
                 if (source == null) {
-                    now(FeedState.CONNECTED, voter);
+                    setState(FeedState.CONNECTED, voter);
                 }
             }
-        } catch (IOException | RuntimeException | Error e) { // such as that no thread can be made
+        } catch (IOException | RuntimeException | Error e) { // for example, no thread can be created
             LOG.debug("No feed from {}", voter, e);
         } finally {
-            take(null);
+            setChannel(null);
         }
         if (state != FeedState.REFUSED || fed) {
-            now(replicated.state().has(target.self()) ? FeedState.SEARCHING : FeedState.REFUSED, null);
+            setState(replicated.state().has(target.self()) ? FeedState.SEARCHING : FeedState.REFUSED, null);
         }
         return fed;
     }
@@ -175,11 +175,11 @@ public final class FeedFollower implements Closeable {
                 long revision = body.getLong();
                 byte[] entry = new byte[body.remaining()];
                 body.get(entry);
-                keep(() -> apply(revision, entry));
+                runOrWarn(() -> apply(revision, entry));
             }
             case FeedFrame.SNAPSHOT -> {
                 byte[] whole = snapshot(frame, from);
-                keep(() -> apply(whole));
+                runOrWarn(() -> apply(whole));
             }
             case FeedFrame.BEAT -> {
                 if (storage.state().revision() < replicated.state().revision()) {
@@ -191,11 +191,11 @@ public final class FeedFollower implements Closeable {
                 }
             }
             default -> {
-                // what a later release sends
+                // ignore frame types from newer releases
             }
         }
-        if (from.input().available() == 0 || System.nanoTime() - syncedAt > SYNC_EVERY) {
-            keep(storage::sync);
+        if (from.input().available() == 0 || System.nanoTime() - syncedAt > SYNC_INTERVAL) {
+            runOrWarn(storage::sync);
             syncedAt = System.nanoTime();
         }
     }
@@ -205,33 +205,33 @@ public final class FeedFollower implements Closeable {
         FeedFrame next = first;
         while (next.payload().length > 0) {
             if (whole.size() > MAX_STATE) {
-                throw new IOException("a state of more than " + MAX_STATE + " bytes");
+                throw new IOException("the snapshot is larger than " + MAX_STATE + " bytes");
             }
             whole.write(next.payload());
             next = FeedFrame.read(from)
                     .filter(frame -> frame.kind() == FeedFrame.SNAPSHOT)
-                    .orElseThrow(() -> new IOException("the snapshot is cut"));
+                    .orElseThrow(() -> new IOException("the snapshot is truncated"));
         }
         return whole.toByteArray();
     }
 
-    /** What may fail here is this host's disk, or that its release is too old: a person must know. */
-    private void keep(Step step) throws IOException {
+    /** Runs the step and logs a failure, which needs attention: the disk has failed or this release is too old. */
+    private void runOrWarn(Step step) throws IOException {
         try {
             step.run();
         } catch (IOException | RuntimeException e) {
-            warn("Cannot keep what the feed brings; it is asked for it again", e);
+            warn("Cannot apply the changes from the feed; requesting them again", e);
             throw e;
         }
     }
 
-    /** What cannot be stored counts all the same: it may say who is out. */
+    /** Logs a storage failure and continues. The change must still apply, because it may remove a member. */
     private void store(Step step) {
         try {
             step.run();
             lastError = "";
         } catch (IOException e) {
-            warn("Cannot store what the feed brings; tried again until it can", e);
+            warn("Cannot store the changes from the feed; retrying", e);
         }
     }
 
@@ -244,7 +244,7 @@ public final class FeedFollower implements Closeable {
 
     private void apply(byte[] snapshot) throws IOException {
         GroupState read = SnapshotCodec.read(new ByteArrayInputStream(snapshot));
-        if (read.isNewsTo(storage.state())) {
+        if (read.supersedes(storage.state())) {
             store(() -> storage.replace(read));
             replicated.publish(read);
         }
@@ -256,40 +256,40 @@ public final class FeedFollower implements Closeable {
             return;
         }
         if (revision != now.revision() + 1) {
-            throw new IOException("entry " + revision + " after " + now.revision());
+            throw new IOException("entry " + revision + " does not follow revision " + now.revision());
         }
-        GroupState next = now.apply(entry).orElseThrow(() -> new IOException("entry that does not fit"));
+        GroupState next = now.apply(entry).orElseThrow(() -> new IOException("the entry's preconditions do not hold"));
         store(() -> storage.append(next, entry));
         replicated.publish(next, entry);
     }
 
     private void refused(HostId voter, Refused refused) {
         if (refused.code().equals(Refused.NOT_READY)) {
-            named(voter, refused);
+            onRedirect(voter, refused);
             return;
         }
         if (refused.code().equals(Refused.NOT_A_MEMBER)) {
-            fedAt = System.nanoTime(); // that leader is not lost: this host is out
+            fedAt = System.nanoTime(); // the leader is reachable, but this host was removed
         }
         if (state != FeedState.REFUSED) {
             LOG.info("Host {} refuses to feed this host: {}", voter, refused.code());
         }
-        now(FeedState.REFUSED, null);
+        setState(FeedState.REFUSED, null);
     }
 
-    /** Who voted, as far as this host knows, may say who votes now, if it knows no less. */
-    private void named(HostId voter, Refused refused) {
+    /** Accepts a known voter's list of the current voters, unless its revision is older than this host's. */
+    private void onRedirect(HostId voter, Refused refused) {
         GroupState known = replicated.state();
         if (refused.revision() < known.revision()) {
             return;
         }
         Set<HostId> members = new HashSet<>(refused.voters());
         members.removeIf(host -> !known.has(host));
-        LOG.debug("Host {} does not feed, and names {}", voter, members);
+        LOG.debug("Host {} is not ready to send the feed and suggests {}", voter, members);
         feeders.name(members);
     }
 
-    private void now(FeedState next, @Nullable HostId voter) {
+    private void setState(FeedState next, @Nullable HostId voter) {
         if (state != next || !Objects.equals(source, voter)) {
             state = next;
             source = voter;
@@ -303,14 +303,14 @@ public final class FeedFollower implements Closeable {
         }
     }
 
-    private boolean take(@Nullable Channel open) {
+    private boolean setChannel(@Nullable Channel open) {
         synchronized (lock) {
             channel = open;
             return !closed;
         }
     }
 
-    /** Ends the thread and closes the storage. */
+    /** Stops the thread and closes the storage. */
     @Override
     public void close() throws IOException {
         synchronized (lock) {

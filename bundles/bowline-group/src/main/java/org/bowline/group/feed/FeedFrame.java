@@ -11,25 +11,25 @@ import org.bowline.api.transport.Channel;
 import org.bowline.api.transport.Frames;
 
 /**
- * One message of {@code feed/1}: four bytes length of what follows, one byte kind, payload. The follower says
- * {@link #HELLO} and then only listens.
+ * One message of {@code feed/1}: a four-byte length, a one-byte kind and the payload. The follower sends {@link #HELLO}
+ * and then only reads.
  */
 record FeedFrame(byte kind, byte[] payload) {
     static final String PROTOCOL = "feed/1";
 
-    /** Follower: a {@link Hello}. */
+    /** Sent by the follower. The payload is a {@link Hello}. */
     static final byte HELLO = 1;
 
-    /** Voter: a {@link Refused}; the channel ends. */
+    /** Sent by the voter before it closes the channel. The payload is a {@link Refused}. */
     static final byte REFUSED = 2;
 
-    /** Voter: the next bytes of a snapshot, at most {@link #CHUNK}; an empty one ends it. */
+    /** Sent by the voter: the next part of a snapshot, up to {@link #CHUNK} bytes. An empty frame marks the end. */
     static final byte SNAPSHOT = 3;
 
-    /** Voter: revision (8 bytes) and entry. */
+    /** Sent by the voter: the revision (8 bytes) followed by the entry. */
     static final byte ENTRY = 4;
 
-    /** Voter: its newest revision (8 bytes), at first and every second in which nothing is sent. */
+    /** Sent by the voter at the start and once a second while idle: its latest revision (8 bytes). */
     static final byte BEAT = 5;
 
     static final int CHUNK = 64 << 10;
@@ -37,12 +37,12 @@ record FeedFrame(byte kind, byte[] payload) {
     private static final int MAX_HELLO = 4 << 10;
 
     /**
-     * Where the follower is.
+     * The follower's position in the log.
      *
-     * @param v format version
-     * @param link its link number, so that an old link is told apart
-     * @param revision the newest that it applied
-     * @param log the hash of its log up to there
+     * @param v the format version
+     * @param link the follower's link number, which distinguishes this link from earlier ones
+     * @param revision the latest revision that the follower has applied
+     * @param log the hash of its log up to that revision
      */
     record Hello(int v, String group, long generation, long link, long revision, String log) {
         Hello {
@@ -51,10 +51,10 @@ record FeedFrame(byte kind, byte[] payload) {
     }
 
     /**
-     * Why there is no feed.
+     * The reason for refusing a feed.
      *
      * @param code {@code not-a-member}, {@code other-group} or {@code not-ready}
-     * @param voters who can feed, as far as the refusing host knows; empty unless {@code not-ready}
+     * @param voters the hosts to try instead; empty unless the code is {@code not-ready}
      */
     record Refused(String code, String group, long generation, long revision, Set<HostId> voters) {
         static final String NOT_A_MEMBER = "not-a-member";
@@ -80,23 +80,23 @@ record FeedFrame(byte kind, byte[] payload) {
                 BEAT, ByteBuffer.allocate(Long.BYTES).putLong(revision).array());
     }
 
-    /** Writes the frame; the stream buffers, so that many small frames become one record. */
+    /** Writes the frame without flushing, so that many small frames can share one transport record. */
     void write(OutputStream out) throws IOException {
         out.write(Frames.of(kind, payload));
     }
 
-    /** Waits for the next frame of a voter; empty at the end of the stream. */
+    /** Blocks until the next frame from a voter arrives. Returns empty at the end of the stream. */
     static Optional<FeedFrame> read(Channel channel) throws IOException {
         return read(channel, MAX_LENGTH);
     }
 
-    /** Waits for the hello of a follower, which is short; empty at the end of the stream. */
+    /** Blocks until a follower's hello arrives, with a small size limit. Returns empty at the end of the stream. */
     static Optional<FeedFrame> readHello(Channel channel) throws IOException {
         return read(channel, MAX_HELLO).filter(frame -> frame.kind() == HELLO);
     }
 
-    private static Optional<FeedFrame> read(Channel channel, int most) throws IOException {
-        return Frames.read(channel, channel.input(), most)
+    private static Optional<FeedFrame> read(Channel channel, int maxLength) throws IOException {
+        return Frames.read(channel, channel.input(), maxLength)
                 .map(frame -> new FeedFrame(frame[0], Arrays.copyOfRange(frame, 1, frame.length)));
     }
 }

@@ -29,17 +29,17 @@ import org.bowline.group.state.ReplicatedState.Fed;
 import org.bowline.group.state.SnapshotCodec;
 
 /**
- * Serves the feed to followers, each on its own thread and at its own speed, out of the newest entries that this host
- * keeps. So a follower that stalls holds one thread and no memory; when it reads again and needs older entries, it gets
- * a snapshot.
+ * Serves the feed from this host's buffer of recent entries. Each follower has its own thread and reads at its own
+ * speed, so a stalled follower holds a thread but no extra memory. A follower that needs older entries receives a
+ * snapshot.
  */
 public final class FeedServer implements ProtocolHandler {
     /**
-     * What is served.
+     * The group whose feed is served.
      *
-     * @param ready whether this host is a voter that knows a leader: one that was cut off must not hold its followers
-     *     back
-     * @param voters who else may serve, told to who asks in vain
+     * @param ready whether this host is a voter that knows a leader; a partitioned voter must not keep its followers on
+     *     stale data
+     * @param voters the hosts that a refused follower can try instead
      */
     public record Source(
             String group,
@@ -48,17 +48,17 @@ public final class FeedServer implements ProtocolHandler {
             BooleanSupplier ready,
             Supplier<Set<HostId>> voters) {}
 
-    private static final Duration HELLO_LIMIT = Duration.ofSeconds(10);
+    private static final Duration HELLO_TIMEOUT = Duration.ofSeconds(10);
     private static final Duration BEAT = Duration.ofSeconds(1);
-    private static final Duration REMEMBERED = Group.LOST.multipliedBy(2);
+    private static final Duration CONTACT_RETENTION = Group.LOST.multipliedBy(2);
 
-    /** Who is heard for so long again stays. */
-    private static final Duration SETTLED = Duration.ofMinutes(1);
+    /** A follower that has been reachable again for this long is considered stable. */
+    private static final Duration STABLE_AFTER = Duration.ofMinutes(1);
 
     private final Supplier<Source> source;
     private final Set<Sender> senders = ConcurrentHashMap.newKeySet();
-    private final Map<HostId, Long> takenAt = new ConcurrentHashMap<>(); // nanoTime
-    private final Set<String> led = ConcurrentHashMap.newKeySet(); // groups that somebody was fed of
+    private final Map<HostId, Long> lastContact = new ConcurrentHashMap<>(); // nanoTime
+    private final Set<String> led = ConcurrentHashMap.newKeySet(); // groups in which this host has had a follower
 
     public FeedServer(Supplier<Source> source) {
         this.source = source;
@@ -71,11 +71,12 @@ public final class FeedServer implements ProtocolHandler {
 
     @Override
     public void handle(Channel channel) throws IOException {
-        channel.readTimeout(HELLO_LIMIT);
-        FeedFrame first = FeedFrame.readHello(channel).orElseThrow(() -> new IOException("no hello"));
+        channel.readTimeout(HELLO_TIMEOUT);
+        FeedFrame first =
+                FeedFrame.readHello(channel).orElseThrow(() -> new IOException("the follower did not send a hello"));
         Hello hello = Json.MAPPER.readValue(first.payload(), Hello.class);
         if (hello == null) {
-            throw new IOException("an empty hello");
+            throw new IOException("the follower sent an empty hello");
         }
         Source now = source.get();
         OutputStream out = new BufferedOutputStream(channel.output(), 16 << 10);
@@ -121,8 +122,8 @@ public final class FeedServer implements ProtocolHandler {
     }
 
     /**
-     * Whether one of the voters it would be sent to was linked while that member was away: then it could not find that
-     * one, and gets the state first, which says where it is.
+     * Whether one of the suggested voters was linked while the member was offline. The member would not know that
+     * voter's address, so it is sent the state first.
      */
     private static boolean lacksVoter(HostId peer, Hello hello, Refused refused, GroupState state) {
         long known = Math.max(hello.link(), hello.revision());
@@ -139,41 +140,41 @@ public final class FeedServer implements ProtocolHandler {
         new FeedFrame(FeedFrame.SNAPSHOT, new byte[0]).write(out);
     }
 
-    /** Who takes the feed from this host now, for certain. */
+    /** Returns the hosts that are known to be receiving the feed from this host. */
     public Set<HostId> fed() {
-        return certain().collect(Collectors.toSet());
+        return confirmedFollowers().collect(Collectors.toSet());
     }
 
-    private Stream<HostId> certain() {
-        return senders.stream().filter(sender -> !sender.doubted).map(sender -> sender.peer);
+    private Stream<HostId> confirmedFollowers() {
+        return senders.stream().filter(sender -> !sender.suspect).map(sender -> sender.peer);
     }
 
     /**
-     * Notes whom presence hears now. Who was heard while it took the feed and then was not may be gone behind a channel
-     * that has not failed yet: from then on that one proves nothing.
+     * Records which hosts are reachable according to presence. If a follower becomes unreachable, its feed channel may
+     * be half-open, so that channel no longer counts as proof of contact.
      */
-    public void heard(Set<HostId> hosts) {
-        heard(hosts, System.nanoTime());
+    public void updateReachable(Set<HostId> hosts) {
+        updateReachable(hosts, System.nanoTime());
     }
 
-    void heard(Set<HostId> hosts, long now) {
-        senders.forEach(sender -> sender.heard(hosts.contains(sender.peer), now));
-        takenAt.values().removeIf(at -> now - at > REMEMBERED.toNanos());
+    void updateReachable(Set<HostId> hosts, long now) {
+        senders.forEach(sender -> sender.updateReachable(hosts.contains(sender.peer), now));
+        lastContact.values().removeIf(at -> now - at > CONTACT_RETENTION.toNanos());
     }
 
-    /** Whether that host takes the feed from this one for certain, or did so lately. */
-    public boolean feeds(HostId host, Duration lately) {
-        Long at = takenAt.get(host);
-        return at != null && System.nanoTime() - at < lately.toNanos()
-                || certain().anyMatch(host::equals);
+    /** Whether the host is known to be receiving this host's feed, or was within the given time. */
+    public boolean feeds(HostId host, Duration within) {
+        Long at = lastContact.get(host);
+        return at != null && System.nanoTime() - at < within.toNanos()
+                || confirmedFollowers().anyMatch(host::equals);
     }
 
-    /** Whether anybody took the feed of that group from this host since the agent started. */
+    /** Whether this host has served the group's feed to any follower since the agent started. */
     public boolean hasLed(String group) {
         return led.contains(group);
     }
 
-    /** Waits until those hosts, as far as they listen, were sent that revision. */
+    /** Waits until the revision has been sent to each of the given hosts that is connected. */
     public void flush(Set<HostId> hosts, long revision, Duration limit) {
         long deadline = System.nanoTime() + limit.toNanos();
         for (Sender sender : senders) {
@@ -190,10 +191,10 @@ public final class FeedServer implements ProtocolHandler {
         private final OutputStream out;
         private long sent; // guarded by this
         private boolean ended; // guarded by this
-        private volatile boolean wasHeard;
-        private volatile boolean doubted;
+        private volatile boolean wasReachable;
+        private volatile boolean suspect;
         private volatile boolean stale;
-        private long backSince; // nanoTime; the rounds' alone
+        private long backSince; // nanoTime; reconciler thread only
 
         Sender(HostId peer, Hello hello, Source from, OutputStream out) {
             this.peer = peer;
@@ -203,12 +204,12 @@ public final class FeedServer implements ProtocolHandler {
         }
 
         void run() throws IOException, InterruptedException {
-            boolean goesOn = hello.revision() > 0 && from.replicated().contains(hello.revision(), hello.log());
-            long at = goesOn ? hello.revision() : sendSnapshot();
-            beat(); // at once, so that the follower knows that it is fed
+            boolean canResume = hello.revision() > 0 && from.replicated().contains(hello.revision(), hello.log());
+            long at = canResume ? hello.revision() : sendSnapshot();
+            beat(); // confirm the connection to the follower immediately
             out.flush();
-            taken();
-            // when it ends the follower asks again, or another one
+            recordContact();
+            // when this loop ends, the follower reconnects to this or another voter
             while (!stale && !from.replicated().isClosed() && from.ready().getAsBoolean()) {
                 Optional<List<Fed>> next = from.replicated().after(at, BEAT);
                 if (next.isEmpty()) {
@@ -223,7 +224,7 @@ public final class FeedServer implements ProtocolHandler {
                     beat();
                 }
                 out.flush();
-                taken();
+                recordContact();
                 sent(at);
                 if (!from.replicated().state().has(peer)) {
                     return;
@@ -231,20 +232,20 @@ public final class FeedServer implements ProtocolHandler {
             }
         }
 
-        /** By one thread at a time, that of the rounds. */
-        private void heard(boolean isHeard, long now) {
-            doubted |= wasHeard && !isHeard;
-            wasHeard |= isHeard;
-            if (!doubted || !isHeard) {
+        /** Called only by the reconciler thread. */
+        private void updateReachable(boolean isReachable, long now) {
+            suspect |= wasReachable && !isReachable;
+            wasReachable |= isReachable;
+            if (!suspect || !isReachable) {
                 backSince = now;
-            } else if (now - backSince > SETTLED.toNanos()) {
-                stale = true; // the next feed of that host proves something again
+            } else if (now - backSince > STABLE_AFTER.toNanos()) {
+                stale = true; // force a new connection, which counts as proof of contact again
             }
         }
 
-        private void taken() {
-            if (!doubted) {
-                takenAt.put(peer, System.nanoTime());
+        private void recordContact() {
+            if (!suspect) {
+                lastContact.put(peer, System.nanoTime());
                 led.add(from.group());
             }
         }
@@ -286,7 +287,7 @@ public final class FeedServer implements ProtocolHandler {
         }
     }
 
-    /** Sends what is written as snapshot frames, none of them longer than {@link FeedFrame#CHUNK}. */
+    /** Splits the output into snapshot frames of at most {@link FeedFrame#CHUNK} bytes. */
     private static final class SnapshotFrames extends BulkOutputStream {
         private final OutputStream out;
 

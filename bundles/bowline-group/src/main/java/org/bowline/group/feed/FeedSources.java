@@ -9,9 +9,9 @@ import org.bowline.api.identity.HostId;
 import org.jspecify.annotations.Nullable;
 
 /**
- * From whom this host takes the feed: the voters of the newest state it has, and, if it was away while they were
- * replaced, those whom one of them names. Nobody else, for a feed says who the members are. Not safe for use by several
- * threads.
+ * The hosts from which this host accepts the feed: the voters in its latest state, and any successors that they name if
+ * they were replaced while this host was offline. No other host is accepted, because the feed defines the members. Not
+ * thread-safe.
  */
 final class FeedSources {
     private final HostId self;
@@ -19,13 +19,13 @@ final class FeedSources {
     private final Set<HostId> named = new LinkedHashSet<>();
     private @Nullable HostId last;
 
-    /** @param voters by the newest state of this host */
+    /** @param voters supplies the voters in this host's latest state */
     FeedSources(HostId self, Supplier<Set<HostId>> voters) {
         this.self = self;
         this.voters = voters;
     }
 
-    /** All of them; the one that fed last comes first: it is most likely to answer again. */
+    /** Returns all sources, starting with the last one used, which is the most likely to respond. */
     List<HostId> all() {
         Set<HostId> all = new LinkedHashSet<>();
         HostId favourite = last;
@@ -42,21 +42,21 @@ final class FeedSources {
         return named.contains(host) || voters.get().contains(host);
     }
 
-    /** One of them says who votes now. */
+    /** Adds the current voters, as reported by an existing source. */
     void name(Set<HostId> now) {
         named.addAll(now);
     }
 
     /**
-     * That one feeds from now on. Until it has caught this host up it may go on, also over a time in which it was no
-     * voter.
+     * Records that the host has started sending the feed. It remains a valid source until this host has caught up, even
+     * while replaying entries from before it became a voter.
      */
     void begin(HostId feeder) {
         last = feeder;
         named.add(feeder);
     }
 
-    /** That one has no more to tell: from now on the state says again who votes. */
+    /** Records that this host has caught up with the source. From now on, the state determines the voters again. */
     void caughtUp(HostId feeder) {
         if (voters.get().contains(feeder)) {
             named.clear();

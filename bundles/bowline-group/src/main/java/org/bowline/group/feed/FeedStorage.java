@@ -22,14 +22,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * What a follower keeps of its group: {@code snapshot}, a whole state, and {@code log}, the entries since: length (4
- * bytes), CRC-32C (4) of what follows, revision (8), entry. A torn end of the log is cut off: the feed sends it again.
- * Not safe for use by several threads.
+ * A follower's stored copy of the group state. The file {@code snapshot} holds a full state, and {@code log} holds the
+ * later entries, each as length (4 bytes), CRC-32C of the rest (4), revision (8) and entry. A torn write at the end of
+ * the log is truncated, and the feed resends it. Not thread-safe.
  */
 public final class FeedStorage implements Closeable {
     private static final Logger LOG = LoggerFactory.getLogger(FeedStorage.class);
-    private static final int LONGEST_LOG = 1 << 20;
-    private static final int HEAD = 16;
+    private static final int MAX_LOG_SIZE = 1 << 20;
+    private static final int HEADER_SIZE = 16;
 
     private final Path directory;
     private final FileChannel log;
@@ -42,9 +42,9 @@ public final class FeedStorage implements Closeable {
     }
 
     /**
-     * Opens what is there, or starts with the given state.
+     * Opens the existing storage, or initialises it with the given state.
      *
-     * @param first stored if the directory holds no readable snapshot
+     * @param first the state to store if the directory has no readable snapshot
      */
     public static FeedStorage open(Path directory, GroupState first) throws IOException {
         Files.createDirectories(directory);
@@ -60,7 +60,7 @@ public final class FeedStorage implements Closeable {
         }
     }
 
-    /** The newest state that is stored. */
+    /** Returns the latest stored state. */
     public GroupState state() {
         return state;
     }
@@ -74,7 +74,7 @@ public final class FeedStorage implements Closeable {
         try (InputStream in = new BufferedInputStream(Files.newInputStream(file))) {
             state = SnapshotCodec.read(in);
         } catch (IOException | RuntimeException e) {
-            LOG.warn("The group's state in {} cannot be read, the feed sends it again", file, e);
+            LOG.warn("Cannot read the group state in {}; fetching it again from the feed", file, e);
             AtomicFiles.move(file, directory.resolve("snapshot" + StateFile.DAMAGED));
             replace(first);
             return;
@@ -86,13 +86,13 @@ public final class FeedStorage implements Closeable {
                 good += read;
             }
         } catch (IOException e) {
-            LOG.debug("The log ends after {} bytes", good, e);
+            LOG.debug("Truncating the feed log after {} bytes", good, e);
         }
         log.truncate(good);
         log.position(good);
     }
 
-    /** Reads and applies one entry; answers its length on disk, 0 at the end. */
+    /** Reads and applies one entry. Returns its length on disk, or 0 at the end of the log. */
     private long readEntry(DataInputStream in) throws IOException {
         int length;
         try {
@@ -102,23 +102,23 @@ public final class FeedStorage implements Closeable {
         }
         int checksum = in.readInt();
         if (length < 0 || length > LogEntry.MAX_LENGTH) {
-            throw new IOException("entry of " + length + " bytes");
+            throw new IOException("invalid entry length: " + length);
         }
         byte[] body = in.readNBytes(Long.BYTES + length);
         if (body.length < Long.BYTES + length || checksum != checksum(body)) {
-            throw new IOException("torn entry");
+            throw new IOException("the entry is truncated or damaged");
         }
         long revision = ByteBuffer.wrap(body).getLong();
         if (revision == state.revision() + 1) {
             byte[] entry = Arrays.copyOfRange(body, Long.BYTES, body.length);
-            state = state.apply(entry).orElseThrow(() -> new IOException("entry that does not fit"));
+            state = state.apply(entry).orElseThrow(() -> new IOException("the entry's preconditions do not hold"));
         } else if (revision > state.revision()) {
-            throw new IOException("entry " + revision + " after " + state.revision());
+            throw new IOException("entry " + revision + " does not follow revision " + state.revision());
         }
-        return HEAD + length;
+        return HEADER_SIZE + length;
     }
 
-    /** Adds the entry that led to the next state; {@link #sync} makes it last. */
+    /** Appends the entry that produced the next state. Call {@link #sync} to make it durable. */
     public void append(GroupState next, byte[] entry) throws IOException {
         if (next.revision() != state.revision() + 1) {
             replace(next);
@@ -128,7 +128,7 @@ public final class FeedStorage implements Closeable {
                 .putLong(next.revision())
                 .put(entry)
                 .array();
-        ByteBuffer frame = ByteBuffer.allocate(HEAD + entry.length);
+        ByteBuffer frame = ByteBuffer.allocate(HEADER_SIZE + entry.length);
         frame.putInt(entry.length).putInt(checksum(body)).put(body).flip();
         long start = log.position();
         try {
@@ -136,17 +136,17 @@ public final class FeedStorage implements Closeable {
                 log.write(frame);
             }
         } catch (IOException e) {
-            log.truncate(start); // or what follows a half entry would be cut off with it
+            log.truncate(start); // otherwise later entries would be lost along with the partial one
             throw e;
         }
         state = next;
         unsynced = true;
-        if (log.position() > LONGEST_LOG) {
+        if (log.position() > MAX_LOG_SIZE) {
             replace(next);
         }
     }
 
-    /** Waits until all that was added is on the disk. */
+    /** Syncs all appended entries to disk. */
     public void sync() throws IOException {
         if (unsynced) {
             log.force(false);
@@ -154,7 +154,7 @@ public final class FeedStorage implements Closeable {
         }
     }
 
-    /** Stores a whole state in place of all that is there. */
+    /** Replaces the snapshot with the given state and clears the log. */
     public void replace(GroupState next) throws IOException {
         AtomicFiles.replace(directory.resolve("snapshot"), out -> SnapshotCodec.write(next, out));
         log.truncate(0);

@@ -1,4 +1,4 @@
-/** The feed: what was committed, streamed from any voter to those who follow. */
+/** The feed, which streams committed changes from any voter to the followers. */
 @NullMarked
 package org.bowline.group.feed;
 

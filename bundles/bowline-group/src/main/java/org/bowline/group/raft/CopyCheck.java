@@ -23,44 +23,45 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Finds out at the start of a voter whether it is a copy of a machine that runs. Two that vote as one can make two
- * leaders, and what the copy of a leader accepts reaches nobody. So it asks others whom they hear; until they answered,
- * or are known to be off, this host decides nothing, and the group's channels, which it opens through this, wait.
+ * Checks at startup whether this voter is a copy of a running machine. Two machines that vote under one identity can
+ * produce two leaders, and changes accepted by a copied leader reach no other host. The check asks peers whether they
+ * still receive heartbeats from another instance. Until they respond or prove unreachable, this host takes no part in
+ * Raft, and opening a channel through this class blocks.
  *
- * <p>Owns a thread for each host that is asked, {@code bowline-copy-check}, until one answers, for two minutes at most.
+ * <p>Owns one {@code bowline-copy-check} thread per peer, until the check is decided or for at most two minutes.
  */
 public final class CopyCheck implements Peers, Closeable {
     private static final Logger LOG = LoggerFactory.getLogger(CopyCheck.class);
 
-    /** Hosts speak once a second: who was silent for so long has ended. */
-    private static final long ENDED = 3000; // ms
+    /** Hosts send a heartbeat every second, so an instance with no heartbeat for this long has stopped. */
+    private static final long STOPPED_AFTER = 3000; // ms
 
-    /** Who spoke so long after the first answer runs; a last word may be read late. */
-    private static final long RUNS = 1500; // ms
+    /** A heartbeat this long after the first response proves that the instance is running and not just delayed. */
+    private static final long RUNNING_AFTER = 1500; // ms
 
-    private static final Duration ANSWER = Duration.ofSeconds(5);
+    private static final Duration RESPONSE_TIMEOUT = Duration.ofSeconds(5);
 
-    /** For so long this host's own transports may be starting: who does not answer may be there. */
+    /** During this period the local transports may still be starting, so a failure says nothing about the peer. */
     private static final long STARTING = Duration.ofSeconds(1).toNanos();
 
-    private static final long LIMIT = Duration.ofSeconds(10).toNanos();
+    private static final long CHECK_TIMEOUT = Duration.ofSeconds(10).toNanos();
     private static final long PAUSE = 250; // ms
-    private static final long LONGEST_PAUSE = 10_000; // ms
-    private static final int MOST = 8; // hosts that are asked
+    private static final long MAX_BACKOFF = 10_000; // ms
+    private static final int MAX_PEERS = 8;
 
-    /** Who is off for longer may never return; presence finds out if it does. */
-    private static final long PATIENCE = Duration.ofMinutes(2).toNanos();
+    /** Stop querying an unreachable peer after this time. Presence detects a copy if the peer returns later. */
+    private static final long MAX_DURATION = Duration.ofMinutes(2).toNanos();
 
     private final Peers peers;
     private final Presence presence;
     private final byte[] boot;
     private final CountDownLatch settled = new CountDownLatch(1);
     private volatile long begun; // nanoTime; 0 before
-    private volatile int asked;
-    private final Set<HostId> tried = ConcurrentHashMap.newKeySet(); // they told, or did not answer
-    private final Set<HostId> tellers = ConcurrentHashMap.newKeySet(); // they hear another start
+    private volatile int queried;
+    private final Set<HostId> tried = ConcurrentHashMap.newKeySet(); // peers that gave a final result or none
+    private final Set<HostId> witnesses = ConcurrentHashMap.newKeySet(); // peers that see another instance
 
-    /** @param bootId of this start */
+    /** @param bootId the id of this run of the agent */
     public CopyCheck(Peers peers, Presence presence, String bootId) {
         this.peers = peers;
         this.presence = presence;
@@ -68,98 +69,99 @@ public final class CopyCheck implements Peers, Closeable {
     }
 
     /**
-     * Begins to ask, once; does not wait.
+     * Starts the check in the background. Later calls have no effect.
      *
-     * @param others who hear this host themselves
+     * @param others the hosts that receive heartbeats directly from this host
      */
     public void begin(String group, Set<HostId> others) {
         if (begun != 0) {
             return; // the group is being opened again
         }
-        List<HostId> some = others.stream().limit(MOST).toList();
+        List<HostId> some = others.stream().limit(MAX_PEERS).toList();
         begun = System.nanoTime() | 1;
-        asked = some.size();
+        queried = some.size();
         for (HostId other : some) {
-            NamedThreads.start("bowline-copy-check", () -> ask(group, other));
+            NamedThreads.start("bowline-copy-check", () -> query(group, other));
         }
     }
 
-    private void ask(String group, HostId other) {
+    private void query(String group, HostId other) {
         long firstAnswer = 0; // nanoTime
         long pause = PAUSE;
         try (RaftChannelPool channels = new RaftChannelPool(peers, group, revision -> {})) {
             do {
                 try {
-                    byte[] answer = channels.call(other, RaftFrame.HEARD, boot, ANSWER);
+                    byte[] answer = channels.call(other, RaftFrame.HEARD, boot, RESPONSE_TIMEOUT);
                     if (answer.length != Long.BYTES) {
-                        throw new IOException("an answer of " + answer.length + " bytes");
+                        throw new IOException("invalid response length: " + answer.length);
                     }
                     firstAnswer = firstAnswer == 0 ? System.nanoTime() : firstAnswer;
                     evaluate(other, ByteBuffer.wrap(answer).getLong(), firstAnswer);
                     pause = PAUSE;
                 } catch (IOException e) {
-                    LOG.debug("{} does not say whom it hears", other, e);
-                    // A host that has answered hears another start. One broken channel must not end the wait for it.
+                    LOG.debug("Host {} did not respond to the copy check", other, e);
+                    // A peer that has responded sees another instance, so one broken channel must not end the wait for
+                    // it.
                     if (System.nanoTime() - begun > STARTING) {
                         if (firstAnswer == 0) {
                             tried.add(other);
                         }
-                        pause = Math.min(2 * pause, LONGEST_PAUSE);
+                        pause = Math.min(2 * pause, MAX_BACKOFF);
                     }
                 }
             } while (!settled.await(pause, TimeUnit.MILLISECONDS)
-                    && !tellers.contains(other)
-                    && System.nanoTime() - begun < PATIENCE);
+                    && !witnesses.contains(other)
+                    && System.nanoTime() - begun < MAX_DURATION);
             tried.add(other);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
     }
 
-    private void evaluate(HostId told, long silence, long firstAnswer) {
-        long asking = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - firstAnswer);
-        if (silence > ENDED) {
+    private void evaluate(HostId peer, long silence, long firstAnswer) {
+        long elapsed = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - firstAnswer);
+        if (silence > STOPPED_AFTER) {
             settled.countDown();
-        } else if (asking - silence > RUNS) {
-            withdraw(told);
+        } else if (elapsed - silence > RUNNING_AFTER) {
+            withdraw(peer);
         }
     }
 
-    /** One alone is not believed: it could end the leadership of any host that starts. */
-    private void withdraw(HostId told) {
-        tellers.add(told);
-        if (tellers.size() >= Math.max(2, asked / 2 + 1) && settled.getCount() > 0) {
-            LOG.error("{} hear another machine with this host's key: it decides nothing", tellers);
+    /** Requires more than one witness, or a single host could depose any leader that restarts. */
+    private void withdraw(HostId peer) {
+        witnesses.add(peer);
+        if (witnesses.size() >= Math.max(2, queried / 2 + 1) && settled.getCount() > 0) {
+            LOG.error("Hosts {} report another machine with this host's key; this host will not vote", witnesses);
             presence.withdraw();
             settled.countDown();
         }
     }
 
-    /** The answer: for how long no other start of the asking host was heard. */
-    static RaftFrame answer(RaftFrame question, @Nullable PresenceReport said) {
-        String boot = new String(question.payload(), StandardCharsets.US_ASCII);
-        boolean isOther = said != null && !said.bootId().startsWith(boot);
-        long silence = isOther ? said.age().toMillis() : Long.MAX_VALUE;
+    /** Builds the response: the time since the last heartbeat from another instance of the requesting host. */
+    static RaftFrame answer(RaftFrame request, @Nullable PresenceReport report) {
+        String boot = new String(request.payload(), StandardCharsets.US_ASCII);
+        boolean isOther = report != null && !report.bootId().startsWith(boot);
+        long silence = isOther ? report.age().toMillis() : Long.MAX_VALUE;
         byte[] answer = ByteBuffer.allocate(Long.BYTES).putLong(silence).array();
         return new RaftFrame(RaftFrame.DONE, answer);
     }
 
-    /** Whether this host is a copy; waits for the others at its start. */
+    /** Whether this host is a copy. During startup, blocks until the check has finished. */
     public boolean isCopy() throws InterruptedIOException {
         try {
-            while (settled.getCount() > 0 && tried.size() < asked && System.nanoTime() - begun < LIMIT) {
+            while (settled.getCount() > 0 && tried.size() < queried && System.nanoTime() - begun < CHECK_TIMEOUT) {
                 settled.await(20, TimeUnit.MILLISECONDS);
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new InterruptedIOException("the agent ends");
+            throw new InterruptedIOException("the agent is stopping");
         }
         return presence.isReplaced();
     }
 
     private void requireOriginal() throws IOException {
         if (isCopy()) {
-            throw new IOException("another machine has this host's key and its place");
+            throw new IOException("another machine is using this host's key");
         }
     }
 
@@ -175,7 +177,7 @@ public final class CopyCheck implements Peers, Closeable {
         return peers.open(endpoint, expected, protocol, timeout);
     }
 
-    /** Asks no more. */
+    /** Stops the check. */
     @Override
     public void close() {
         settled.countDown();

@@ -33,8 +33,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Applies committed entries in Ratis's order and publishes each new state. Starts from nothing, or from the snapshot
- * that a takeover left: what comes later comes by entries, so that every voter has the same history.
+ * Applies committed entries in log order and publishes each new state. It starts empty or from a takeover's snapshot.
+ * All later changes arrive as entries, so that every voter has the same history.
  */
 final class GroupStateMachine extends BaseStateMachine {
     private static final Logger LOG = LoggerFactory.getLogger(GroupStateMachine.class);
@@ -42,10 +42,10 @@ final class GroupStateMachine extends BaseStateMachine {
     private final SimpleStateMachineStorage storage = new SimpleStateMachineStorage();
     private final ReplicatedState replicated;
     private final Runnable changed;
-    private volatile GroupState state = GroupState.EMPTY; // written by Ratis's updater alone
-    private boolean halted; // Ratis's updater alone
+    private volatile GroupState state = GroupState.EMPTY; // written only by the Ratis updater thread
+    private boolean halted; // Ratis updater thread only
     private volatile boolean logFailed;
-    private @Nullable RaftStorage raftStorage; // written once, before Ratis asks for anything else
+    private @Nullable RaftStorage raftStorage; // set once, before Ratis calls any other method
 
     /** @param changed called when leader or voters may have changed; must not block */
     GroupStateMachine(ReplicatedState replicated, Runnable changed) {
@@ -57,7 +57,7 @@ final class GroupStateMachine extends BaseStateMachine {
         return state;
     }
 
-    /** Whether the log could not be written; Ratis writes it no more then. */
+    /** Whether a write to the log has failed. Ratis then stops writing to it. */
     boolean logFailed() {
         return logFailed;
     }
@@ -71,13 +71,13 @@ final class GroupStateMachine extends BaseStateMachine {
         getLifeCycle().startAndTransition(this::load, IOException.class);
     }
 
-    /** Ratis calls this just before it puts a snapshot in place that it received. */
+    /** Called by Ratis just before it installs a received snapshot. */
     @Override
     public void pause() {
         try {
             RaftSnapshots.syncReceived(Objects.requireNonNull(raftStorage));
         } catch (IOException e) {
-            throw new UncheckedIOException("The leader's snapshot is not kept; it sends another", e);
+            throw new UncheckedIOException("Cannot store the leader's snapshot; the leader will resend it", e);
         }
         getLifeCycle().transition(LifeCycle.State.PAUSING);
         getLifeCycle().transition(LifeCycle.State.PAUSED);
@@ -119,7 +119,7 @@ final class GroupStateMachine extends BaseStateMachine {
     public CompletableFuture<Message> applyTransaction(TransactionContext context) {
         var logged = context.getLogEntry();
         if (halted) {
-            return CompletableFuture.failedFuture(new IOException("nothing is applied any more"));
+            return CompletableFuture.failedFuture(new IOException("the state machine has halted"));
         }
         byte[] entry = logged.getStateMachineLogEntry().getLogData().toByteArray();
         try {
@@ -130,13 +130,13 @@ final class GroupStateMachine extends BaseStateMachine {
             return CompletableFuture.completedFuture(
                     outcome(next.map(GroupState::revision).orElse(-state.revision())));
         } catch (IOException e) {
-            halted = true; // to leave it out would make this host's state another than the others'
-            LOG.error("This release cannot read what the group decided: update this agent", e);
+            halted = true; // skipping the entry would make this host's state diverge
+            LOG.error("This release cannot read an entry in the group's log; update this agent", e);
             return CompletableFuture.failedFuture(e);
         }
     }
 
-    /** The reply to a commit, as {@link RaftCommit#attempt} answers it. */
+    /** Encodes the reply to a commit, in the form that {@link RaftCommit#attempt} returns. */
     private static Message outcome(long revision) {
         byte[] bytes = ByteBuffer.allocate(Long.BYTES).putLong(revision).array();
         return Message.valueOf(ByteString.copyFrom(bytes));
@@ -144,7 +144,7 @@ final class GroupStateMachine extends BaseStateMachine {
 
     @Override
     public void notifyTermIndexUpdated(long term, long index) {
-        if (!halted) { // or a snapshot would claim to hold what was not applied
+        if (!halted) { // otherwise a snapshot would claim to include unapplied entries
             updateLastAppliedTermIndex(term, index);
         }
     }
@@ -157,7 +157,7 @@ final class GroupStateMachine extends BaseStateMachine {
     @Override
     public void notifyLogFailed(Throwable cause, LogEntryProto entry) {
         if (!logFailed) {
-            LOG.error("The group's log cannot be written: see whether the disk is full", cause);
+            LOG.error("Cannot write the group's log; check whether the disk is full", cause);
         }
         logFailed = true;
         changed.run();

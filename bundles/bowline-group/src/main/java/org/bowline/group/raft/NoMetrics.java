@@ -13,8 +13,8 @@ import org.apache.ratis.metrics.Timekeeper;
 import org.apache.ratis.util.TimeDuration;
 
 /**
- * Ratis wants to count and time what it does; nobody here reads that. Public with a public constructor, for Ratis finds
- * it in {@code META-INF/services}.
+ * A no-op metrics registry, because Bowline does not use the Ratis metrics. The class and its constructor are public
+ * because Ratis loads it through {@code META-INF/services}.
  */
 public final class NoMetrics extends MetricRegistries {
     private record Registry(MetricRegistryInfo info) implements RatisMetricRegistry {
@@ -35,7 +35,7 @@ public final class NoMetrics extends MetricRegistries {
 
         @Override
         public <T> void gauge(String name, Supplier<Supplier<T>> gauge) {
-            // never asked
+            // metrics are discarded
         }
 
         @Override
@@ -47,12 +47,12 @@ public final class NoMetrics extends MetricRegistries {
     private static final class Counter implements LongCounter {
         @Override
         public void inc(long n) {
-            // never asked
+            // metrics are discarded
         }
 
         @Override
         public void dec(long n) {
-            // never asked
+            // metrics are discarded
         }
 
         @Override
@@ -88,7 +88,7 @@ public final class NoMetrics extends MetricRegistries {
 
     @Override
     public void clear() {
-        // nothing is kept
+        // nothing to clear
     }
 
     @Override

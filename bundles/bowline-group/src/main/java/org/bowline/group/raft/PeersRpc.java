@@ -25,30 +25,30 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Ratis's requests to other voters, over Peers. What comes in goes to {@link RaftVoter}. */
+/** Sends Ratis requests to other voters over Peers. Incoming requests are handled by {@link RaftVoter}. */
 record PeersRpc(RpcType type, RaftChannelPool channels) implements RaftServerRpc {
     private static final Logger LOG = LoggerFactory.getLogger(PeersRpc.class);
-    private static final Duration LIMIT = Duration.ofSeconds(3);
-    private static final Duration SNAPSHOT_LIMIT = Duration.ofSeconds(20);
+    private static final Duration TIMEOUT = Duration.ofSeconds(3);
+    private static final Duration SNAPSHOT_TIMEOUT = Duration.ofSeconds(20);
 
-    /** Ratis 3.3 sends a snapshot that failed again at once, for as long as the voter is away. */
+    /** Ratis 3.3 retries a failed snapshot without any delay for as long as the voter is unreachable. */
     static final Duration SNAPSHOT_PAUSE = Duration.ofMillis(250);
 
     @Override
     public AppendEntriesReplyProto appendEntries(AppendEntriesRequestProto request) throws IOException {
-        return AppendEntriesReplyProto.parseFrom(call(request.getServerRequest(), RaftFrame.APPEND, request, LIMIT));
+        return AppendEntriesReplyProto.parseFrom(call(request.getServerRequest(), RaftFrame.APPEND, request, TIMEOUT));
     }
 
     @Override
     public RequestVoteReplyProto requestVote(RequestVoteRequestProto request) throws IOException {
-        return RequestVoteReplyProto.parseFrom(call(request.getServerRequest(), RaftFrame.VOTE, request, LIMIT));
+        return RequestVoteReplyProto.parseFrom(call(request.getServerRequest(), RaftFrame.VOTE, request, TIMEOUT));
     }
 
     @Override
     public InstallSnapshotReplyProto installSnapshot(InstallSnapshotRequestProto request) throws IOException {
         try {
             return InstallSnapshotReplyProto.parseFrom(
-                    call(request.getServerRequest(), RaftFrame.SNAPSHOT, request, SNAPSHOT_LIMIT));
+                    call(request.getServerRequest(), RaftFrame.SNAPSHOT, request, SNAPSHOT_TIMEOUT));
         } catch (IOException e) {
             pause(e);
             throw e;
@@ -60,23 +60,23 @@ record PeersRpc(RpcType type, RaftChannelPool channels) implements RaftServerRpc
             TimeUnit.MILLISECONDS.sleep(SNAPSHOT_PAUSE.toMillis());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            InterruptedIOException ended = new InterruptedIOException("the voter stops");
+            InterruptedIOException ended = new InterruptedIOException("the voter is stopping");
             ended.addSuppressed(failed);
             throw ended;
         }
     }
 
     /**
-     * Says no for a voter that cannot be asked. Ratis 3.3 gives up a hand-over after its time, but never one whose
-     * request failed at once: this leader would refuse all commits from then on.
+     * Returns a rejection instead of throwing if the voter is unreachable. Ratis 3.3 never times out a leadership
+     * transfer whose request failed immediately, so this leader would refuse all further commits.
      */
     @Override
     public StartLeaderElectionReplyProto startLeaderElection(StartLeaderElectionRequestProto request) {
         try {
             return StartLeaderElectionReplyProto.parseFrom(
-                    call(request.getServerRequest(), RaftFrame.ELECT, request, LIMIT));
+                    call(request.getServerRequest(), RaftFrame.ELECT, request, TIMEOUT));
         } catch (IOException e) {
-            LOG.debug("The next leader cannot be asked", e);
+            LOG.debug("Cannot reach the target of the leadership transfer", e);
             return StartLeaderElectionReplyProto.getDefaultInstance();
         }
     }
@@ -94,7 +94,7 @@ record PeersRpc(RpcType type, RaftChannelPool channels) implements RaftServerRpc
 
     @Override
     public void start() {
-        // what comes in is handed over by RaftVoter
+        // RaftVoter delivers incoming requests
     }
 
     @Override
@@ -104,7 +104,7 @@ record PeersRpc(RpcType type, RaftChannelPool channels) implements RaftServerRpc
 
     @Override
     public void handleException(RaftPeerId serverId, Exception e, boolean reconnect) {
-        // a failed channel is closed already; the next request opens another
+        // a failed channel is already closed, and the next request opens a new one
     }
 
     @Override

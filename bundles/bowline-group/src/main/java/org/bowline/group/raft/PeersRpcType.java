@@ -7,7 +7,7 @@ import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.RaftServerRpc;
 import org.apache.ratis.server.ServerFactory;
 
-/** Makes Ratis speak over Peers. Public with a public constructor, for Ratis makes it by name. */
+/** A Ratis RPC type that uses Peers. It is public because Ratis instantiates it by class name. */
 public final class PeersRpcType implements RpcType {
     static final String CHANNELS = "bowline.channels";
 

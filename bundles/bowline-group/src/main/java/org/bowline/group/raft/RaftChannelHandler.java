@@ -13,21 +13,21 @@ import org.bowline.api.transport.Channel;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Answers one channel of {@code raft/1} to its end.
+ * Serves requests on a {@code raft/1} channel until it closes.
  *
- * @param voter this host's part in decisions now; null if it has none
- * @param known what this host knows now
+ * @param voter supplies this host's voter, or null if none is running
+ * @param known supplies this host's current view of the group
  */
 public record RaftChannelHandler(Supplier<@Nullable RaftVoter> voter, Supplier<Known> known)
         implements ProtocolHandler {
-    private static final Duration LAST_READ = Duration.ofSeconds(3);
+    private static final Duration DRAIN_TIMEOUT = Duration.ofSeconds(3);
 
     /**
-     * What this host knows of those who decide, whether it is one of them or not.
+     * This host's view of the voters, whether or not it is one itself.
      *
-     * @param revision up to which it knows the group
-     * @param mayVote whether that host is a voter, or wanted as one, so that it is answered
-     * @param heard what it heard of each host
+     * @param revision this host's latest revision
+     * @param mayVote whether a host is a current or desired voter, whose requests are accepted
+     * @param heard the presence report of each host
      */
     public record Known(String group, long revision, Predicate<HostId> mayVote, Map<HostId, PresenceReport> heard) {}
 
@@ -54,23 +54,23 @@ public record RaftChannelHandler(Supplier<@Nullable RaftVoter> voter, Supplier<K
             return CopyCheck.answer(request, known.get().heard().get(peer));
         }
         RaftVoter now = voter.get();
-        return now == null ? RaftFrame.failed("no voter") : now.answer(peer, request);
+        return now == null ? RaftFrame.failed("the host is not running a voter") : now.answer(peer, request);
     }
 
     private boolean mayAsk(HostId peer) {
         RaftVoter now = voter.get();
-        return now == null ? known.get().mayVote().test(peer) : now.listensTo(peer);
+        return now == null ? known.get().mayVote().test(peer) : now.acceptsRequestsFrom(peer);
     }
 
     /**
-     * Tells a host that it is no voter, and keeps nothing of what it asks. One that was away while all others were
-     * replaced learns it from nobody else.
+     * Notifies the peer that it is not a voter, and discards its request. A host that was offline while all voters were
+     * replaced has no other way to find out.
      */
     private void refuse(Channel channel) throws IOException {
         Known now = known.get();
         RaftFrame.notAVoter(now.group(), now.revision()).write(channel.output());
-        channel.readTimeout(LAST_READ);
-        // a close with a question unread would take the answer back
+        channel.readTimeout(DRAIN_TIMEOUT);
+        // closing with unread data would reset the connection and discard the response
         channel.input().skip(Integer.BYTES + RaftFrame.MAX_LENGTH);
     }
 }

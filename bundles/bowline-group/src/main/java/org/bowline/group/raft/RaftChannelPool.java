@@ -19,32 +19,32 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Asks other voters: keeps a few idle channels to each, opens more when all are busy. A voter that does not answer is
- * left alone for a moment, since Ratis would try it every few milliseconds.
+ * Sends requests to other voters. Keeps a few idle channels to each, and opens more when all are busy. Backs off from
+ * an unreachable voter, which Ratis would otherwise retry every few milliseconds.
  */
 final class RaftChannelPool implements Closeable {
     static final String PROTOCOL = "raft/1";
 
     private static final Logger LOG = LoggerFactory.getLogger(RaftChannelPool.class);
-    private static final Duration ASKING = Duration.ofSeconds(1);
+    private static final Duration QUERY_TIMEOUT = Duration.ofSeconds(1);
     private static final int IDLE_CHANNELS = 3;
-    private static final long FIRST_PAUSE = Duration.ofMillis(100).toNanos();
-    private static final long LONGEST_PAUSE = Duration.ofSeconds(1).toNanos();
+    private static final long INITIAL_BACKOFF = Duration.ofMillis(100).toNanos();
+    private static final long MAX_BACKOFF = Duration.ofSeconds(1).toNanos();
 
-    /** A voter that failed: not asked again until then. */
-    private record Silence(long until, long pause) {}
+    /** The backoff for a voter that failed. No connection is attempted before {@code until}. */
+    private record Backoff(long until, long pause) {}
 
     private final Peers peers;
     private final String group;
     private final LongConsumer disowned;
-    private final Map<HostId, Silence> silent = new ConcurrentHashMap<>();
+    private final Map<HostId, Backoff> backoffs = new ConcurrentHashMap<>();
     private final Set<HostId> failing = ConcurrentHashMap.newKeySet();
     private final Map<HostId, Deque<Channel>> idle = new HashMap<>(); // guarded by this
     private boolean closed; // guarded by this
 
     /**
-     * @param group in which this host votes
-     * @param disowned told at which revision another voter does not know this host as one
+     * @param group the group in which this host votes
+     * @param disowned called with the revision at which another voter does not recognise this host as a voter
      */
     RaftChannelPool(Peers peers, String group, LongConsumer disowned) {
         this.peers = peers;
@@ -52,82 +52,82 @@ final class RaftChannelPool implements Closeable {
         this.disowned = disowned;
     }
 
-    /** Those whose last answer did not come, or was that they cannot answer. */
+    /** Returns the voters whose last request failed or timed out. */
     Set<HostId> failing() {
         return Set.copyOf(failing);
     }
 
-    /** Asks these voters whether this host is one; who denies it disowns it. */
+    /** Asks the given voters whether this host is a voter. A denial is reported to the callback. */
     void askAbout(HostId self, Set<HostId> others) {
         byte[] id = self.value().getBytes(StandardCharsets.UTF_8);
         for (HostId other : others) {
             try {
-                call(other, RaftFrame.KNOWS, id, ASKING);
+                call(other, RaftFrame.KNOWS, id, QUERY_TIMEOUT);
             } catch (IOException e) {
-                LOG.debug("{} does not say that this host is a voter", other, e);
+                LOG.debug("Host {} did not confirm that this host is a voter", other, e);
             }
         }
     }
 
-    /** Asks one voter and waits for its answer. */
+    /** Sends a request to one voter and waits for the response. */
     byte[] call(HostId voter, byte kind, byte[] payload, Duration limit) throws IOException {
         try {
-            byte[] answer = ask(voter, kind, payload, limit);
+            byte[] response = send(voter, kind, payload, limit);
             failing.remove(voter);
-            return answer;
+            return response;
         } catch (IOException e) {
             failing.add(voter);
             throw e;
         }
     }
 
-    private byte[] ask(HostId voter, byte kind, byte[] payload, Duration limit) throws IOException {
+    private byte[] send(HostId voter, byte kind, byte[] payload, Duration limit) throws IOException {
         Channel channel = take(voter);
-        RaftFrame answer;
+        RaftFrame response;
         try {
             if (channel == null) {
                 channel = open(voter);
             }
             channel.readTimeout(limit);
             new RaftFrame(kind, payload).write(channel.output());
-            answer = RaftFrame.read(channel).orElseThrow(() -> new IOException(voter + " closed the channel"));
+            response = RaftFrame.read(channel).orElseThrow(() -> new IOException(voter + " closed the channel"));
         } catch (IOException e) {
             if (channel != null) {
                 channel.close();
             }
             throw e;
         }
-        if (answer.kind() == RaftFrame.NOT_A_VOTER) {
-            channel.close(); // as the other side does
-            leaveAlone(voter);
-            disowned.accept(answer.disowned(group));
-            throw new IOException(voter + " does not know this host as a voter");
+        if (response.kind() == RaftFrame.NOT_A_VOTER) {
+            channel.close(); // the peer closes it too
+            backOff(voter);
+            disowned.accept(response.disowned(group));
+            throw new IOException(voter + " does not recognise this host as a voter");
         }
-        silent.remove(voter);
-        giveBack(voter, channel);
-        if (answer.kind() != RaftFrame.DONE) {
-            throw new IOException(voter + ": " + new String(answer.payload(), StandardCharsets.UTF_8));
+        backoffs.remove(voter);
+        release(voter, channel);
+        if (response.kind() != RaftFrame.DONE) {
+            throw new IOException(voter + ": " + new String(response.payload(), StandardCharsets.UTF_8));
         }
-        return answer.payload();
+        return response.payload();
     }
 
     private Channel open(HostId voter) throws IOException {
-        Silence silence = silent.get(voter);
-        if (silence != null && System.nanoTime() - silence.until() < 0) {
-            throw new IOException(voter + " did not answer a moment ago");
+        Backoff backoff = backoffs.get(voter);
+        if (backoff != null && System.nanoTime() - backoff.until() < 0) {
+            throw new IOException(voter + " was recently unreachable; backing off");
         }
         try {
             return peers.open(voter, PROTOCOL);
         } catch (IOException e) {
-            leaveAlone(voter);
+            backOff(voter);
             throw e;
         }
     }
 
-    private void leaveAlone(HostId voter) {
-        Silence last = silent.get(voter);
-        long pause = last == null ? FIRST_PAUSE : Math.min(last.pause() * 2, LONGEST_PAUSE);
-        silent.put(voter, new Silence(System.nanoTime() + pause, pause));
+    private void backOff(HostId voter) {
+        Backoff last = backoffs.get(voter);
+        long pause = last == null ? INITIAL_BACKOFF : Math.min(last.pause() * 2, MAX_BACKOFF);
+        backoffs.put(voter, new Backoff(System.nanoTime() + pause, pause));
     }
 
     private synchronized @Nullable Channel take(HostId voter) {
@@ -135,7 +135,7 @@ final class RaftChannelPool implements Closeable {
         return channels == null ? null : channels.pollFirst();
     }
 
-    private synchronized void giveBack(HostId voter, Channel channel) {
+    private synchronized void release(HostId voter, Channel channel) {
         Deque<Channel> channels = idle.computeIfAbsent(voter, id -> new ArrayDeque<>());
         if (closed || channels.size() >= IDLE_CHANNELS) {
             channel.close();

@@ -15,11 +15,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One entry on its way to the leader, wherever that is. Client and call id stay the same in every try, so that Ratis's
- * retry cache (60 s) lets it take effect once.
+ * One entry that is being committed through the current leader. Every attempt uses the same client and call id, so that
+ * the Ratis retry cache (60 s) applies the entry only once.
  */
 public final class RaftCommit {
-    /** For so long one try waits: a leader may be gone without a word, and the next one there. */
+    /** The timeout for one attempt. The leader may have crashed and been replaced. */
     static final Duration TRY = Duration.ofSeconds(3);
 
     private static final Logger LOG = LoggerFactory.getLogger(RaftCommit.class);
@@ -39,11 +39,11 @@ public final class RaftCommit {
     }
 
     /**
-     * Tries once and waits for the outcome, at most 3 s. The next try gets the outcome of this one, also from another
-     * leader.
+     * Makes one attempt and waits up to 3 s for the result. If this attempt commits the entry, a retry returns its
+     * result, even from a different leader.
      *
-     * @return the revision; if a precondition did not hold, the one at which it did not, as a negative number; empty if
-     *     nobody leads now or the leader did not say how it ended
+     * @return the new revision; the negated current revision if a precondition failed; empty if there is no leader or
+     *     the result is unknown
      */
     public OptionalLong attempt(Duration limit) {
         Optional<HostId> leader = voter.leader();
@@ -54,28 +54,28 @@ public final class RaftCommit {
         try {
             return leader.get().equals(voter.self())
                     ? revision(voter.submit(client, call, entry, wait))
-                    : there(leader.get(), wait);
+                    : forward(leader.get(), wait);
         } catch (IOException e) {
-            LOG.debug("A commit was not settled by {}", leader.get(), e);
+            LOG.debug("Leader {} did not confirm a commit", leader.get(), e);
             return OptionalLong.empty();
         }
     }
 
-    /** Waits for an outcome; whatever goes wrong is an {@code IOException}. */
+    /** Waits for the result and wraps any failure in an {@code IOException}. */
     static <T> T await(Future<T> future, Duration limit) throws IOException {
         try {
             return future.get(limit.toMillis(), TimeUnit.MILLISECONDS);
         } catch (ExecutionException e) {
             throw new IOException(String.valueOf(e.getCause()), e.getCause());
         } catch (TimeoutException e) {
-            throw new IOException("no answer in " + limit.toMillis() + " ms", e);
+            throw new IOException("no response within " + limit.toMillis() + " ms", e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new IOException("interrupted", e);
         }
     }
 
-    private OptionalLong there(HostId leader, Duration limit) throws IOException {
+    private OptionalLong forward(HostId leader, Duration limit) throws IOException {
         ByteBuffer request = ByteBuffer.allocate(24 + entry.length);
         request.put(client.toByteString().asReadOnlyByteBuffer()).putLong(call).put(entry);
         return revision(channels.call(leader, RaftFrame.COMMIT, request.array(), limit));

@@ -10,11 +10,11 @@ import org.bowline.api.transport.Channel;
 import org.bowline.api.transport.Frames;
 
 /**
- * One message of {@code raft/1}: four bytes length of what follows, one byte kind, payload. Each request is answered,
- * in order, by {@link #DONE} or a refusal.
+ * One message of {@code raft/1}: a four-byte length, a one-byte kind and the payload. Each request is answered in
+ * order, with {@link #DONE} or a refusal.
  */
 record RaftFrame(byte kind, byte[] payload) {
-    /** Ratis's own requests; the payload is its protobuf message. */
+    /** The first four kinds are Ratis requests, whose payload is a protobuf message. */
     static final byte APPEND = 1;
 
     static final byte VOTE = 2;
@@ -24,28 +24,28 @@ record RaftFrame(byte kind, byte[] payload) {
     /** Payload: client id (16 bytes), call id (8), entry; answered with the revision (8). */
     static final byte COMMIT = 5;
 
-    /** Payload: a host id; answered with one byte: 1 if that host is a voter, or is to be one. */
+    /** Payload: a host id. The response is one byte, which is 1 if that host is a current or desired voter. */
     static final byte KNOWS = 6;
 
-    /** Payload: the boot id of the asking host; answered with the time (8, ms) since another start of it was heard. */
+    /** Payload: the sender's boot id. Response: ms since the last heartbeat of its other instance (8 bytes). */
     static final byte HEARD = 7;
 
     static final byte DONE = 64;
 
-    /** The asked host failed; the payload says how. */
+    /** The request failed. The payload is the error message. */
     static final byte FAILED = 65;
 
     /**
-     * The asked host does not know the asking one as a voter, and reads nothing of it; payload: the revision (8) at
-     * which it does not, and the group in which.
+     * The receiver does not recognise the sender as a voter and ignores its request. Payload: the receiver's revision
+     * (8 bytes) and group id.
      */
     static final byte NOT_A_VOTER = 66;
 
-    /** Bytes that a frame may have: a piece of a snapshot, the largest of all, and some more. */
+    /** The maximum frame size in bytes: the largest snapshot chunk plus a margin. */
     static final int MAX_LENGTH = 2 << 20;
 
-    static RaftFrame failed(String how) {
-        return new RaftFrame(FAILED, how.getBytes(StandardCharsets.UTF_8));
+    static RaftFrame failed(String message) {
+        return new RaftFrame(FAILED, message.getBytes(StandardCharsets.UTF_8));
     }
 
     static RaftFrame notAVoter(String group, long revision) {
@@ -55,23 +55,23 @@ record RaftFrame(byte kind, byte[] payload) {
     }
 
     /**
-     * At which revision the asked host does not know the asking one; 0 if it decides in another group: after a takeover
-     * both may have left each other's.
+     * Returns the revision at which the peer does not recognise this voter, or 0 if the peer is in a different group,
+     * as can happen after a takeover.
      */
     long disowned(String group) {
-        ByteBuffer said = ByteBuffer.wrap(payload);
-        boolean whole = said.remaining() > Long.BYTES;
-        long revision = whole ? said.getLong() : 0;
-        return StandardCharsets.US_ASCII.decode(said).toString().equals(group) ? revision : 0;
+        ByteBuffer buffer = ByteBuffer.wrap(payload);
+        boolean complete = buffer.remaining() > Long.BYTES;
+        long revision = complete ? buffer.getLong() : 0;
+        return StandardCharsets.US_ASCII.decode(buffer).toString().equals(group) ? revision : 0;
     }
 
-    /** Writes the frame in one go. */
+    /** Writes and flushes the frame. */
     void write(OutputStream out) throws IOException {
         out.write(Frames.of(kind, payload));
         out.flush();
     }
 
-    /** Waits for the next frame; empty at the end of the stream. */
+    /** Blocks until the next frame arrives. Returns empty at the end of the stream. */
     static Optional<RaftFrame> read(Channel channel) throws IOException {
         return Frames.read(channel, channel.input(), MAX_LENGTH)
                 .map(frame -> new RaftFrame(frame[0], Arrays.copyOfRange(frame, 1, frame.length)));

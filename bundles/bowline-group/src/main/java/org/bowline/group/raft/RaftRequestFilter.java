@@ -19,14 +19,14 @@ import org.bowline.api.identity.HostId;
 import org.bowline.group.state.LogEntry;
 
 /**
- * Lets in what other voters ask, and only them: Ratis itself checks nobody. Who asks must be one that may vote, and
- * must call itself by the name that its channel proved.
+ * Authorises incoming Raft requests, which Ratis does not do. The sender must be a current or desired voter, and the id
+ * in its request must match the identity of the channel.
  */
 final class RaftRequestFilter {
-    private static final Duration LIMIT = Duration.ofSeconds(1);
-    private static final long VALID = Duration.ofSeconds(2).toNanos();
+    private static final Duration TIMEOUT = Duration.ofSeconds(1);
+    private static final long CACHE_TTL = Duration.ofSeconds(2).toNanos();
 
-    /** Whether other voters know a host that this one does not, and until when that counts. */
+    /** A cached result of whether other voters recognise an unknown host, with its expiry time. */
     private record Answer(boolean known, long until) {}
 
     private final RaftVoter voter;
@@ -41,14 +41,14 @@ final class RaftRequestFilter {
         this.channels = channels;
     }
 
-    /** Whether what that host asks is read at all; may wait for what other voters say of it. */
-    boolean listensTo(HostId peer) {
+    /** Whether requests from the peer are accepted. May block while other voters are queried. */
+    boolean acceptsRequestsFrom(HostId peer) {
         return mayVote.test(peer) || isKnownToOthers(peer);
     }
 
     /**
-     * A host may have become a voter while this one was away, and lead by now. If it is refused it can send nothing
-     * that says so. So this voter asks those that it knows.
+     * Asks the known voters about the peer. It may have become a voter, or even the leader, while this host was
+     * offline, and it cannot replicate that fact while its requests are refused.
      */
     private boolean isKnownToOthers(HostId peer) {
         Answer last = answers.get(peer);
@@ -56,7 +56,7 @@ final class RaftRequestFilter {
             boolean known = voter.voters().stream()
                     .filter(other -> !other.equals(voter.self()) && !other.equals(peer))
                     .anyMatch(other -> isKnown(peer, other));
-            last = new Answer(known, System.nanoTime() + VALID);
+            last = new Answer(known, System.nanoTime() + CACHE_TTL);
             answers.put(peer, last);
         }
         return last.known();
@@ -65,21 +65,21 @@ final class RaftRequestFilter {
     private boolean isKnown(HostId peer, HostId by) {
         try {
             byte[] id = peer.value().getBytes(StandardCharsets.UTF_8);
-            byte[] answer = channels.call(by, RaftFrame.KNOWS, id, LIMIT);
+            byte[] answer = channels.call(by, RaftFrame.KNOWS, id, TIMEOUT);
             return answer.length == 1 && answer[0] == 1;
         } catch (IOException e) {
-            return false; // the next one may know it
+            return false; // another voter may know it
         }
     }
 
     RaftFrame answer(HostId peer, RaftFrame request) {
         try {
-            if (!listensTo(peer)) {
-                return RaftFrame.failed("no voter any more");
+            if (!acceptsRequestsFrom(peer)) {
+                return RaftFrame.failed("the sender is no longer a voter");
             }
             return new RaftFrame(RaftFrame.DONE, serve(peer, request));
         } catch (IOException | RuntimeException e) {
-            // whatever a voter sends, or Ratis makes of it, must not end this host's part
+            // a malformed request or a Ratis error must not stop this voter
             return RaftFrame.failed(String.valueOf(e));
         }
     }
@@ -135,8 +135,8 @@ final class RaftRequestFilter {
     }
 
     /**
-     * Waits for the disk if a snapshot is being received. Ratis goes on with that after it was closed, in a folder that
-     * the next voter may use by then.
+     * Waits until any incoming snapshot is written. Ratis keeps writing after it is closed, in a directory that the
+     * next voter may already be using.
      */
     void awaitSnapshot() {
         receiving.acquireUninterruptibly();
@@ -154,14 +154,14 @@ final class RaftRequestFilter {
 
     private byte[] commit(HostId peer, ByteBuffer request) throws IOException {
         if (request.remaining() < 24 || request.remaining() > 24 + LogEntry.MAX_LENGTH) {
-            throw new IOException("commit of " + request.remaining() + " bytes");
+            throw new IOException("invalid commit request length: " + request.remaining());
         }
         ClientId client = ClientId.valueOf(new UUID(request.getLong(), request.getLong()));
         long call = request.getLong();
         byte[] entry = new byte[request.remaining()];
         request.get(entry);
         if (!LogEntry.of(entry).host().equals(peer)) {
-            throw new IOException("the entry names another host than the one on this channel");
+            throw new IOException("the entry names a different host from the one on this channel");
         }
         return voter.submit(client, call, entry, RaftCommit.TRY);
     }

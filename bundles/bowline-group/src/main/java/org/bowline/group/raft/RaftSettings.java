@@ -17,45 +17,45 @@ import org.apache.ratis.server.RaftServerConfigKeys.ThreadPool;
 import org.apache.ratis.util.SizeInBytes;
 import org.apache.ratis.util.TimeDuration;
 
-/** Ratis tuned for small entries, few of them, and little memory. */
+/** Ratis settings tuned for small, infrequent entries and low memory use. */
 final class RaftSettings {
-    /** The most that one request carries, and so the limit for one entry of the log. */
-    static final SizeInBytes LARGEST_BATCH = SizeInBytes.valueOf("640KB");
+    /** The maximum size of one request, which also limits the size of a log entry. */
+    static final SizeInBytes MAX_BATCH_SIZE = SizeInBytes.valueOf("640KB");
 
     private static final long SNAPSHOT_EVERY = 2000; // entries
 
-    private static final int LEAST_SPACE = 1 << 20; // bytes, as for the largest entry
+    private static final int MIN_FREE_SPACE = 1 << 20; // bytes; enough for the largest entry
 
-    private static final Duration LEAST_STEP_DOWN = Duration.ofSeconds(5);
+    private static final Duration MIN_STEP_DOWN = Duration.ofSeconds(5);
 
     private RaftSettings() {}
 
     /**
-     * On a full disk Ratis gives up its log and its elections until it is started again. What is free for whom only a
-     * try tells: disks keep space for root, and users have quotas.
+     * Checks for free space, because on a full disk Ratis stops logging and voting until it is restarted. Only a test
+     * write is reliable, since file systems reserve space for root and users have quotas.
      */
     static void requireSpace(Path directory) throws IOException {
         Files.createDirectories(directory);
-        Path tried = directory.resolveSibling("space");
+        Path probe = directory.resolveSibling("space");
         try {
-            Files.write(tried, new byte[LEAST_SPACE]);
+            Files.write(probe, new byte[MIN_FREE_SPACE]);
         } finally {
-            Files.deleteIfExists(tried);
+            Files.deleteIfExists(probe);
         }
     }
 
     /**
-     * @param election the shortest silence of the leader before another is elected
-     * @param alone the only voter need not wait for others before it leads
+     * @param election the minimum election timeout
+     * @param alone whether this host is the only voter and can therefore lead immediately
      */
     static RaftProperties of(Path directory, Duration election, boolean alone) {
         RaftProperties p = new RaftProperties();
         p.set(RaftConfigKeys.Rpc.TYPE_KEY, PeersRpcType.class.getName());
         RaftServerConfigKeys.setStorageDir(p, List.of(directory.toFile()));
-        // a suspended host must not close its own server
+        // Ratis must not shut down the server after the host was suspended.
         RaftServerConfigKeys.setCloseThreshold(p, time(Duration.ofDays(3650)));
         RaftServerConfigKeys.setSleepDeviationThreshold(p, time(Duration.ofSeconds(3)));
-        LeaderElection.setLeaderStepDownWaitTime(p, time(steppingDown(election)));
+        LeaderElection.setLeaderStepDownWaitTime(p, time(stepDownTimeout(election)));
         Rpc.setTimeoutMin(p, time(election));
         Rpc.setTimeoutMax(p, time(election.multipliedBy(15).dividedBy(8)));
         if (alone) {
@@ -78,18 +78,18 @@ final class RaftSettings {
     }
 
     /**
-     * How long a leader without a majority waits before it steps down, while a change waits for 10 s. After a pause of
-     * the JVM that was longer it leads no more.
+     * Returns how long a leader without a quorum waits before it steps down. For comparison, a commit waits 10 s. A
+     * longer JVM pause also ends the leadership.
      */
-    private static Duration steppingDown(Duration election) {
+    private static Duration stepDownTimeout(Duration election) {
         Duration twice = election.multipliedBy(2);
-        return twice.compareTo(LEAST_STEP_DOWN) > 0 ? twice : LEAST_STEP_DOWN;
+        return twice.compareTo(MIN_STEP_DOWN) > 0 ? twice : MIN_STEP_DOWN;
     }
 
     private static void setLog(RaftProperties p) {
         Log.setSegmentSizeMax(p, SizeInBytes.valueOf("1MB"));
         Log.setPreallocatedSize(p, SizeInBytes.valueOf("64KB"));
-        // holds the largest entry and its envelope
+        // The buffer must hold the largest entry and its envelope.
         Log.setWriteBufferSize(p, SizeInBytes.valueOf("704KB"));
         Log.setSegmentCacheNumMax(p, 2);
         Log.setSegmentCacheSizeMax(p, SizeInBytes.valueOf("4MB"));
@@ -98,7 +98,7 @@ final class RaftSettings {
         Log.setPurgeGap(p, 1);
         // The log reaches back to the previous snapshot, so that both can replace a damaged newest one.
         Log.setPurgePreservationLogNum(p, SNAPSHOT_EVERY + SNAPSHOT_EVERY / 4);
-        Log.Appender.setBufferByteLimit(p, LARGEST_BATCH);
+        Log.Appender.setBufferByteLimit(p, MAX_BATCH_SIZE);
         Log.Appender.setSnapshotChunkSizeMax(p, SizeInBytes.valueOf("1MB"));
         RaftServerConfigKeys.Write.setByteLimit(p, SizeInBytes.valueOf("16MB"));
     }

@@ -23,26 +23,26 @@ import org.bowline.base.file.AtomicFiles;
 import org.bowline.group.state.GroupState;
 import org.bowline.group.state.SnapshotCodec;
 
-/** Writes states where Ratis looks for its snapshots. */
+/** Writes group states as Ratis snapshots. */
 final class RaftSnapshots {
-    /** Before every log: the first entry of a seeded group comes after it, as index 1. */
+    /** Precedes every log entry: the first entry of a seeded group has index 1. */
     private static final TermIndex SEED = TermIndex.valueOf(0, 0);
 
     private RaftSnapshots() {}
 
-    /** Cleans up after a power cut: what was being written or installed is deleted. */
+    /** Cleans up after a crash by deleting partially written or installed snapshots. */
     static void recover(RaftStorage storage) throws IOException {
         Path directory = storage.getStorageDir().getStateMachineDir().toPath();
         undoPartialInstall(directory);
-        for (Path cut : list(directory, "*.tmp")) {
-            Files.delete(cut);
+        for (Path partial : list(directory, "*.tmp")) {
+            Files.delete(partial);
         }
         AtomicFiles.deleteTree(storage.getStorageDir().getTmpDir().toPath());
     }
 
     /**
-     * Ratis installs a snapshot by two renames: the old folder aside, then the new one in its place. If only the first
-     * was done, the old folder is put back.
+     * Ratis installs a snapshot with two renames: it moves the old directory aside and then moves the new one into
+     * place. If only the first rename happened, this restores the old directory.
      */
     static void undoPartialInstall(Path directory) throws IOException {
         for (Path old : list(directory.getParent(), directory.getFileName() + ".tmp*")) {
@@ -60,19 +60,19 @@ final class RaftSnapshots {
         }
     }
 
-    /** Writes the state as applied up to there: whole and on the disk when this returns. */
+    /** Writes a snapshot at the given log position atomically and syncs it to disk. */
     static SingleFileSnapshotInfo write(SimpleStateMachineStorage storage, TermIndex at, GroupState state)
             throws IOException {
         File file = storage.getSnapshotFile(at.getTerm(), at.getIndex());
         MessageDigest md5 = MD5FileUtil.newMD5();
         AtomicFiles.replace(file.toPath(), out -> {
             SnapshotCodec.write(state, new DigestOutputStream(out, md5));
-            MD5FileUtil.saveMD5File(file, MD5Hash.newInstance(md5.digest())); // first: alone it does no harm
+            MD5FileUtil.saveMD5File(file, MD5Hash.newInstance(md5.digest())); // first: an orphan is harmless
         });
         return new SingleFileSnapshotInfo(new FileInfo(file.toPath(), MD5FileUtil.readStoredMd5ForFile(file)), at);
     }
 
-    /** Waits until all that is being received is on the disk: Ratis itself does not. */
+    /** Syncs the received snapshot files to disk, which Ratis does not do. */
     static void syncReceived(RaftStorage storage) throws IOException {
         try (Stream<Path> all = Files.walk(storage.getStorageDir().getTmpDir().toPath())) {
             for (Path path : all.toList()) {
@@ -84,21 +84,20 @@ final class RaftSnapshots {
     }
 
     /**
-     * Lets a new division begin with that state instead of with nothing: who joins it later gets the snapshot, as any
-     * other.
+     * Initialises a new division with the given state. Voters that join later receive it as a normal snapshot.
      *
-     * @param division its directory, which is not there yet
+     * @param division the division's directory, which must not exist yet
      */
     static void seed(Path division, GroupState state) throws IOException {
         Files.createDirectories(division.toAbsolutePath().getParent());
-        try (RaftStorage made = RaftStorage.newBuilder()
+        try (RaftStorage created = RaftStorage.newBuilder()
                 .setDirectory(division.toFile())
                 .setOption(RaftStorage.StartupOption.RECOVER)
                 .setStorageFreeSpaceMin(SizeInBytes.valueOf(0))
                 .build()) {
-            made.initialize(); // a division that has no metadata yet is emptied when it starts
+            created.initialize(); // Ratis wipes a division without metadata at startup
             SimpleStateMachineStorage storage = new SimpleStateMachineStorage();
-            storage.init(made);
+            storage.init(created);
             write(storage, SEED, state);
         }
         AtomicFiles.force(division);

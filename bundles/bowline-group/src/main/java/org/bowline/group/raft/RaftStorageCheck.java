@@ -27,10 +27,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Verifies the Raft directory of a voter before Ratis opens it, and repairs what can be repaired without loss: a vote
- * from its copy, a snapshot from an older one and the log, and log segments that a snapshot covers.
+ * Verifies a voter's Raft directory before Ratis opens it, and makes any repairs that lose no data. It restores the
+ * vote from its copy, replaces a snapshot with an older one plus the log, and drops damaged segments that a snapshot
+ * covers.
  *
- * <p>Blocks on the disk. The voter must not be running.
+ * <p>Blocks on disk I/O. The voter must not be running.
  */
 public final class RaftStorageCheck {
     /** The voter has lost its vote or entries that it acknowledged. It must not start from this directory. */
@@ -42,17 +43,17 @@ public final class RaftStorageCheck {
         }
     }
 
-    /** Takes the damaged files that the voter does not need. */
+    /** Receives damaged files that the voter does not need. */
     public interface Aside {
         /** Moves the file out of the Raft directory, and keeps it. */
         void move(Path damaged) throws IOException;
     }
 
     /**
-     * A file of the log.
+     * A segment file of the Raft log.
      *
-     * @param end the index of the last entry; {@code Long.MAX_VALUE} if damage hides it
-     * @param entries those that could be read
+     * @param end the index of the last entry; {@code Long.MAX_VALUE} if it is unknown because of damage
+     * @param entries the entries that could be read
      */
     private record Segment(Path file, long start, long end, boolean intact, List<TermIndex> entries) {}
 
@@ -125,7 +126,7 @@ public final class RaftStorageCheck {
         return files;
     }
 
-    /** Returns the newest segments, as far back as they are intact and without a gap. */
+    /** Returns the longest run of intact, contiguous segments at the end of the log. */
     private static List<Segment> intactTail(List<Segment> log) {
         int first = log.size();
         while (first > 0
@@ -166,7 +167,7 @@ public final class RaftStorageCheck {
             LOG.warn("Cannot read the snapshot {}: {}", snapshot, e.toString());
             return false;
         }
-        MD5FileUtil.saveMD5File(snapshot.toFile(), actual); // the snapshot's own SHA-256 holds
+        MD5FileUtil.saveMD5File(snapshot.toFile(), actual); // the snapshot's own SHA-256 is valid
         return true;
     }
 
@@ -197,12 +198,12 @@ public final class RaftStorageCheck {
             LogSegment.readSegmentFile(
                     file.toFile(),
                     range,
-                    RaftSettings.LARGEST_BATCH,
+                    RaftSettings.MAX_BATCH_SIZE,
                     CorruptionPolicy.EXCEPTION,
                     null,
                     entry -> entries.add(TermIndex.valueOf(entry)));
         } catch (FileSystemException | FileNotFoundException e) {
-            throw e; // it could not be opened
+            throw e; // a file that cannot be opened is not necessarily damaged
         } catch (IOException | RuntimeException e) {
             LOG.warn("Cannot read the log segment {}: {}", file, e.toString());
             return new Segment(file, start, namedEnd, false, entries);

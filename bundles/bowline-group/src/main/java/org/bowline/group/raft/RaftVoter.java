@@ -44,24 +44,24 @@ import org.bowline.group.state.ReplicatedState;
 import org.jspecify.annotations.Nullable;
 
 /**
- * This host's part in one group's decisions: an embedded Ratis server with one division.
+ * This host's voter in one group: an embedded Ratis server with one division.
  *
- * <p>All that starts, asks and stops Ratis runs on one thread, {@code bowline-raft}, which ends with it: what Ratis
- * leaves behind in threads would else keep this bundle's classes for ever.
+ * <p>Ratis is started, called and stopped on one thread, {@code bowline-raft}, which exits with the voter. Otherwise
+ * the thread-local state of Ratis would keep this module's classes loaded forever.
  */
 public final class RaftVoter implements Closeable {
     /**
-     * What a voter works with.
+     * The configuration of a voter.
      *
-     * @param directory of its log
-     * @param replicated takes each state that it applies
-     * @param election how long it hears nothing of the leader before it elects another
+     * @param directory the directory of the Raft log
+     * @param replicated receives each applied state
+     * @param election the election timeout
      */
     public record Options(
             Path directory, String group, HostId self, ReplicatedState replicated, Peers peers, Duration election) {}
 
-    private static final Duration CONFIGURING = Duration.ofSeconds(12);
-    private static final Duration TRANSFER = Duration.ofSeconds(3);
+    private static final Duration CONFIGURATION_TIMEOUT = Duration.ofSeconds(12);
+    private static final Duration TRANSFER_TIMEOUT = Duration.ofSeconds(3);
 
     private final Options options;
     private final RaftGroupId groupId;
@@ -76,9 +76,10 @@ public final class RaftVoter implements Closeable {
     private volatile boolean refusesChanges;
 
     /**
-     * @param mayVote whether that host is answered: a voter, or wanted as one
-     * @param changed called when leader or voters may have changed; must not block
-     * @param disowned told at which revision another voter does not know this host as one; must not block
+     * @param mayVote whether a host is a current or desired voter, whose requests are accepted
+     * @param changed called when the leader or the voters may have changed; must not block
+     * @param disowned called with the revision at which another voter does not recognise this host as a voter; must not
+     *     block
      */
     public RaftVoter(Options options, Predicate<HostId> mayVote, Runnable changed, LongConsumer disowned) {
         this.options = options;
@@ -88,22 +89,22 @@ public final class RaftVoter implements Closeable {
         this.machine = new GroupStateMachine(options.replicated(), changed);
         this.filter = new RaftRequestFilter(this, mayVote, channels);
         this.thread = Executors.newSingleThreadExecutor(job -> {
-            Thread made = new NamedThreads("bowline-raft", 0).newThread(job);
-            made.setContextClassLoader(RaftVoter.class.getClassLoader());
-            return made;
+            Thread created = new NamedThreads("bowline-raft", 0).newThread(job);
+            created.setContextClassLoader(RaftVoter.class.getClassLoader());
+            return created;
         });
     }
 
-    /** Ratis's name of a group. */
+    /** Derives the Ratis group id from a Bowline group id. */
     static UUID uuid(String group) {
         return UUID.nameUUIDFromBytes(("bowline-group:" + group).getBytes(StandardCharsets.US_ASCII));
     }
 
     /**
-     * Starts the server and waits until it runs, not until anybody leads.
+     * Starts the server and waits until it is running. Does not wait for a leader.
      *
-     * @param voters as this host last knew them; without itself it waits to be added
-     * @param seed what a new group begins with; null for one that exists or begins with nothing
+     * @param voters the last known voters; if this host is not among them, it waits to be added
+     * @param seed the initial state of a new group; null if the group already exists or starts empty
      */
     public void start(Set<HostId> voters, @Nullable GroupState seed) throws IOException {
         Set<HostId> first = voters.contains(options.self()) ? voters : Set.of();
@@ -126,7 +127,7 @@ public final class RaftVoter implements Closeable {
                     .build();
             try {
                 built.start();
-            } catch (IOException | RuntimeException | Error e) { // or its lock stays
+            } catch (IOException | RuntimeException | Error e) { // close the server to release its lock
                 built.close();
                 throw e;
             }
@@ -135,44 +136,44 @@ public final class RaftVoter implements Closeable {
         });
     }
 
-    /** Whether that host is one that may vote. May wait for what other voters say of it. */
-    boolean listensTo(HostId peer) {
-        return filter.listensTo(peer);
+    /** Whether requests from the peer are accepted. May block while other voters are queried. */
+    boolean acceptsRequestsFrom(HostId peer) {
+        return filter.acceptsRequestsFrom(peer);
     }
 
-    /** Serves one request of another voter. */
+    /** Serves one request from another voter. */
     RaftFrame answer(HostId peer, RaftFrame request) {
         return filter.answer(peer, request);
     }
 
-    /** Whether its log failed, or Ratis ended it: it does nothing any more and must be replaced. */
+    /** Whether the log has failed or Ratis has shut down. The voter must then be replaced. */
     public boolean broken() {
         RaftServer.Division division = division();
         return machine.logFailed() || division != null && !division.getInfo().isAlive();
     }
 
     /**
-     * Whether only a new start helps: it is stuck in its term, as after a full disk, or it leads and refuses each
-     * change of the voters. Also true for a moment with each new term.
+     * Whether the voter needs a restart: it is stuck in its term, for example after the disk was full, or it is the
+     * leader and rejects every configuration change. Also true briefly at the start of each term.
      */
     public boolean stalled() throws IOException {
         return refusesChanges || RatisWorkarounds.isStalled(division());
     }
 
-    /** Whether this host leads and has applied all that came before. */
+    /** Whether this host is the leader and has applied all entries from earlier terms. */
     public boolean leads() {
         RaftServer.Division division = division();
         return division != null && division.getInfo().isLeaderReady();
     }
 
-    /** Who leads; empty if unknown. */
+    /** Returns the leader, or empty if it is unknown. */
     public Optional<HostId> leader() {
         RaftServer.Division division = division();
         return Optional.ofNullable(division == null ? null : division.getInfo().getLeaderId())
                 .map(id -> new HostId(id.toString()));
     }
 
-    /** Whether a leader is known and all that is known to be committed is applied. */
+    /** Whether a leader is known and every entry known to be committed has been applied. */
     public boolean caughtUp() {
         RaftServer.Division division = division();
         return division != null
@@ -183,26 +184,26 @@ public final class RaftVoter implements Closeable {
                                         >= division.getRaftLog().getLastCommittedIndex());
     }
 
-    /** The voters by the newest configuration; empty for a host that nobody added yet. */
+    /** Returns the voters in the latest configuration; empty if this host has not been added yet. */
     public Set<HostId> voters() {
         RaftServer.Division division = division();
         return division == null ? new TreeSet<>() : hosts(division.getRaftConf().getCurrentPeers());
     }
 
-    /** Whether that host is a voter, or still is one while the configuration changes. */
+    /** Whether the host is a voter, including an outgoing voter during a configuration change. */
     public boolean knows(HostId host) {
         RaftServer.Division division = division();
         return division != null && hosts(division.getRaftConf().getAllPeers()).contains(host);
     }
 
-    /** The voters that do not answer this one. */
+    /** Returns the voters that do not respond to this host. */
     public Set<HostId> silent() {
         Set<HostId> silent = voters();
         silent.retainAll(channels.failing());
         return silent;
     }
 
-    /** Asks the voters whether this host is still one of them; who denies it disowns it. */
+    /** Asks the other voters whether this host is still a voter. A denial is reported to the callback. */
     public void askOthers() {
         channels.askAbout(options.self(), voters());
     }
@@ -213,17 +214,17 @@ public final class RaftVoter implements Closeable {
                 .collect(Collectors.toCollection(TreeSet::new));
     }
 
-    /** The state as far as this voter applied it. */
+    /** Returns the latest state that this voter has applied. */
     public GroupState state() {
         return machine.state();
     }
 
-    /** Begins one commit; ask for it again until it is settled, it takes effect once. */
+    /** Creates a commit. Retry it until the result is known; it is applied at most once. */
     public RaftCommit commit(byte[] entry) {
         return new RaftCommit(this, channels, client, calls.incrementAndGet(), entry);
     }
 
-    /** Submits to this host, which must lead; waits for the reply, which holds the revision. */
+    /** Submits an entry to this host, which must be the leader, and waits for the reply with the revision. */
     byte[] submit(ClientId from, long call, byte[] entry, Duration limit) throws IOException {
         RaftClientRequest request = RaftClientRequest.newBuilder()
                 .setClientId(from)
@@ -233,31 +234,32 @@ public final class RaftVoter implements Closeable {
                 .setMessage(Message.valueOf(ByteString.copyFrom(entry)))
                 .setType(RaftClientRequest.writeRequestType())
                 .build();
-        RaftClientReply reply = settle(onThread(() -> running().submitClientRequestAsync(request)), limit);
+        RaftClientReply reply = awaitSuccess(onThread(() -> running().submitClientRequestAsync(request)), limit);
         return reply.getMessage().getContent().toByteArray();
     }
 
-    /** Adds a voter, on the leader; fails after some seconds if that is away. */
+    /** Adds a voter. Must be called on the leader. Fails after several seconds if the host is unreachable. */
     public void addVoter(HostId host) throws IOException {
         Set<HostId> next = new TreeSet<>(voters());
         next.add(host);
         setVoters(next);
     }
 
-    /** Whether that host has answered this leader a moment ago, be it a voter or on its way in. */
-    public boolean isAnsweredBy(HostId host) throws IOException {
-        return answering().contains(host);
+    /** Whether the host, as a current or joining voter, has recently responded to this leader. */
+    public boolean isResponsive(HostId host) throws IOException {
+        return responsiveVoters().contains(host);
     }
 
     /**
-     * Removes all other voters, on the leader, which remains.
+     * Removes all voters except the given ones. Must be called on the leader, which must be among them.
      *
-     * @throws IOException also if those that remain and answer are no majority: nothing could be decided any more
+     * @throws IOException if the change fails, or if the remaining voters would not have a quorum
      */
     public void keepVoters(Set<HostId> remaining) throws IOException {
-        long there = 1 + answering().stream().filter(remaining::contains).count();
-        if (2 * there <= remaining.size()) {
-            throw new IOException("only " + there + " of the voters " + remaining + " are there");
+        long reachable =
+                1 + responsiveVoters().stream().filter(remaining::contains).count();
+        if (2 * reachable <= remaining.size()) {
+            throw new IOException("only " + reachable + " of the voters " + remaining + " are reachable");
         }
         setVoters(remaining);
     }
@@ -272,42 +274,42 @@ public final class RaftVoter implements Closeable {
                         .setServersInNewConf(List.copyOf(peers(voters)))
                         .build());
         try {
-            settle(onThread(() -> running().setConfigurationAsync(request)), CONFIGURING);
+            awaitSuccess(onThread(() -> running().setConfigurationAsync(request)), CONFIGURATION_TIMEOUT);
         } catch (IOException e) {
-            // after some changes of voters that died, Ratis finds "duplicated" ones until it starts again
+            // after failed voters are replaced, Ratis can report "duplicated" voters until it is restarted
             refusesChanges = e.getCause() instanceof IllegalStateException;
             throw e;
         }
     }
 
     /**
-     * Hands the lead to the one of those voters that answered last, on the leader. Until it has taken over, or the time
-     * for that is up, Ratis takes no commits.
+     * Transfers leadership to the candidate that responded most recently. Must be called on the leader. Ratis accepts
+     * no commits until the transfer completes or times out.
      *
-     * @return who leads now
-     * @throws IOException also if none of them has answered for a while
+     * @return the new leader
+     * @throws IOException if the transfer fails, or if no candidate has responded recently
      */
     public HostId transfer(Set<HostId> candidates) throws IOException {
-        HostId next = answering().stream()
+        HostId next = responsiveVoters().stream()
                 .filter(candidates::contains)
                 .findFirst()
-                .orElseThrow(() -> new IOException("none of the voters can lead"));
+                .orElseThrow(() -> new IOException("no reachable voter can take over as leader"));
         TransferLeadershipRequest request = new TransferLeadershipRequest(
                 client,
                 selfId,
                 groupId,
                 calls.incrementAndGet(),
                 RaftPeerId.valueOf(next.value()),
-                TRANSFER.toMillis());
-        settle(onThread(() -> running().transferLeadershipAsync(request)), CONFIGURING);
+                TRANSFER_TIMEOUT.toMillis());
+        awaitSuccess(onThread(() -> running().transferLeadershipAsync(request)), CONFIGURATION_TIMEOUT);
         return next;
     }
 
     /**
-     * The other voters that answer this leader, the latest answer first. A new leader has each down as silent for the
-     * longest election timeout, so only a shorter silence is a real answer.
+     * Returns the other voters that respond to this leader, most recent first. A new leader initialises each voter's
+     * idle time to the maximum election timeout, so only a shorter time indicates a real response.
      */
-    private List<HostId> answering() throws IOException {
+    private List<HostId> responsiveVoters() throws IOException {
         RaftServer.Division division = running().getDivision(groupId);
         int silence = division.properties().maxRpcTimeoutMs();
         return division.getInfo().getRoleInfoProto().getLeaderInfo().getFollowerInfoList().stream()
@@ -317,7 +319,7 @@ public final class RaftVoter implements Closeable {
                 .toList();
     }
 
-    private static RaftClientReply settle(Future<RaftClientReply> future, Duration limit) throws IOException {
+    private static RaftClientReply awaitSuccess(Future<RaftClientReply> future, Duration limit) throws IOException {
         RaftClientReply reply = RaftCommit.await(future, limit);
         if (!reply.isSuccess()) {
             throw new IOException(String.valueOf(reply.getException()), reply.getException());
@@ -328,7 +330,7 @@ public final class RaftVoter implements Closeable {
     RaftServer running() throws IOException {
         RaftServer running = server;
         if (running == null) {
-            throw new IOException("the voter does not run");
+            throw new IOException("the voter is not running");
         }
         return running;
     }
@@ -346,7 +348,7 @@ public final class RaftVoter implements Closeable {
         try {
             return running == null ? null : running.getDivision(groupId);
         } catch (IOException e) {
-            return null; // closing
+            return null; // the server is closing
         }
     }
 
@@ -364,7 +366,7 @@ public final class RaftVoter implements Closeable {
         }
     }
 
-    /** Stops the server; what it wrote stays. */
+    /** Stops the server and keeps its files. */
     @Override
     public void close() throws IOException {
         try {

@@ -12,7 +12,7 @@ import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.util.LifeCycle;
 import org.jspecify.annotations.Nullable;
 
-/** What Ratis 3.3 does wrong with votes, terms and entries, and how this module gets along with it. */
+/** Workarounds for bugs in how Ratis 3.3 handles votes, terms and entries. */
 final class RatisWorkarounds {
     /** Part of the name of the thread in which Ratis runs an election. */
     private static final String ELECTION = "-LeaderElection";
@@ -20,20 +20,20 @@ final class RatisWorkarounds {
     private RatisWorkarounds() {}
 
     /**
-     * Lets a new voter vote from now on. Ratis does so only after a leader has sent it something since it was added,
-     * and forgets that when the host starts again. If that leader lost the lead meanwhile, it needs this very vote to
-     * lead again: both would wait for ever. Raft allows a new voter to vote at any time: it says yes only to a host
-     * that has all that it has itself.
+     * Allows a newly added voter to vote. Ratis allows this only after a leader has contacted the voter, and forgets it
+     * on restart. If that leader has since lost its leadership and needs this vote to regain it, the two deadlock. Raft
+     * lets a new voter vote at any time, because it votes only for a candidate whose log is at least as up to date as
+     * its own.
      */
     static void letVote(RaftServer.Division division) throws IOException {
-        synchronized (division) { // as Ratis does itself
+        synchronized (division) { // the same lock that Ratis uses
             if (division.getInfo().getLifeCycleState() == LifeCycle.State.STARTING) {
                 startAsFollower(division);
             }
         }
     }
 
-    /** What Ratis does at the start of a voter that is not new, and offers to nobody. */
+    /** Calls the private method that Ratis uses to start an existing voter. */
     private static void startAsFollower(RaftServer.Division division) throws IOException {
         try {
             Method start = division.getClass().getDeclaredMethod("startAsPeer", RaftPeerRole.class);
@@ -42,7 +42,7 @@ final class RatisWorkarounds {
         } catch (InvocationTargetException e) {
             throw new IOException("this voter cannot start", e.getCause());
         } catch (ReflectiveOperationException e) {
-            throw new IOException("this release of Ratis starts its voters in another way", e);
+            throw new IOException("cannot call startAsPeer in this version of Ratis", e);
         }
     }
 
@@ -68,15 +68,14 @@ final class RatisWorkarounds {
     }
 
     /**
-     * Refuses to go on in a term that the disk did not take, which Ratis does. A voter that says that it has an entry
-     * must not go back to a term before that: it would take another entry in its place from a leader that is none any
-     * more.
+     * Refuses to continue in a term that was not persisted, which Ratis would allow. A voter that has acknowledged an
+     * entry must never fall back to an earlier term, or a deposed leader could overwrite the entry.
      *
-     * @throws IOException if a power cut now would bring back an older term
+     * @throws IOException if a power failure now would revert the voter to an older term
      */
     static void requireWritten(RaftServer.Division division, long term) throws IOException {
         if (written(division) < term) {
-            throw new IOException("term " + term + " is not on the disk of this voter");
+            throw new IOException("term " + term + " has not been written to this voter's disk");
         }
     }
 
@@ -85,8 +84,8 @@ final class RatisWorkarounds {
     }
 
     /**
-     * Whether only a new start helps: its term is not on the disk, or the thread of its election has ended for good, as
-     * after a full disk or where no thread can be made. Also true for a moment with each new term.
+     * Whether the voter needs a restart because its term was not persisted or its election thread has died, for example
+     * after running out of disk space or threads. Also true briefly at the start of each term.
      */
     static boolean isStalled(RaftServer.@Nullable Division division) throws IOException {
         return division != null
@@ -95,7 +94,7 @@ final class RatisWorkarounds {
     }
 
     private static boolean runsElection(ThreadGroup group) {
-        Thread[] all = new Thread[group.activeCount() + 16]; // some may be new since
+        Thread[] all = new Thread[group.activeCount() + 16]; // leave space for threads that start concurrently
         int count = group.enumerate(all);
         return Stream.of(all).limit(count).anyMatch(one -> one.getName().contains(ELECTION));
     }

@@ -1,4 +1,4 @@
-/** Consensus among the voters: one embedded Ratis division, spoken over Peers. */
+/** Consensus among the voters, using one embedded Ratis division that communicates over Peers. */
 @NullMarked
 package org.bowline.group.raft;
 

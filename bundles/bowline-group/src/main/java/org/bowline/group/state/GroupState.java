@@ -14,15 +14,15 @@ import org.bowline.api.identity.HostId;
 import org.bowline.base.hash.Sha256;
 
 /**
- * All that the group agrees on, at one revision. It never changes; {@link #apply} gives the next one, and gives the
- * same on every host.
+ * The group's immutable replicated state at one revision. {@link #apply} returns the next state and is deterministic
+ * across hosts.
  *
- * @param revision counts the entries that had an effect, from 1
- * @param logHash SHA-256, in hex, of this field before the newest entry and of that entry, so that two histories with
- *     as many entries are told apart; empty before the first
- * @param slices values by slice and key
- * @param members by id
- * @param removed at which revision a host was removed, by its id; the newest {@link #MOST_REMOVED} of them
+ * @param revision the number of entries that have taken effect
+ * @param logHash the hex SHA-256 of the previous hash and the latest entry, which distinguishes histories of equal
+ *     length; empty before the first entry
+ * @param slices the values by slice and key
+ * @param members the members by host id
+ * @param removed the revision at which each host was removed, by host id; limited to the latest {@link #MAX_REMOVED}
  */
 public record GroupState(
         long revision,
@@ -30,38 +30,38 @@ public record GroupState(
         ImmutableSortedMap<ImmutableSortedMap<StoredValue>> slices,
         ImmutableSortedMap<Member> members,
         ImmutableSortedMap<Long> removed) {
-    /** Hosts that were members once and are still remembered. */
-    public static final int MOST_REMOVED = 1000;
+    /** The maximum number of former members to remember. */
+    public static final int MAX_REMOVED = 1000;
 
-    /** Before the first entry. */
+    /** The state before the first entry. */
     public static final GroupState EMPTY =
             new GroupState(0, "", ImmutableSortedMap.empty(), ImmutableSortedMap.empty(), ImmutableSortedMap.empty());
 
-    /** The values of that slice. */
+    /** Returns the values of the named slice. */
     public ImmutableSortedMap<StoredValue> slice(String name) {
         ImmutableSortedMap<StoredValue> slice = slices.get(name);
         return slice == null ? ImmutableSortedMap.empty() : slice;
     }
 
-    /** All members, by id; the same list as long as no member changes. */
+    /** Returns all members, sorted by id. The same list instance is returned until a member changes. */
     public List<Member> memberList() {
         return members.values();
     }
 
-    /** Whether that host is a member. */
+    /** Whether the host is a member. */
     public boolean has(HostId host) {
         return members.get(host.value()) != null;
     }
 
-    /** Whether it has more entries than that one, or as many but others. */
-    public boolean isNewsTo(GroupState other) {
+    /** Whether this state has a higher revision than the other, or the same revision but a different history. */
+    public boolean supersedes(GroupState other) {
         return revision > other.revision() || revision == other.revision() && !logHash.equals(other.logHash());
     }
 
     /**
-     * The state after that entry of the log; empty if a precondition does not hold.
+     * Returns the state after applying the entry, or empty if a precondition fails.
      *
-     * @throws IOException as {@link LogEntry#of}
+     * @throws IOException if {@link LogEntry#of} cannot parse the entry
      */
     public Optional<GroupState> apply(byte[] entry) throws IOException {
         return apply(LogEntry.of(entry))
@@ -69,14 +69,14 @@ public record GroupState(
                         new GroupState(next.revision, hash(logHash, entry), next.slices, next.members, next.removed));
     }
 
-    /** The hash of the log after that entry. */
+    /** Returns the hash of the log after appending the entry. */
     static String hash(String before, byte[] entry) {
         MessageDigest sha256 = Sha256.digest();
         sha256.update(before.getBytes(StandardCharsets.US_ASCII));
         return Sha256.hex(sha256, entry);
     }
 
-    /** As {@link #apply(byte[])}, but the hash of the log stays as it was. */
+    /** Like {@link #apply(byte[])}, but leaves the log hash unchanged. */
     public Optional<GroupState> apply(LogEntry entry) {
         if (!entry.preconditions().stream().allMatch(this::holds)) {
             return Optional.empty();
@@ -88,13 +88,13 @@ public record GroupState(
         return Optional.of(next);
     }
 
-    private boolean holds(Precondition wanted) {
-        if (wanted.slice().equals(Precondition.MEMBERS)) {
-            Member member = members.get(wanted.key());
-            return wanted.revision() == (member == null ? Precondition.ABSENT : member.link());
+    private boolean holds(Precondition precondition) {
+        if (precondition.slice().equals(Precondition.MEMBERS)) {
+            Member member = members.get(precondition.key());
+            return precondition.revision() == (member == null ? Precondition.ABSENT : member.link());
         }
-        StoredValue stored = slice(wanted.slice()).get(wanted.key());
-        return wanted.revision() == (stored == null ? Precondition.ABSENT : stored.revision());
+        StoredValue stored = slice(precondition.slice()).get(precondition.key());
+        return precondition.revision() == (stored == null ? Precondition.ABSENT : stored.revision());
     }
 
     private GroupState with(Change change, LogEntry entry) {
@@ -132,7 +132,7 @@ public record GroupState(
                 revision, logHash, slice.size() == 0 ? slices.remove(name) : slices.put(name, slice), members, removed);
     }
 
-    /** This state with that member as it is described there. */
+    /** Returns a copy of this state with the member added or replaced. */
     public GroupState withMember(Member member) {
         String id = member.id().value();
         return new GroupState(revision, logHash, slices, members.put(id, member), removed.remove(id));
@@ -143,7 +143,7 @@ public record GroupState(
     }
 
     private static ImmutableSortedMap<Long> bounded(ImmutableSortedMap<Long> removed) {
-        if (removed.size() <= MOST_REMOVED) {
+        if (removed.size() <= MAX_REMOVED) {
             return removed;
         }
         String[] oldest = {""};

@@ -6,11 +6,11 @@ import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A map from text to values, in the order of the keys, that never changes: each change gives a new map that shares all
- * but a few nodes with the old one. So readers, snapshots and feeds walk one revision while the next is made.
+ * An immutable sorted map with string keys. Each change returns a new map that shares most nodes with the old one, so
+ * readers, snapshots and feeds can iterate over one revision while the next is being built.
  */
 public final class ImmutableSortedMap<V> {
-    /** A treap: a search tree by key, a heap by rank, hence balanced. */
+    /** A treap node. The tree is ordered by key and heap-ordered by rank, which keeps it balanced. */
     private record Node<V>(
             String key,
             V value,
@@ -28,14 +28,14 @@ public final class ImmutableSortedMap<V> {
 
     private final @Nullable Node<V> root;
     private final int size;
-    private volatile @Nullable List<V> values; // made under this when they are asked for first
+    private volatile @Nullable List<V> values; // computed lazily; written under this
 
     private ImmutableSortedMap(@Nullable Node<V> root, int size) {
         this.root = root;
         this.size = size;
     }
 
-    /** A map without entries. */
+    /** Returns an empty map. */
     public static <V> ImmutableSortedMap<V> empty() {
         return new ImmutableSortedMap<>(null, 0);
     }
@@ -44,7 +44,7 @@ public final class ImmutableSortedMap<V> {
         return size;
     }
 
-    /** The value of that key, or null. */
+    /** Returns the value for the key, or null. */
     public @Nullable V get(String key) {
         Node<V> node = root;
         while (node != null) {
@@ -57,35 +57,35 @@ public final class ImmutableSortedMap<V> {
         return null;
     }
 
-    /** All values, in the order of the keys; the same list each time. */
+    /** Returns all values in key order. Every call returns the same list instance. */
     public List<V> values() {
-        List<V> known = values;
-        return known == null ? listed() : known;
+        List<V> cached = values;
+        return cached == null ? listed() : cached;
     }
 
     private synchronized List<V> listed() {
-        List<V> known = values;
-        if (known == null) {
+        List<V> cached = values;
+        if (cached == null) {
             List<V> all = new ArrayList<>(size);
             forEach((key, value) -> all.add(value));
-            known = List.copyOf(all);
-            values = known;
+            cached = List.copyOf(all);
+            values = cached;
         }
-        return known;
+        return cached;
     }
 
-    /** This map with that value at that key. */
+    /** Returns a copy of this map with the key set to the value. */
     public ImmutableSortedMap<V> put(String key, V value) {
         int more = get(key) == null ? 1 : 0;
         return new ImmutableSortedMap<>(put(root, key, value), size + more);
     }
 
-    /** This map without that key. */
+    /** Returns a copy of this map without the key. */
     public ImmutableSortedMap<V> remove(String key) {
         return get(key) == null ? this : new ImmutableSortedMap<>(remove(root, key), size - 1);
     }
 
-    /** Walks all entries in the order of the keys. */
+    /** Visits all entries in key order. */
     public void forEach(BiConsumer<String, V> visitor) {
         walk(root, visitor);
     }
@@ -137,7 +137,7 @@ public final class ImmutableSortedMap<V> {
         }
     }
 
-    /** Spreads the hash of the key (the finalizer of MurmurHash3), so that sorted keys balance. */
+    /** Mixes the key's hash with the MurmurHash3 finaliser, so that sequential keys produce a balanced tree. */
     private static int rank(String key) {
         int h = key.hashCode();
         h = (h ^ h >>> 16) * 0x85ebca6b;

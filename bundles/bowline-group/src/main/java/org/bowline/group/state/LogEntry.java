@@ -15,8 +15,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One entry of the log: what to change, all of it or nothing. In the log, on disks and on the wire it is one JSON
- * object in UTF-8:
+ * One log entry: a list of changes that are applied atomically. On disk and on the wire, it is a single JSON object in
+ * UTF-8:
  *
  * <pre>{@code
  * {"version":1,"actor":{"name":"anna","via":"rest"},"host":"aaaa…","time":"2026-09-21T14:13:20Z",
@@ -24,18 +24,18 @@ import org.slf4j.LoggerFactory;
  *  "preconditions":[{"slice":"content","key":"disk.img","revision":0}]}
  * }</pre>
  *
- * Unknown fields are ignored. So are unknown kinds of changes: one that others must not miss raises the version.
+ * Unknown fields and kinds of changes are ignored. A new kind that must not be skipped requires a new version.
  *
- * @param version of the format; an entry of another version stops whoever does not know it
- * @param actor who asked for it
- * @param host on which host
- * @param time by that host's clock
+ * @param version the format version; a host stops applying entries when it finds an unknown version
+ * @param actor who requested the changes
+ * @param host the host on which they were requested
+ * @param time the time of the request, according to that host's clock
  * @param changes applied in this order
- * @param preconditions all must hold at the moment it is applied
+ * @param preconditions conditions that must all hold when the entry is applied
  */
 public record LogEntry(
         int version, Actor actor, HostId host, Instant time, List<Change> changes, List<Precondition> preconditions) {
-    /** Bytes that an entry may have; the buffers of the log are made for it. */
+    /** The maximum size of an entry in bytes. The log's buffers are sized for it. */
     public static final int MAX_LENGTH = 512 << 10;
 
     private static final int VERSION = 1;
@@ -45,46 +45,47 @@ public record LogEntry(
 
     public LogEntry {
         if (version != VERSION) {
-            throw new IllegalArgumentException("entry of version " + version + ", known: " + VERSION);
+            throw new IllegalArgumentException("unsupported entry version " + version + ", expected " + VERSION);
         }
         Objects.requireNonNull(actor, "actor");
         Objects.requireNonNull(host, "host");
         Objects.requireNonNull(time, "time");
         int all = changes.size();
-        changes = changes.stream().filter(Objects::nonNull).toList(); // null: of an unknown kind
+        changes = changes.stream().filter(Objects::nonNull).toList(); // unknown kinds are parsed as null
         if (changes.size() < all) {
-            LOG.warn("Ignoring a change of a kind that this release does not know");
+            LOG.warn("Ignoring a kind of change that this release does not support");
         }
         preconditions = List.copyOf(preconditions);
     }
 
-    /** An entry of the newest version. */
+    /** Creates an entry in the latest format version. */
     public LogEntry(Actor actor, HostId host, Instant time, List<Change> changes, List<Precondition> preconditions) {
         this(VERSION, actor, host, time, changes, preconditions);
     }
 
     /**
-     * The entry as it is in the log.
+     * Serialises the entry for the log.
      *
-     * @throws IllegalArgumentException if it is longer than {@link #MAX_LENGTH}
+     * @throws IllegalArgumentException if the result is longer than {@link #MAX_LENGTH}
      */
     public byte[] toBytes() {
         byte[] bytes = Json.bytes(this);
         if (bytes.length > MAX_LENGTH) {
-            throw new IllegalArgumentException("entry of " + bytes.length + " bytes, expected at most " + MAX_LENGTH);
+            throw new IllegalArgumentException(
+                    "the entry has " + bytes.length + " bytes, expected at most " + MAX_LENGTH);
         }
         return bytes;
     }
 
     /**
-     * Reads an entry of the log.
+     * Parses a log entry.
      *
-     * @throws IOException if it is no entry, or of a version that this release does not know
+     * @throws IOException if the entry is malformed or has an unsupported version
      */
     public static LogEntry of(byte[] bytes) throws IOException {
         LogEntry entry = READER.readValue(bytes);
         if (entry == null) {
-            throw new IOException("null is no entry");
+            throw new IOException("the entry is null");
         }
         return entry;
     }

@@ -7,17 +7,17 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * What this host knows of one group now, and the newest entries that led there. Voter and feed write it, whichever is
- * ahead; it never goes back. Feeds read its tail at their own speed: who falls behind the tail needs a snapshot, so a
- * slow reader costs nobody memory.
+ * This host's latest state of one group, plus a tail of recent entries. Both the voter and the feed publish to it, and
+ * the revision never decreases. Feeds read the tail at their own speed. A reader that falls behind the tail needs a
+ * snapshot, so slow readers use no extra memory.
  */
 public final class ReplicatedState {
-    /** One entry with the revision it made, and the hash of the log up to it. */
+    /** An entry with the revision and log hash that it produced. */
     public record Fed(long revision, byte[] entry, String logHash) {}
 
     private static final int TAIL_ENTRIES = 4096;
     private static final int TAIL_BYTES = 4 << 20;
-    private static final int MOST_AT_ONCE = 256;
+    private static final int MAX_BATCH = 256;
 
     private final Runnable changed;
     private final Object lock = new Object();
@@ -32,12 +32,12 @@ public final class ReplicatedState {
         this.changed = changed;
     }
 
-    /** The newest state; never waits. */
+    /** Returns the latest state without blocking. */
     public GroupState state() {
         return state;
     }
 
-    /** Takes the next state with the entry that made it; an older one is ignored. */
+    /** Publishes the next state with the entry that produced it. Older states are ignored. */
     public void publish(GroupState next, byte[] entry) {
         synchronized (lock) {
             if (closed || next.revision() <= state.revision()) {
@@ -58,10 +58,10 @@ public final class ReplicatedState {
         changed.run();
     }
 
-    /** Takes a whole state, as out of a snapshot, if it {@link GroupState#isNewsTo is news}. */
+    /** Publishes a full state, such as a snapshot, if it {@link GroupState#supersedes is newer}. */
     public void publish(GroupState next) {
         synchronized (lock) {
-            if (closed || !next.isNewsTo(state)) {
+            if (closed || !next.supersedes(state)) {
                 return;
             }
             clearTail();
@@ -72,10 +72,9 @@ public final class ReplicatedState {
     }
 
     /**
-     * The entries after that revision, at most a few; waits for the first.
+     * Returns a batch of entries after the revision, waiting until at least one is available.
      *
-     * @return empty if that revision lies before the tail and a snapshot is needed; an empty list if nothing came in
-     *     time
+     * @return empty if the revision is older than the tail and a snapshot is needed; an empty list on timeout
      */
     public Optional<List<Fed>> after(long revision, Duration limit) throws InterruptedException {
         synchronized (lock) {
@@ -94,14 +93,14 @@ public final class ReplicatedState {
                 return Optional.empty();
             }
             return Optional.of(tail.tailMap(revision, false).values().stream()
-                    .limit(MOST_AT_ONCE)
+                    .limit(MAX_BATCH)
                     .toList());
         }
     }
 
     /**
-     * Whether the log that led here had that hash at that revision; false also if that revision lies before the tail. A
-     * follower whose log differs, as of a copied leader, needs a snapshot.
+     * Whether this host's log had the given hash at the given revision. Returns false if the revision is older than the
+     * tail. A follower with a different log, for example from a copied leader, needs a snapshot.
      */
     public boolean contains(long revision, String logHash) {
         synchronized (lock) {
@@ -113,7 +112,7 @@ public final class ReplicatedState {
         }
     }
 
-    /** Ends every wait; nothing is published any more. */
+    /** Wakes all waiting threads and ignores further updates. */
     public void close() {
         synchronized (lock) {
             closed = true;

@@ -17,7 +17,7 @@ import org.bowline.base.json.Json;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A whole state on disks and on the wire: lines of JSON in UTF-8, written and read as a stream.
+ * The format of a full state on disk and on the wire: JSON lines in UTF-8, written and read as a stream.
  *
  * <pre>{@code
  * {"format":"bowline-state","version":1,"revision":7,"logHash":"…"}
@@ -34,7 +34,7 @@ public final class SnapshotCodec {
     private static final String FORMAT = "bowline-state";
     private static final int VERSION = 1;
     private static final int MAX_LINE = 4 << 20;
-    private static final int MAX_LINES = 250_000; // of a backup; the shipped heap holds far fewer real ones
+    private static final int MAX_LINES = 250_000; // for backups; the default heap holds far fewer
 
     private record Head(String format, int version, long revision, String logHash) {
         Head {
@@ -54,7 +54,7 @@ public final class SnapshotCodec {
 
     private SnapshotCodec() {}
 
-    /** Writes the state; flushes and leaves the stream open. */
+    /** Writes the state and flushes the stream without closing it. */
     public static void write(GroupState state, OutputStream out) throws IOException {
         List<Line> lines = new ArrayList<>();
         state.members().forEach((id, member) -> lines.add(new Line(member, null, null, null, null, null, null, null)));
@@ -79,9 +79,9 @@ public final class SnapshotCodec {
     }
 
     /**
-     * Reads a state up to its last line, no byte more.
+     * Reads a state, without consuming any bytes after its last line.
      *
-     * @throws IOException if it is cut, damaged, or of a version that this release does not know
+     * @throws IOException if the state is truncated, is damaged or has an unsupported version
      */
     public static GroupState read(InputStream in) throws IOException {
         return read(in, Integer.MAX_VALUE, line -> true);
@@ -90,7 +90,7 @@ public final class SnapshotCodec {
     /**
      * Checks an untrusted state without keeping it in memory.
      *
-     * @throws IOException as {@link #read}; also if it has too many lines, or that host is not a member
+     * @throws IOException if {@link #read} would fail, the state has too many lines, or the host is not a member
      */
     public static void verify(InputStream in, HostId host) throws IOException {
         if (!read(
@@ -107,7 +107,7 @@ public final class SnapshotCodec {
         byte[] bytes = line(in);
         Head head = Json.MAPPER.readValue(bytes, Head.class);
         if (!FORMAT.equals(head.format()) || head.version() != VERSION) {
-            throw new IOException("no state that this release knows: version " + head.version());
+            throw new IOException("this release does not support the state's format: version " + head.version());
         }
         GroupState state = new GroupState(
                 head.revision(),
@@ -123,7 +123,7 @@ public final class SnapshotCodec {
             if (line.lines() != null) {
                 String found = Sha256.hex(digest);
                 if (line.lines() != count || !found.equals(line.sha256())) {
-                    throw new IOException("the state is damaged: its checksum differs");
+                    throw new IOException("the state is damaged: its checksum does not match");
                 }
                 return state;
             }
@@ -150,7 +150,7 @@ public final class SnapshotCodec {
         ByteArrayOutputStream line = new ByteArrayOutputStream(256);
         for (int b = in.read(); b != '\n'; b = in.read()) {
             if (b < 0) {
-                throw new IOException("the state is cut");
+                throw new IOException("the state is truncated");
             }
             if (line.size() >= MAX_LINE) {
                 throw new IOException("the state has a line of more than " + MAX_LINE + " bytes");

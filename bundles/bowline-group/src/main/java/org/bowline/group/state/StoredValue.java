@@ -5,9 +5,9 @@ import java.util.Objects;
 import org.bowline.api.Actor;
 import org.bowline.api.identity.HostId;
 
-/** One value of a slice as it was committed; the array is never changed. */
+/** One committed value of a slice. The array must not be modified. */
 public record StoredValue(byte[] value, long revision, Actor actor, HostId host, Instant time) {
-    public StoredValue { // another host may have written it
+    public StoredValue { // validate, because the value may come from another host
         Objects.requireNonNull(value, "value");
         Objects.requireNonNull(actor, "actor");
         Objects.requireNonNull(host, "host");

@@ -1,4 +1,4 @@
-/** What the group agrees on: the state, the entries that change it, and how both are written. */
+/** The group's replicated state, the log entries that change it, and their serialised formats. */
 @NullMarked
 package org.bowline.group.state;
 

@@ -19,7 +19,7 @@ class AtomicFileOutputStreamTest {
     @TempDir
     Path directory;
 
-    /** Writes that file anew, but the disk takes none of it. */
+    /** Tries to replace the file with a write that fails. */
     private static void fail(Path file) throws IOException {
         OutputStream out = new AtomicFileOutputStream(file.toFile());
         assertThatThrownBy(() -> out.write(NEW, 0, NEW.length + 1)).isInstanceOf(IndexOutOfBoundsException.class);
@@ -41,7 +41,7 @@ class AtomicFileOutputStreamTest {
     }
 
     @Test
-    void leavesTheVoteAsItWasIfNoOtherCanBeWritten() throws IOException {
+    void keepsTheOldVoteIfTheWriteFails() throws IOException {
         Path vote = Files.writeString(directory.resolve("raft-meta"), "old");
 
         fail(vote);
@@ -76,7 +76,7 @@ class AtomicFileOutputStreamTest {
     }
 
     @Test
-    void leavesNothingOfVotersThatAreSoNoMore() throws IOException {
+    void deletesTheStaleVoterConfigurationIfTheWriteFails() throws IOException {
         Path voters = Files.writeString(directory.resolve("raft-meta.conf"), "old");
 
         fail(voters);

@@ -43,14 +43,14 @@ class FeedFollowerTest {
 
     private final TestIdentity voter = new TestIdentity();
     private final TestIdentity self = new TestIdentity();
-    private final List<Long> askedAt = new CopyOnWriteArrayList<>(); // nanoTime
+    private final List<Long> requestTimes = new CopyOnWriteArrayList<>(); // nanoTime
     private final ReplicatedState replicated = new ReplicatedState(state(LINK, ""), () -> {});
     private final AtomicBoolean threadless = new AtomicBoolean();
     private volatile boolean readable = true;
     private volatile long newest = NEWEST;
     private volatile String leaderLog = "";
     private LoopbackPeers serving;
-    private LoopbackPeers asking;
+    private LoopbackPeers client;
     private FeedFollower follower;
 
     @BeforeEach
@@ -60,7 +60,7 @@ class FeedFollowerTest {
         Endpoint here = network.reserve();
         MemoryTrust trust = new MemoryTrust(new TrustedHost[] {voter.trusted(there), self.trusted(here)});
         serving = new LoopbackPeers(network.join(there, voter, trust), trust);
-        asking = new LoopbackPeers(network.join(here, self, trust), trust);
+        client = new LoopbackPeers(network.join(here, self, trust), trust);
         serving.host(new Feed(new FeedServer(this::source)));
         follower = new FeedFollower(
                 new FeedFollower.Target(self.id(), GROUP, 1, LINK, new Dialing(), () -> Set.of(voter.id())),
@@ -75,12 +75,12 @@ class FeedFollowerTest {
             if (threadless.getAndSet(false)) {
                 throw new OutOfMemoryError("unable to create native thread");
             }
-            return asking.open(member, protocol);
+            return client.open(member, protocol);
         }
 
         @Override
         public Channel open(Endpoint at, HostId expected, String protocol, Duration timeout) throws IOException {
-            return asking.open(at, expected, protocol, timeout);
+            return client.open(at, expected, protocol, timeout);
         }
     }
 
@@ -98,7 +98,7 @@ class FeedFollowerTest {
 
         @Override
         public void handle(Channel channel) throws IOException {
-            askedAt.add(System.nanoTime());
+            requestTimes.add(System.nanoTime());
             if (readable) {
                 server.handle(channel);
             } else {
@@ -128,24 +128,24 @@ class FeedFollowerTest {
     @AfterEach
     void stop() throws IOException {
         follower.close();
-        asking.close();
+        client.close();
         serving.close();
     }
 
     @Test
-    void knowsWhatItIsToldThoughItsDiskTakesNothing() throws IOException {
-        Path inTheWay = data.resolve("snapshot.tmp/in the way"); // where the next one is written
-        Files.createDirectories(inTheWay);
+    void appliesChangesEvenIfTheyCannotBeStored() throws IOException {
+        Path obstacle = data.resolve("snapshot.tmp/in the way"); // blocks the temporary file of the next snapshot
+        Files.createDirectories(obstacle);
 
         follower.start();
 
         await().until(() -> replicated.state().revision() == NEWEST);
         assertThat(stored()).isEqualTo(LINK);
 
-        Files.delete(inTheWay); // the next write deletes the empty directory
+        Files.delete(obstacle); // the next write deletes the empty directory
 
         await().until(() -> stored() == NEWEST);
-        assertThat(askedAt).hasSizeLessThan(3); // it asks again after a silence
+        assertThat(requestTimes).hasSizeLessThan(3); // allow one reconnect after a read timeout
     }
 
     private long stored() throws IOException {
@@ -155,7 +155,7 @@ class FeedFollowerTest {
     }
 
     @Test
-    void asksAgainOnceAThreadCanBeMade() {
+    void retriesAfterAThreadShortage() {
         threadless.set(true);
 
         follower.start();
@@ -164,18 +164,18 @@ class FeedFollowerTest {
     }
 
     @Test
-    void asksLessAndLessOftenForWhatItCannotRead() {
+    void backsOffIfTheFeedIsUnreadable() {
         readable = false;
 
         follower.start();
 
-        await().until(() -> askedAt.size() >= 4);
-        assertThat(askedAt.get(3) - askedAt.get(0)).isGreaterThan(1_000_000_000L);
+        await().until(() -> requestTimes.size() >= 4);
+        assertThat(requestTimes.get(3) - requestTimes.get(0)).isGreaterThan(1_000_000_000L);
     }
 
-    /** The leader has as many entries as this host, but others, as after a copy of it spoke. */
+    /** The leader has the same revision but a different history, as after following a copy of the leader. */
     @Test
-    void takesTheLeadersLogInPlaceOfAnother() {
+    void replacesADivergentHistoryWithTheLeaders() {
         newest = LINK;
         leaderLog = "the leader's log";
 

@@ -15,7 +15,7 @@ import org.bowline.testkit.TestHost;
 import org.bowline.testkit.TestIdentity;
 import org.junit.jupiter.api.Test;
 
-/** Whatever a member says over {@code feed/1}. */
+/** Fuzzes the input that a member can send over {@code feed/1}. */
 class FeedFuzzTest {
     private static final String HELLO =
             "\1{\"v\":1,\"group\":\"aaaaaaaaaaaaaaaa\",\"generation\":1,\"link\":2,\"revision\":5}";
@@ -44,7 +44,7 @@ class FeedFuzzTest {
                 ByteArrayInputStream in = new ByteArrayInputStream(frames);
                 server.handle(new ScriptedChannel(follower.id(), in, GONE));
             } catch (IOException e) {
-                return null; // it is refused, or fed until it is found to be gone
+                return null; // expected: the hello is refused, or the first write fails
             }
             return null;
         };

@@ -33,7 +33,7 @@ class FeedServerTest {
     private static final String GROUP = "aaaaaaaaaaaaaaaa";
     private static final long REVISION = 5;
     private static final long LINK = 2;
-    private static final Duration AT_ONCE = Duration.ZERO;
+    private static final Duration RIGHT_NOW = Duration.ZERO;
 
     private final ObjectMapper json = Json.MAPPER;
     private final LoopbackNetwork network = new LoopbackNetwork();
@@ -42,7 +42,7 @@ class FeedServerTest {
     private volatile boolean ready = true;
     private final FeedServer server = new FeedServer(this::source);
     private LoopbackPeers serving;
-    private LoopbackPeers asking;
+    private LoopbackPeers client;
 
     @BeforeEach
     void start() throws IOException {
@@ -51,7 +51,7 @@ class FeedServerTest {
         TrustedHost[] both = {voter.trusted(there), follower.trusted(here)};
         MemoryTrust trust = new MemoryTrust(both);
         serving = new LoopbackPeers(network.join(there, voter, trust), trust);
-        asking = new LoopbackPeers(network.join(here, follower, trust), trust);
+        client = new LoopbackPeers(network.join(here, follower, trust), trust);
         serving.host(new Feed(server));
     }
 
@@ -80,12 +80,12 @@ class FeedServerTest {
 
     @AfterEach
     void stop() throws IOException {
-        asking.close();
+        client.close();
         serving.close();
     }
 
-    private FeedFrame answer(Hello hello) throws IOException {
-        try (Channel channel = asking.open(voter.id(), "feed/1")) {
+    private FeedFrame response(Hello hello) throws IOException {
+        try (Channel channel = client.open(voter.id(), "feed/1")) {
             greet(channel, hello);
             return FeedFrame.read(channel).orElseThrow();
         }
@@ -97,58 +97,58 @@ class FeedServerTest {
     }
 
     private Refused refusal(Hello hello) throws IOException {
-        FeedFrame answer = answer(hello);
-        assertThat(answer.kind()).isEqualTo(FeedFrame.REFUSED);
-        return json.readValue(answer.payload(), Refused.class);
+        FeedFrame response = response(hello);
+        assertThat(response.kind()).isEqualTo(FeedFrame.REFUSED);
+        return json.readValue(response.payload(), Refused.class);
     }
 
-    /** As one that followed a copy of the leader for a while. */
+    /** This happens when a follower has followed a copy of the leader. */
     @Test
-    void sendsAllToWhoHasAsManyEntriesButOthers() throws IOException {
-        FeedFrame answer = answer(new Hello(1, GROUP, 1, LINK, REVISION, "another log"));
+    void sendsASnapshotToAFollowerWithADivergentHistory() throws IOException {
+        FeedFrame response = response(new Hello(1, GROUP, 1, LINK, REVISION, "another log"));
 
-        assertThat(answer.kind()).isEqualTo(FeedFrame.SNAPSHOT);
-    }
-
-    @Test
-    void tellsItsRevisionAtOnce() throws IOException {
-        FeedFrame answer = answer(new Hello(1, GROUP, 1, LINK, REVISION, ""));
-
-        assertThat(answer.kind()).isEqualTo(FeedFrame.BEAT);
-        assertThat(ByteBuffer.wrap(answer.payload()).getLong()).isEqualTo(REVISION);
+        assertThat(response.kind()).isEqualTo(FeedFrame.SNAPSHOT);
     }
 
     @Test
-    void knowsWhomItFeedsUntilPresenceHearsThemNoMore() throws IOException {
-        assertThat(server.feeds(follower.id(), AT_ONCE)).isFalse();
-        try (Channel channel = asking.open(voter.id(), "feed/1")) {
+    void sendsItsRevisionImmediately() throws IOException {
+        FeedFrame response = response(new Hello(1, GROUP, 1, LINK, REVISION, ""));
+
+        assertThat(response.kind()).isEqualTo(FeedFrame.BEAT);
+        assertThat(ByteBuffer.wrap(response.payload()).getLong()).isEqualTo(REVISION);
+    }
+
+    @Test
+    void countsAFollowerUntilPresenceReportsItUnreachable() throws IOException {
+        assertThat(server.feeds(follower.id(), RIGHT_NOW)).isFalse();
+        try (Channel channel = client.open(voter.id(), "feed/1")) {
             greet(channel, new Hello(1, GROUP, 1, LINK, REVISION, ""));
             FeedFrame.read(channel);
-            FeedFrame.read(channel); // before it is sent, that the first one was taken is noted
-            server.heard(Set.of()); // presence may come later than the feed
-            assertThat(server.feeds(follower.id(), AT_ONCE)).isTrue();
+            FeedFrame.read(channel); // the first frame is recorded as contact before the second is sent
+            server.updateReachable(Set.of()); // presence may lag behind the feed
+            assertThat(server.feeds(follower.id(), RIGHT_NOW)).isTrue();
             assertThat(server.fed()).containsExactly(follower.id());
 
-            server.heard(Set.of(follower.id()));
-            server.heard(Set.of());
-            server.heard(Set.of(follower.id()));
+            server.updateReachable(Set.of(follower.id()));
+            server.updateReachable(Set.of());
+            server.updateReachable(Set.of(follower.id()));
 
-            assertThat(server.feeds(follower.id(), AT_ONCE)).isFalse(); // open as the channel is
+            assertThat(server.feeds(follower.id(), RIGHT_NOW)).isFalse(); // although the channel is still open
             assertThat(server.fed()).isEmpty();
             assertThat(server.feeds(follower.id(), Duration.ofMinutes(1))).isTrue();
         }
     }
 
     @Test
-    void whoComesBackBehindAnOpenFeedIsToAskForAnother() throws IOException {
-        try (Channel channel = asking.open(voter.id(), "feed/1")) {
+    void closesTheOldFeedOfAFollowerThatIsReachableAgain() throws IOException {
+        try (Channel channel = client.open(voter.id(), "feed/1")) {
             greet(channel, new Hello(1, GROUP, 1, LINK, REVISION, ""));
             FeedFrame.read(channel);
-            server.heard(Set.of(follower.id()));
-            server.heard(Set.of());
+            server.updateReachable(Set.of(follower.id()));
+            server.updateReachable(Set.of());
 
             long later = System.nanoTime() + Duration.ofMinutes(2).toNanos();
-            server.heard(Set.of(follower.id()), later);
+            server.updateReachable(Set.of(follower.id()), later);
 
             while (FeedFrame.read(channel).isPresent()) {
                 assertThat(server.fed()).isEmpty();
@@ -157,23 +157,23 @@ class FeedServerTest {
     }
 
     @Test
-    void readsNoHelloLongerThanAnyIs() throws IOException {
-        try (Channel channel = asking.open(voter.id(), "feed/1")) {
-            channel.output().write(ByteBuffer.allocate(4).putInt(5000).array()); // what would follow is not waited for
+    void rejectsAnOversizedHello() throws IOException {
+        try (Channel channel = client.open(voter.id(), "feed/1")) {
+            channel.output().write(ByteBuffer.allocate(4).putInt(5000).array()); // the body is never sent
             channel.output().flush();
             assertThat(FeedFrame.read(channel)).isEmpty();
         }
     }
 
     @Test
-    void cannotFeedWhoKnowsMore() throws IOException {
+    void refusesAFollowerWithANewerRevision() throws IOException {
         Refused refused = refusal(new Hello(1, GROUP, 1, LINK, REVISION + 1, ""));
 
         assertThat(refused).isEqualTo(new Refused(Refused.NOT_READY, GROUP, 1, REVISION, Set.of(voter.id())));
     }
 
     @Test
-    void saysWhoVotesWhenItDoesNot() throws IOException {
+    void suggestsTheVotersWhenItIsNotReady() throws IOException {
         ready = false;
 
         Refused refused = refusal(new Hello(1, GROUP, 1, LINK, 3, ""));
@@ -183,22 +183,22 @@ class FeedServerTest {
     }
 
     @Test
-    void saysNotWhoVotesToWhoIsNoMemberOrOfAnotherGroup() throws IOException {
-        List<Hello> strange = List.of(
+    void doesNotRevealTheVotersToNonMembers() throws IOException {
+        List<Hello> invalid = List.of(
                 new Hello(1, GROUP, 1, LINK - 1, 3, ""),
                 new Hello(1, GROUP, 2, LINK, 3, ""),
                 new Hello(1, "b".repeat(16), 1, LINK, 3, ""));
 
-        for (Hello hello : strange) {
+        for (Hello hello : invalid) {
             assertThat(refusal(hello).voters()).isEmpty();
         }
-        assertThat(refusal(strange.get(0)).code()).isEqualTo(Refused.NOT_A_MEMBER);
-        assertThat(refusal(strange.get(1)).code()).isEqualTo(Refused.OTHER_GROUP);
-        assertThat(refusal(strange.get(2)).code()).isEqualTo(Refused.OTHER_GROUP);
+        assertThat(refusal(invalid.get(0)).code()).isEqualTo(Refused.NOT_A_MEMBER);
+        assertThat(refusal(invalid.get(1)).code()).isEqualTo(Refused.OTHER_GROUP);
+        assertThat(refusal(invalid.get(2)).code()).isEqualTo(Refused.OTHER_GROUP);
     }
 
     @Test
-    void aRefusalThatNamesNoVotersIsRead() throws IOException {
+    void parsesARefusalWithoutVoters() throws IOException {
         String old = "{\"code\":\"not-ready\",\"group\":\"g\",\"generation\":1,\"revision\":2}";
 
         assertThat(json.readValue(old, Refused.class).voters()).isEmpty();

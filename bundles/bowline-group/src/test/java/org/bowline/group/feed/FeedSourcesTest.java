@@ -17,7 +17,7 @@ class FeedSourcesTest {
     private final FeedSources feeders = new FeedSources(SELF, voters::get);
 
     @Test
-    void areTheVotersAndWhomTheyName() {
+    void includesTheVotersAndTheHostsTheyName() {
         assertThat(feeders.all()).containsExactly(A);
         assertThat(feeders.has(B)).isFalse();
 
@@ -29,7 +29,7 @@ class FeedSourcesTest {
     }
 
     @Test
-    void beginWithTheOneThatFedLast() {
+    void listsTheLastSourceFirst() {
         voters.set(Set.of(A, B));
 
         feeders.begin(B);
@@ -38,7 +38,7 @@ class FeedSourcesTest {
     }
 
     @Test
-    void mayFeedOverATimeInWhichTheyWereNoVoters() {
+    void keepsTheCurrentSourceWhileCatchingUp() {
         feeders.begin(A);
 
         voters.set(Set.of(B));
@@ -47,7 +47,7 @@ class FeedSourcesTest {
     }
 
     @Test
-    void endWithTheirVoteOnceThisHostHasCaughtUp() {
+    void dropsFormerVotersAfterCatchingUp() {
         feeders.name(Set.of(C));
         feeders.begin(A);
         feeders.caughtUp(A);
@@ -61,7 +61,7 @@ class FeedSourcesTest {
     }
 
     @Test
-    void areNotForgottenOnTheWordOfOneWhoIsNoVoterByTheState() {
+    void keepsNamedSourcesUntilTheStateListsTheSourceAsAVoter() {
         feeders.name(Set.of(B));
         feeders.begin(B);
 

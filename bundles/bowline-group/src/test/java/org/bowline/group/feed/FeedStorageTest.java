@@ -50,7 +50,7 @@ class FeedStorageTest {
     }
 
     @Test
-    void goesOnWhereItEnded() throws IOException {
+    void resumesAfterReopening() throws IOException {
         fill(3);
 
         try (FeedStorage storage = open()) {
@@ -63,7 +63,7 @@ class FeedStorageTest {
     }
 
     @Test
-    void cutsATornEndOffWhereverItTore() throws IOException {
+    void truncatesATornWriteAtAnyOffset() throws IOException {
         fill(2);
         byte[] log = Files.readAllBytes(directory.resolve("log"));
         int first = log.length / 2; // both entries have the same length
@@ -78,7 +78,7 @@ class FeedStorageTest {
     }
 
     @Test
-    void cutsOffWhatIsDamaged() throws IOException {
+    void truncatesADamagedEntry() throws IOException {
         fill(3);
         byte[] log = Files.readAllBytes(directory.resolve("log"));
         log[log.length - 5] ^= 1;
@@ -94,7 +94,7 @@ class FeedStorageTest {
     }
 
     @Test
-    void aDamagedSnapshotMakesItStartAfresh() throws IOException {
+    void startsFromScratchIfTheSnapshotIsDamaged() throws IOException {
         try (FeedStorage storage = open()) {
             append(storage, "one", 10);
             storage.replace(storage.state());
@@ -107,7 +107,7 @@ class FeedStorageTest {
     }
 
     @Test
-    void aLongLogBecomesASnapshot() throws IOException {
+    void compactsALongLogIntoASnapshot() throws IOException {
         try (FeedStorage storage = open()) {
             for (int i = 0; i < 8; i++) {
                 append(storage, "k" + i, 200 << 10);
@@ -120,7 +120,7 @@ class FeedStorageTest {
     }
 
     @Test
-    void aCrashBetweenSnapshotAndEmptyLogDoesNoHarm() throws IOException {
+    void survivesACrashBetweenWritingTheSnapshotAndClearingTheLog() throws IOException {
         fill(3);
         byte[] log = Files.readAllBytes(directory.resolve("log"));
         try (FeedStorage storage = open()) {

@@ -22,13 +22,13 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** A voter starts and asks another host, which hears a start of it, or heard one. */
+/** A starting voter queries peers that see, or recently saw, another instance of it. */
 class CopyCheckTest {
     private static final String GROUP = "aaaaaaaaaaaaaaaa";
 
     private final LoopbackNetwork network = new LoopbackNetwork();
-    private final TestIdentity asking = new TestIdentity();
-    private final TestIdentity asked = new TestIdentity();
+    private final TestIdentity voter = new TestIdentity();
+    private final TestIdentity first = new TestIdentity();
     private final TestIdentity second = new TestIdentity();
     private LoopbackPeers from;
     private LoopbackPeers to;
@@ -39,9 +39,9 @@ class CopyCheckTest {
         var here = network.reserve();
         var there = network.reserve();
         var further = network.reserve();
-        MemoryTrust trust = new MemoryTrust(asking.trusted(here), asked.trusted(there), second.trusted(further));
-        from = new LoopbackPeers(network.join(here, asking, trust), trust);
-        to = new LoopbackPeers(network.join(there, asked, trust), trust);
+        MemoryTrust trust = new MemoryTrust(voter.trusted(here), first.trusted(there), second.trusted(further));
+        from = new LoopbackPeers(network.join(here, voter, trust), trust);
+        to = new LoopbackPeers(network.join(there, first, trust), trust);
         toSecond = new LoopbackPeers(network.join(further, second, trust), trust);
     }
 
@@ -53,20 +53,20 @@ class CopyCheckTest {
     }
 
     @Test
-    void whoSpeaksOnRunsElsewhere() throws IOException {
-        heard(to, "other", () -> Duration.ofMillis(200));
-        heard(toSecond, "other", () -> Duration.ofMillis(200));
+    void continuingHeartbeatsFromAnotherInstanceRevealACopy() throws IOException {
+        reportInstance(to, "other", () -> Duration.ofMillis(200));
+        reportInstance(toSecond, "other", () -> Duration.ofMillis(200));
 
         assertThat(runsElsewhere()).isTrue();
     }
 
     @Test
-    void aBrokenChannelDoesNotEndTheWaitForAHostThatHearsAnotherStart() throws IOException {
-        heard(to, "other", () -> Duration.ofMillis(200));
+    void aBrokenChannelDoesNotEndTheWaitForAWitness() throws IOException {
+        reportInstance(to, "other", () -> Duration.ofMillis(200));
         AtomicInteger lookups = new AtomicInteger();
-        heard(toSecond, "other", () -> {
-            if (lookups.incrementAndGet() == 12) { // the sixth question, which is too early to be conclusive
-                network.cut(asking.id(), second.id());
+        reportInstance(toSecond, "other", () -> {
+            if (lookups.incrementAndGet() == 12) { // the sixth request, which is too early to be conclusive
+                network.cut(voter.id(), second.id());
                 network.heal();
             }
             return Duration.ofMillis(1500);
@@ -76,43 +76,43 @@ class CopyCheckTest {
     }
 
     @Test
-    void oneAloneIsNotBelieved() throws IOException {
-        heard(to, "other", () -> Duration.ofMillis(200));
+    void aSingleWitnessIsNotEnough() throws IOException {
+        reportInstance(to, "other", () -> Duration.ofMillis(200));
 
         assertThat(runsElsewhere()).isFalse();
     }
 
     @Test
-    void whoseLastWordWasHeardJustNowHasEnded() throws IOException {
+    void anInstanceThatJustStoppedIsNotACopy() throws IOException {
         long last = System.nanoTime();
-        heard(to, "other", () -> Duration.ofNanos(System.nanoTime() - last));
-        heard(toSecond, "other", () -> Duration.ofNanos(System.nanoTime() - last));
+        reportInstance(to, "other", () -> Duration.ofNanos(System.nanoTime() - last));
+        reportInstance(toSecond, "other", () -> Duration.ofNanos(System.nanoTime() - last));
 
         assertThat(runsElsewhere()).isFalse();
     }
 
     @Test
-    void aModuleThatIsReplacedIsNoOtherMachine() throws IOException {
-        heard(to, "mine.17", () -> Duration.ofMillis(200));
-        heard(toSecond, "mine.17", () -> Duration.ofMillis(200));
+    void aReplacedModuleIsNotACopy() throws IOException {
+        reportInstance(to, "mine.17", () -> Duration.ofMillis(200));
+        reportInstance(toSecond, "mine.17", () -> Duration.ofMillis(200));
 
         assertThat(runsElsewhere()).isFalse();
     }
 
     @Test
-    void whoFindsNobodyIsNoCopy() throws IOException {
+    void aHostThatReachesNoPeerIsNotACopy() throws IOException {
         assertThat(runsElsewhere()).isFalse();
     }
 
     private boolean runsElsewhere() throws IOException {
-        MemoryPresence presence = new MemoryPresence(new MemoryPresence.Board(), asking.id(), "mine");
+        MemoryPresence presence = new MemoryPresence(new MemoryPresence.Board(), voter.id(), "mine");
         try (CopyCheck check = new CopyCheck(from, presence, "mine")) {
-            check.begin(GROUP, Set.of(asked.id(), second.id()));
+            check.begin(GROUP, Set.of(first.id(), second.id()));
             return check.isCopy();
         }
     }
 
-    private void heard(LoopbackPeers to, String boot, Supplier<Duration> ago) {
+    private void reportInstance(LoopbackPeers to, String boot, Supplier<Duration> age) {
         to.host(new ProtocolHandler() {
             @Override
             public String protocol() {
@@ -121,13 +121,13 @@ class CopyCheckTest {
 
             @Override
             public void handle(Channel channel) throws IOException {
-                new RaftChannelHandler(() -> null, () -> known(boot, ago.get())).handle(channel);
+                new RaftChannelHandler(() -> null, () -> known(boot, age.get())).handle(channel);
             }
         });
     }
 
-    private Known known(String boot, Duration ago) {
-        Map<HostId, PresenceReport> heard = Map.of(asking.id(), new PresenceReport(boot, Map.of(), ago, true));
-        return new Known(GROUP, 7, asking.id()::equals, heard);
+    private Known known(String boot, Duration age) {
+        Map<HostId, PresenceReport> reports = Map.of(voter.id(), new PresenceReport(boot, Map.of(), age, true));
+        return new Known(GROUP, 7, voter.id()::equals, reports);
     }
 }

@@ -31,7 +31,7 @@ class GroupStateMachineTest {
     }
 
     @Test
-    void makesNoWayForASnapshotThatIsNotOnTheDisk() throws IOException {
+    void doesNotInstallASnapshotThatCannotBeSynced() throws IOException {
         GroupStateMachine machine = new GroupStateMachine(new ReplicatedState(GroupState.EMPTY, () -> {}), () -> {});
         try (RaftStorage raft = RaftStorage.newBuilder()
                 .setDirectory(directory.resolve("division").toFile())

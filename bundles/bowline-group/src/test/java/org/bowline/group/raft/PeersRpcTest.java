@@ -19,13 +19,13 @@ import org.junit.jupiter.api.Test;
 
 class PeersRpcTest {
     private final LoopbackNetwork network = new LoopbackNetwork();
-    private final TestIdentity away = new TestIdentity();
+    private final TestIdentity unreachable = new TestIdentity();
     private LoopbackPeers peers;
     private PeersRpc rpc;
 
     @BeforeEach
     void start() throws IOException {
-        MemoryTrust trust = new MemoryTrust(away.trusted(network.reserve()));
+        MemoryTrust trust = new MemoryTrust(unreachable.trusted(network.reserve()));
         peers = new LoopbackPeers(network.join(network.reserve(), new TestIdentity(), trust), trust);
         rpc = new PeersRpc(new PeersRpcType(), new RaftChannelPool(peers, "aaaaaaaaaaaaaaaa", revision -> {}));
     }
@@ -38,27 +38,28 @@ class PeersRpcTest {
 
     private InstallSnapshotRequestProto snapshot() {
         return InstallSnapshotRequestProto.newBuilder()
-                .setServerRequest(toAway())
+                .setServerRequest(header())
                 .build();
     }
 
-    private RaftRpcRequestProto toAway() {
+    private RaftRpcRequestProto header() {
         return RaftRpcRequestProto.newBuilder()
-                .setReplyId(ByteString.copyFromUtf8(away.id().value()))
+                .setReplyId(ByteString.copyFromUtf8(unreachable.id().value()))
                 .build();
     }
 
     @Test
-    void holdsRatisBackWhileAVoterThatNeedsASnapshotIsAway() {
+    void delaysSnapshotRetriesWhileAVoterIsUnreachable() {
         long start = System.nanoTime();
 
-        assertThatThrownBy(() -> rpc.installSnapshot(snapshot())).hasMessageContaining("no endpoint of " + away.id());
+        assertThatThrownBy(() -> rpc.installSnapshot(snapshot()))
+                .hasMessageContaining(unreachable.id().toString());
 
         assertThat(System.nanoTime() - start).isGreaterThanOrEqualTo(PeersRpc.SNAPSHOT_PAUSE.toNanos());
     }
 
     @Test
-    void endsTheWaitWhenTheVoterStops() {
+    void stopsWaitingWhenInterrupted() {
         Thread.currentThread().interrupt();
 
         assertThatThrownBy(() -> rpc.installSnapshot(snapshot())).isInstanceOf(InterruptedIOException.class);
@@ -66,8 +67,8 @@ class PeersRpcTest {
     }
 
     @Test
-    void saysNoForAVoterThatIsAwayAndIsToLead() {
-        var request = StartLeaderElectionRequestProto.newBuilder().setServerRequest(toAway());
+    void rejectsALeadershipTransferToAnUnreachableVoter() {
+        var request = StartLeaderElectionRequestProto.newBuilder().setServerRequest(header());
 
         var reply = rpc.startLeaderElection(request.build());
 

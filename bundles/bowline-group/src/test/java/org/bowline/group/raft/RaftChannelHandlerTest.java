@@ -22,14 +22,14 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** One host asks another that has no part in decisions. */
+/** One host sends Raft requests to another that is not running a voter. */
 class RaftChannelHandlerTest {
     private static final String GROUP = "aaaaaaaaaaaaaaaa";
-    private static final byte[] QUESTION = new byte[RaftFrame.MAX_LENGTH - 1];
+    private static final byte[] REQUEST = new byte[RaftFrame.MAX_LENGTH - 1];
 
     private final LoopbackNetwork network = new LoopbackNetwork();
-    private final TestIdentity asking = new TestIdentity();
-    private final TestIdentity asked = new TestIdentity();
+    private final TestIdentity client = new TestIdentity();
+    private final TestIdentity server = new TestIdentity();
     private final List<Long> disowned = new ArrayList<>();
     private Set<HostId> voters = Set.of();
     private LoopbackPeers from;
@@ -39,9 +39,9 @@ class RaftChannelHandlerTest {
     void start() throws IOException {
         var here = network.reserve();
         var there = network.reserve();
-        MemoryTrust trust = new MemoryTrust(asking.trusted(here), asked.trusted(there));
-        from = new LoopbackPeers(network.join(here, asking, trust), trust);
-        to = new LoopbackPeers(network.join(there, asked, trust), trust);
+        MemoryTrust trust = new MemoryTrust(client.trusted(here), server.trusted(there));
+        from = new LoopbackPeers(network.join(here, client, trust), trust);
+        to = new LoopbackPeers(network.join(there, server, trust), trust);
         to.host(new Serving());
     }
 
@@ -52,44 +52,44 @@ class RaftChannelHandlerTest {
     }
 
     @Test
-    void whoIsNoVoterIsRefusedBeforeItSaysAnything() throws IOException {
-        Channel channel = from.open(asked.id(), RaftChannelPool.PROTOCOL);
+    void aNonVoterIsRefusedBeforeItSendsARequest() throws IOException {
+        Channel channel = from.open(server.id(), RaftChannelPool.PROTOCOL);
         channel.readTimeout(AwaitDefaults.LIMIT);
 
         assertThat(RaftFrame.read(channel).orElseThrow().kind()).isEqualTo(RaftFrame.NOT_A_VOTER);
     }
 
     @Test
-    void whoWasReplacedLearnsItWhateverItAsks() throws IOException {
+    void aReplacedVoterLearnsOfItsRemovalFromAnyRequest() throws IOException {
         try (RaftChannelPool links = new RaftChannelPool(from, GROUP, disowned::add)) {
-            assertThatThrownBy(() -> ask(links)).hasMessageContaining("does not know this host");
+            assertThatThrownBy(() -> requestVote(links)).hasMessageContaining("does not recognise");
         }
 
         assertThat(disowned).containsExactly(7L);
     }
 
     @Test
-    void whoDecidesInAnotherGroupIsDisownedByNobody() throws IOException {
+    void aVoterOfAnotherGroupIsNotTreatedAsRemoved() throws IOException {
         try (RaftChannelPool links = new RaftChannelPool(from, "bbbbbbbbbbbbbbbb", disowned::add)) {
-            assertThatThrownBy(() -> ask(links)).hasMessageContaining("does not know this host");
+            assertThatThrownBy(() -> requestVote(links)).hasMessageContaining("does not recognise");
         }
 
         assertThat(disowned).containsExactly(0L);
     }
 
     @Test
-    void aVoterIsHeard() throws IOException {
-        voters = Set.of(asking.id());
+    void aVotersRequestsAreAccepted() throws IOException {
+        voters = Set.of(client.id());
         try (RaftChannelPool links = new RaftChannelPool(from, GROUP, disowned::add)) {
-            assertThatThrownBy(() -> ask(links)).hasMessageContaining("no voter");
-            assertThatThrownBy(() -> ask(links)).hasMessageContaining("no voter");
+            assertThatThrownBy(() -> requestVote(links)).hasMessageContaining("not running a voter");
+            assertThatThrownBy(() -> requestVote(links)).hasMessageContaining("not running a voter");
         }
 
         assertThat(disowned).isEmpty();
     }
 
-    private byte[] ask(RaftChannelPool links) throws IOException {
-        return links.call(asked.id(), RaftFrame.VOTE, QUESTION, Duration.ofSeconds(30));
+    private byte[] requestVote(RaftChannelPool links) throws IOException {
+        return links.call(server.id(), RaftFrame.VOTE, REQUEST, Duration.ofSeconds(30));
     }
 
     private final class Serving implements ProtocolHandler {

@@ -24,7 +24,7 @@ import org.bowline.testkit.TestIdentity;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Whatever another voter asks over {@code raft/1}. */
+/** Fuzzes the requests that another voter can send over {@code raft/1}. */
 class RaftFuzzTest {
     private static final String GROUP = "aaaaaaaaaaaaaaaa";
 
@@ -69,7 +69,7 @@ class RaftFuzzTest {
         return request;
     }
 
-    /** For another group, so that Ratis has nothing to elect. */
+    /** Builds a vote request for a different group, so that it cannot trigger an election. */
     private byte[] vote() {
         return RequestVoteRequestProto.newBuilder()
                 .setServerRequest(RaftRpcRequestProto.newBuilder()

@@ -44,7 +44,7 @@ class RaftSnapshotsTest {
     }
 
     @Test
-    void leavesNothingOfOneThatFails() throws IOException {
+    void aFailedWriteLeavesNoTemporaryFile() throws IOException {
         Path file = storage.getSnapshotFile(AT.getTerm(), AT.getIndex()).toPath();
         Files.createDirectories(file.resolve("in the way"));
 
@@ -55,7 +55,7 @@ class RaftSnapshotsTest {
     }
 
     @Test
-    void isNotThereWithoutItsChecksum() throws IOException {
+    void noSnapshotIsWrittenWithoutItsChecksum() throws IOException {
         Path file = storage.getSnapshotFile(AT.getTerm(), AT.getIndex()).toPath();
         Files.createDirectories(snapshots.resolve(file.getFileName() + ".md5/in the way"));
 
@@ -66,7 +66,7 @@ class RaftSnapshotsTest {
     }
 
     @Test
-    void putsTheOldOneBackIfTheNewOneNeverTookItsPlace() throws IOException {
+    void restoresTheOldSnapshotAfterAnInterruptedInstall() throws IOException {
         Path old = Files.writeString(snapshots.resolve("snapshot.1_3"), "old");
         Path received = Files.createDirectories(snapshots.resolveSibling("tmp/snapshot-1"));
         Files.move(snapshots, snapshots.resolveSibling("sm.tmp20260101-120000_000"));
@@ -78,7 +78,7 @@ class RaftSnapshotsTest {
     }
 
     @Test
-    void dropsWhatACrashCutShort() throws IOException {
+    void deletesPartialSnapshotsAfterACrash() throws IOException {
         Files.writeString(snapshots.resolve("snapshot.1_5.tmp"), "half");
         Path whole = Files.writeString(snapshots.resolve("snapshot.1_3"), "whole");
 

@@ -64,10 +64,10 @@ class RaftVoterTest {
         peers.close();
     }
 
-    /** One that decides alone, and leads. */
+    /** Starts a single voter and waits until it is the leader. */
     private RaftVoter started() throws IOException {
         HostId self = identity.id();
-        RaftVoter made = new RaftVoter(
+        RaftVoter created = new RaftVoter(
                 new RaftVoter.Options(
                         directory.resolve("raft"),
                         GROUP,
@@ -78,13 +78,13 @@ class RaftVoterTest {
                 LEADER::equals,
                 () -> changed.run(),
                 revision -> {});
-        made.start(Set.of(self), null);
-        await().until(made::leads);
-        return made;
+        created.start(Set.of(self), null);
+        await().until(created::leads);
+        return created;
     }
 
-    /** As after a pause of the JVM. */
-    private void standBack() throws IOException {
+    /** Makes the leader step down, as it would after a long JVM pause. */
+    private void stepDown() throws IOException {
         RaftPeerId nobody = null;
         voter.running()
                 .transferLeadershipAsync(new TransferLeadershipRequest(
@@ -100,23 +100,23 @@ class RaftVoterTest {
         return directory.resolve("raft").resolve(voter.groupId().getUuid() + "/current/raft-meta");
     }
 
-    /** As a full disk does. */
-    private static Path refuseAnother(Path vote) throws IOException {
+    /** Makes further writes of the vote file fail, as on a full disk. */
+    private static Path blockWrites(Path vote) throws IOException {
         return Files.createDirectories(vote.resolveSibling("raft-meta.tmp/in the way"));
     }
 
     @Test
-    void keepsItsVoteWhileNoOtherCanBeWrittenAndLeadsOnceItIsStartedAgain() throws IOException {
+    void keepsItsVoteWhileWritesFailAndLeadsAfterARestart() throws IOException {
         Path file = vote();
         String vote = Files.readString(file);
-        Path inTheWay = refuseAnother(file);
+        Path obstacle = blockWrites(file);
         assertThat(voter.stalled()).isFalse();
 
-        standBack();
+        stepDown();
 
         await().until(voter::stalled);
         assertThat(file).hasContent(vote);
-        Files.delete(inTheWay);
+        Files.delete(obstacle);
         voter.close();
         voter = started();
         assertThat(voter.stalled()).isFalse();
@@ -131,7 +131,7 @@ class RaftVoterTest {
                 .build();
     }
 
-    /** The first part of a snapshot, from a leader of a later term. */
+    /** Builds the first chunk of a snapshot from a leader of a later term. */
     private RaftFrame snapshot() {
         return new RaftFrame(
                 RaftFrame.SNAPSHOT,
@@ -145,16 +145,16 @@ class RaftVoterTest {
                         .toByteArray());
     }
 
-    /** The next voter uses the same folder, and would find files that change under it. */
+    /** The next voter uses the same directory, so its files must not change after the close. */
     @Test
-    void endsOnlyAfterTheSnapshotThatItIsWriting() throws Exception {
+    void closeWaitsForAnIncomingSnapshot() throws Exception {
         CompletableFuture<Void> began = new CompletableFuture<>();
-        CompletableFuture<Void> goOn = new CompletableFuture<>();
+        CompletableFuture<Void> resume = new CompletableFuture<>();
         Thread receiving = new Thread(() -> voter.answer(LEADER, snapshot()));
         changed = () -> {
             if (Thread.currentThread() == receiving && voter.leader().equals(Optional.of(LEADER))) {
                 began.complete(null);
-                goOn.join();
+                resume.join();
             }
         };
         receiving.start();
@@ -169,13 +169,13 @@ class RaftVoterTest {
         try {
             assertThatThrownBy(() -> closing.get(1, TimeUnit.SECONDS)).isInstanceOf(TimeoutException.class);
         } finally {
-            goOn.complete(null);
+            resume.complete(null);
         }
         assertThat(closing).succeedsWithin(Duration.ofSeconds(10));
         voter = started();
     }
 
-    /** What a leader of a later term sends. */
+    /** Builds an append request from a leader of a later term. */
     private RaftFrame entry() throws IOException {
         TermIndex last =
                 voter.running().getDivision(voter.groupId()).getRaftLog().getLastEntryTermIndex();
@@ -191,9 +191,9 @@ class RaftVoterTest {
     }
 
     @Test
-    void takesNoEntryOfATermThatItsDiskDoesNotTake() throws IOException {
+    void rejectsEntriesOfATermThatCannotBePersisted() throws IOException {
         RaftFrame entry = entry();
-        refuseAnother(vote()); // stays until the voter is closed, which keeps trying to write there
+        blockWrites(vote()); // left in place, because the voter keeps retrying until it is closed
 
         assertThat(voter.answer(LEADER, entry).kind()).isEqualTo(RaftFrame.FAILED);
         assertThat(voter.answer(LEADER, entry).kind()).isEqualTo(RaftFrame.FAILED);
@@ -202,7 +202,7 @@ class RaftVoterTest {
     }
 
     @Test
-    void takesOneOfATermThatItWrote() throws IOException {
+    void acceptsEntriesOfAPersistedTerm() throws IOException {
         assertThat(voter.answer(LEADER, entry()).kind()).isEqualTo(RaftFrame.DONE);
     }
 }

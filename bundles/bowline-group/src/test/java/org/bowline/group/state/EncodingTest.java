@@ -20,7 +20,7 @@ import org.bowline.api.identity.HostId;
 import org.bowline.testkit.TestHost;
 import org.junit.jupiter.api.Test;
 
-/** What is on disks and on the wire, byte for byte: never change the golden files once a release has written them. */
+/** Verifies the disk and wire formats byte for byte. Never change a golden file after a release. */
 class EncodingTest {
     private static final HostId A = new HostId("a".repeat(26));
     private static final HostId B = new HostId("b".repeat(26));
@@ -64,20 +64,20 @@ class EncodingTest {
     }
 
     @Test
-    void anEntryIsWrittenAsEver() throws IOException {
+    void writesTheGoldenEntry() throws IOException {
         assertThat(new String(ENTRY.toBytes(), StandardCharsets.UTF_8))
                 .isEqualTo(new String(golden("entry-1.json"), StandardCharsets.UTF_8));
     }
 
     @Test
-    void anEntryIsReadAsEver() throws IOException {
+    void readsTheGoldenEntry() throws IOException {
         LogEntry read = LogEntry.of(golden("entry-1.json"));
 
         assertThat(read).usingRecursiveComparison().isEqualTo(ENTRY);
     }
 
     @Test
-    void aStateIsWrittenAsEver() throws IOException {
+    void writesTheGoldenSnapshot() throws IOException {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
 
         SnapshotCodec.write(state(), out);
@@ -87,7 +87,7 @@ class EncodingTest {
     }
 
     @Test
-    void aStateIsReadAsEverAndNoByteMore() throws IOException {
+    void readsTheGoldenSnapshotAndStopsAtItsEnd() throws IOException {
         byte[] golden = golden("snapshot-1.jsonl");
         ByteArrayOutputStream more = new ByteArrayOutputStream();
         more.write(golden);
@@ -105,7 +105,7 @@ class EncodingTest {
     }
 
     @Test
-    void everyDamageOfAStateIsSeen() throws IOException {
+    void detectsAnyDamageToASnapshot() throws IOException {
         byte[] golden = golden("snapshot-1.jsonl");
         for (int i = 0; i < golden.length; i += 7) {
             byte[] damaged = golden.clone();
@@ -120,7 +120,7 @@ class EncodingTest {
     }
 
     @Test
-    void whatALaterReleaseAddsIsLeftOut() throws IOException {
+    void ignoresAdditionsFromNewerReleases() throws IOException {
         byte[] later = bytes("""
                 {"version":1,"actor":{"name":"anna","via":"rest"},"host":"aaaaaaaaaaaaaaaaaaaaaaaaaa",
                  "time":"1970-01-01T00:00:00.001Z","new":[1],"preconditions":[],
@@ -143,7 +143,7 @@ class EncodingTest {
     }
 
     @Test
-    void nonsenseIsNoEntry() {
+    void rejectsMalformedEntries() {
         for (String text : List.of(
                 "",
                 "{}",
@@ -165,7 +165,7 @@ class EncodingTest {
     }
 
     @Test
-    void anEntryHasALimit() {
+    void rejectsAnOversizedEntry() {
         LogEntry large = new LogEntry(
                 ENTRY.actor(),
                 A,

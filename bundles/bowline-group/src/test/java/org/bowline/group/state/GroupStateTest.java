@@ -38,7 +38,7 @@ class GroupStateTest {
     }
 
     @Test
-    void anEntryIsAppliedAsAWholeOrNotAtAll() {
+    void anEntryIsAppliedAtomically() {
         GroupState one = after(GroupState.EMPTY, put("x", "1"));
         Precondition stale = new Precondition("notes", "x", 2);
         Precondition fresh = new Precondition("notes", "x", 1);
@@ -54,7 +54,7 @@ class GroupStateTest {
     }
 
     @Test
-    void whatWasTakenAwayIsAbsentAgain() {
+    void aRemovedKeyCountsAsAbsent() {
         GroupState state = after(GroupState.EMPTY, put("x", "1"));
 
         GroupState without = after(state, new Change.Remove("notes", "x"));
@@ -65,7 +65,7 @@ class GroupStateTest {
     }
 
     @Test
-    void theRevisionOfTheAdmissionIsTheLink() {
+    void theLinkNumberIsTheRevisionOfTheAdmission() {
         GroupState state = after(after(GroupState.EMPTY, put("x", "1")), new Change.Admit(member(B)));
 
         assertThat(state.members().get(B.value()).link()).isEqualTo(2);
@@ -76,7 +76,7 @@ class GroupStateTest {
     }
 
     @Test
-    void aDescriptionKeepsLinkAndKey() {
+    void describingAMemberKeepsItsLinkAndKey() {
         GroupState state = after(GroupState.EMPTY, new Change.Admit(member(B)));
         Member renamed = new Member(B, "key of " + B, TestHost.linkableFacts("renamed"), 9);
         Member forged = new Member(B, "another key", TestHost.linkableFacts("forged"), 9);
@@ -92,7 +92,7 @@ class GroupStateTest {
     }
 
     @Test
-    void onlyAnExpulsionFromThisLinkHits() {
+    void aRemovalAppliesOnlyToTheMatchingLink() {
         GroupState state = after(GroupState.EMPTY, new Change.Admit(member(B)));
 
         assertThat(after(state, new Change.Expel(B, 7)).has(B)).isTrue();
@@ -104,18 +104,18 @@ class GroupStateTest {
     }
 
     @Test
-    void remembersOnlyTheNewestThatAreOut() {
+    void remembersOnlyTheLatestRemovals() {
         GroupState state = GroupState.EMPTY;
         List<Change> changes = new ArrayList<>();
-        for (int i = 0; i <= GroupState.MOST_REMOVED; i++) {
+        for (int i = 0; i <= GroupState.MAX_REMOVED; i++) {
             HostId id = id(i);
             changes.add(new Change.Admit(member(id)));
             state = after(state, new Change.Admit(member(id)), new Change.Expel(id, 0));
         }
 
-        assertThat(state.removed().size()).isEqualTo(GroupState.MOST_REMOVED);
+        assertThat(state.removed().size()).isEqualTo(GroupState.MAX_REMOVED);
         assertThat(state.removed().get(id(0).value())).isNull();
-        assertThat(state.removed().get(id(GroupState.MOST_REMOVED).value())).isEqualTo(GroupState.MOST_REMOVED + 1L);
+        assertThat(state.removed().get(id(GroupState.MAX_REMOVED).value())).isEqualTo(GroupState.MAX_REMOVED + 1L);
     }
 
     private static HostId id(int number) {

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 
 class ImmutableSortedMapTest {
     @Test
-    void holdsTheSameAsATreeMapAndLeavesOlderOnesAlone() {
+    void behavesLikeATreeMapAndPreservesOlderVersions() {
         Random random = new Random(1);
         Map<String, Integer> model = new TreeMap<>();
         ImmutableSortedMap<Integer> ordered = ImmutableSortedMap.empty();
@@ -41,18 +41,18 @@ class ImmutableSortedMapTest {
     }
 
     @Test
-    void sortedKeysDoNotMakeItDeep() {
+    void staysBalancedWithSortedKeys() {
         ImmutableSortedMap<Integer> ordered = ImmutableSortedMap.empty();
         for (int i = 0; i < 200_000; i++) {
             ordered = ordered.put(String.format("key%08d", i), i);
         }
 
         assertThat(ordered.get("key00123456")).isEqualTo(123_456);
-        assertThat(entries(ordered)).hasSize(200_000); // recursion: a list would overflow the stack
+        assertThat(entries(ordered)).hasSize(200_000); // a degenerate tree would overflow the stack
     }
 
     @Test
-    void theListOfItsValuesIsMadeOnceForEachMap() {
+    void cachesTheListOfValues() {
         ImmutableSortedMap<Integer> one = ImmutableSortedMap.<Integer>empty().put("b", 2);
         assertThat(one.values()).isSameAs(one.values());
 
@@ -63,7 +63,7 @@ class ImmutableSortedMapTest {
     }
 
     @Test
-    void whoAskAtTheSameTimeGetTheSameList() {
+    void concurrentCallersGetTheSameList() {
         ImmutableSortedMap<Integer> ordered = ImmutableSortedMap.empty();
         for (int i = 0; i < 200_000; i++) {
             ordered = ordered.put("key" + i, i);

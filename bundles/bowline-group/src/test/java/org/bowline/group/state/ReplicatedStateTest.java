@@ -24,7 +24,7 @@ class ReplicatedStateTest {
     }
 
     @Test
-    void tellsAnotherLogAtEachRevisionThatItStillHas() throws IOException {
+    void detectsADivergentHistoryAtEveryRetainedRevision() throws IOException {
         GroupState one = publish(1);
         GroupState two = publish(2);
         GroupState three = publish(3);

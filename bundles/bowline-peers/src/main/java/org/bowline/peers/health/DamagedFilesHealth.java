@@ -15,11 +15,11 @@ import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
 
-/** Complains of state that was damaged and is lost, until somebody has seen to it. */
+/** Reports damaged state files until an operator deletes them. */
 @Component
 public final class DamagedFilesHealth implements HealthCheck {
-    /** The folders below the data directory in which modules keep {@link StateFile}s. */
-    private static final List<String> FOLDERS = List.of("identity", "ui", "settings", "cluster", "pairing");
+    /** The subdirectories of the data directory in which modules store {@link StateFile}s. */
+    private static final List<String> DIRECTORIES = List.of("identity", "ui", "settings", "cluster", "pairing");
 
     private final Path data;
 
@@ -40,27 +40,26 @@ public final class DamagedFilesHealth implements HealthCheck {
 
     @Override
     public Optional<Complaint> complaint() {
-        List<String> found = FOLDERS.stream()
+        List<String> found = DIRECTORIES.stream()
                 .map(data::resolve)
                 .filter(Files::isDirectory)
-                .flatMap(folder -> damaged(folder).stream())
+                .flatMap(directory -> damaged(directory).stream())
                 .toList();
         return found.isEmpty()
                 ? Optional.empty()
                 : Optional.of(new Complaint(
-                        "A power cut or the disk damaged files, and what they held is"
-                                + " lost. What is left: "
+                        "Data was lost because a power failure or disk error damaged these files: "
                                 + String.join(", ", found),
-                        "Set again what is missing on this host, then delete these files" + " in " + data));
+                        "Reconfigure anything that is missing on this host, then delete these files from " + data));
     }
 
-    private List<String> damaged(Path folder) {
+    private List<String> damaged(Path directory) {
         List<String> found = new ArrayList<>();
         try (DirectoryStream<Path> files =
-                Files.newDirectoryStream(folder, file -> file.toString().endsWith(StateFile.DAMAGED))) {
+                Files.newDirectoryStream(directory, file -> file.toString().endsWith(StateFile.DAMAGED))) {
             files.forEach(file -> found.add(data.relativize(file).toString()));
         } catch (IOException e) {
-            found.add(folder + " cannot be listed");
+            found.add(directory + " cannot be listed");
         }
         return found;
     }

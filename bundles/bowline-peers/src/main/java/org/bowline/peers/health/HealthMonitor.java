@@ -22,7 +22,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Asks every {@link HealthCheck} every five seconds and says the outcome in presence. Owns the thread
+ * Runs every {@link HealthCheck} every five seconds and publishes the result in presence. Owns the thread
  * {@code bowline-health}.
  */
 @Component(service = {})
@@ -30,7 +30,7 @@ public final class HealthMonitor {
     static final Duration PAUSE = Duration.ofSeconds(5);
 
     private static final Logger LOG = LoggerFactory.getLogger(HealthMonitor.class);
-    private static final int LONGEST = 300; // characters of a reason or a fix; see Presence.MAX_VALUE
+    private static final int MAX_LENGTH = 300; // characters of a reason or a fix; see Presence.MAX_VALUE
 
     @Reference(cardinality = ReferenceCardinality.MULTIPLE, policy = ReferencePolicy.DYNAMIC)
     volatile List<HealthCheck> checks = List.of();
@@ -53,12 +53,12 @@ public final class HealthMonitor {
         timer.shutdownNow();
     }
 
-    /** One round: asks, and says. */
+    /** Runs all checks once and publishes the result. */
     void round() {
         try {
             presence.say(HealthReport.KEY, encode(report()));
         } catch (RuntimeException e) {
-            LOG.warn("A round of health checks failed; the next one follows", e);
+            LOG.warn("Cannot run the health checks; retrying in the next round", e);
         }
     }
 
@@ -77,31 +77,31 @@ public final class HealthMonitor {
         return new HealthReport(HealthReport.State.UNHEALTHY, join(reasons), join(fixes));
     }
 
-    /** Cut further while it is too long: letters may take several bytes. */
+    /** Truncates the texts until the report fits, because a character may take several bytes. */
     private byte[] encode(HealthReport report) {
-        byte[] said = Json.bytes(report);
-        for (int longest = LONGEST; said.length > Presence.MAX_VALUE; longest /= 2) {
-            said = Json.bytes(
-                    new HealthReport(report.state(), cut(report.reason(), longest), cut(report.fix(), longest)));
+        byte[] json = Json.bytes(report);
+        for (int maxLength = MAX_LENGTH; json.length > Presence.MAX_VALUE; maxLength /= 2) {
+            json = Json.bytes(new HealthReport(
+                    report.state(), truncate(report.reason(), maxLength), truncate(report.fix(), maxLength)));
         }
-        return said;
+        return json;
     }
 
     private static Optional<Complaint> complaint(HealthCheck check) {
         try {
             return check.complaint();
         } catch (RuntimeException e) {
-            LOG.warn("The check {} failed and counts as a complaint", check.name(), e);
+            LOG.warn("Health check {} threw an exception; reporting this host as Unhealthy", check.name(), e);
             return Optional.of(new Complaint(
-                    "The check " + check.name() + " does not work", "Look for it in the log of this host"));
+                    "The health check " + check.name() + " could not run", "See this host's log for details"));
         }
     }
 
     private static String join(List<String> sentences) {
-        return cut(String.join("; ", sentences), LONGEST);
+        return truncate(String.join("; ", sentences), MAX_LENGTH);
     }
 
-    private static String cut(String text, int longest) {
-        return text.length() <= longest ? text : text.substring(0, longest - 1) + "…";
+    private static String truncate(String text, int maxLength) {
+        return text.length() <= maxLength ? text : text.substring(0, maxLength - 1) + "…";
     }
 }

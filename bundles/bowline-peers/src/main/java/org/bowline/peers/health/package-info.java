@@ -1,4 +1,4 @@
-/** How this host is, by the checks that its modules register. */
+/** Determines this host's health from the checks that its modules register. */
 @NullMarked
 package org.bowline.peers.health;
 

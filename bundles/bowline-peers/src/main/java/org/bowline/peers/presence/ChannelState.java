@@ -5,27 +5,27 @@ import java.util.Map;
 import org.bowline.api.identity.HostId;
 import org.jspecify.annotations.Nullable;
 
-/** What was sent and received over one channel. Guarded by the {@link PresenceTable}. */
+/** The send and receive state of one channel. Guarded by the {@link PresenceTable}. */
 final class ChannelState {
     final HostId peer;
-    final Map<HostId, Boolean> reachability = new HashMap<>(); // of other hosts, as the peer says, if it is a leader
+    final Map<HostId, Boolean> reachability = new HashMap<>(); // as reported by the peer, if it is a leader
     final PeerClock clock = new PeerClock();
 
     @Nullable
-    String boot; // of the peer; null until it spoke
+    String boot; // the peer's boot id; null until its first message
 
     long lastMessage; // nanoTime
     long beat = -1; // the highest received
-    int beats; // received
+    int beats; // number received
     long sentUpTo; // revision of the table
-    volatile boolean copy; // another machine with the peer's key: what it says does not count
-    boolean outdated; // the peer was started again and uses another channel
+    volatile boolean copy; // the peer is a copy of another machine, so its messages are ignored
+    boolean outdated; // the peer has restarted and uses another channel
 
     ChannelState(HostId peer) {
         this.peer = peer;
     }
 
-    void heard(PresenceMessage message, long now) {
+    void onMessage(PresenceMessage message, long now) {
         lastMessage = now;
         beats += message.beat() > beat ? 1 : 0;
         beat = Math.max(beat, message.beat());

@@ -12,13 +12,13 @@ import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
 
 /**
- * Complains where this host's clock is so far from the leader's that programs mind. Nothing that Bowline decides
- * depends on it.
+ * Reports when this host's clock differs from the leader's by enough to affect other programs. Bowline itself does not
+ * depend on synchronised clocks.
  */
 @Component
 public final class ClockHealth implements HealthCheck {
-    /** Many programs tolerate a minute where they check a certificate or a sign-in. */
-    private static final long MINDED = 60; // seconds
+    /** Many programs tolerate one minute of skew when they check a certificate or a sign-in. */
+    private static final long MAX_SKEW = 60; // seconds
 
     private final Presence presence;
     private final Identity identity;
@@ -43,12 +43,12 @@ public final class ClockHealth implements HealthCheck {
     public Optional<Complaint> complaint() {
         return Optional.ofNullable(presence.heard().get(identity.id()))
                 .flatMap(ClockDifference::of)
-                .filter(difference -> Math.abs(difference.seconds()) >= MINDED)
+                .filter(difference -> Math.abs(difference.seconds()) >= MAX_SKEW)
                 .map(difference -> new Complaint(
-                        "Its clock is "
+                        "This host's clock is "
                                 + difference.text()
-                                + " of the leader's; programs may refuse"
+                                + " of the leader's; programs may reject"
                                 + " certificates and sign-ins",
-                        "Set the group's time servers on the Configuration page," + " or the clock that is wrong"));
+                        "Set the group's time servers on the Configuration page, or correct the clock that is wrong"));
     }
 }

@@ -10,31 +10,31 @@ import java.util.Set;
 import org.bowline.api.identity.HostId;
 
 /**
- * Tells a host that was started again from two machines with one key, as after a disk was copied: when a start of the
- * agent has followed another, the older one never sends again, unless both run. Of those that run, the one that was met
- * first keeps its place. Guarded by the {@link PresenceTable} that asks it.
+ * Distinguishes a restarted host from two machines that share a key, for example after a disk was cloned. After a
+ * restart, the previous boot id never sends again, so alternating boot ids indicate a copy. The instance that was seen
+ * first is treated as the original. Guarded by the {@link PresenceTable}.
  */
 final class CopyDetector {
-    /** How often each must come back: the last message of an agent that has ended may be read late. */
+    /** How often each boot id must reappear, since the last message of a stopped agent may arrive late. */
     private static final int RETURNS = 2;
 
-    private static final int MOST = 8; // starts of one host that are remembered
+    private static final int MAX_BOOT_IDS = 8; // boot ids remembered per host
 
     private static final class Starts {
-        final Map<String, Integer> returns = new LinkedHashMap<>(); // by boot id, first met first
+        final Map<String, Integer> returns = new LinkedHashMap<>(); // by boot id, in order of appearance
         final Set<String> copies = new HashSet<>();
         String last = "";
     }
 
     private final Map<HostId, Starts> byHost = new HashMap<>();
 
-    /** Whether that start is of a copy, whose messages do not count. */
+    /** Whether the boot id belongs to a copy, whose messages are ignored. */
     boolean has(HostId host, String boot) {
         Starts starts = byHost.get(host);
         return starts != null && starts.copies.contains(boot);
     }
 
-    /** Notes that a start of that host sends over a new channel. */
+    /** Records that an instance of the host has sent a message on a new channel. */
     void met(HostId host, String boot) {
         if (has(host, boot)) {
             return;
@@ -58,12 +58,12 @@ final class CopyDetector {
     }
 
     private static void trim(Starts starts) {
-        for (Iterator<String> each = starts.returns.keySet().iterator(); starts.returns.size() > MOST; ) {
+        for (Iterator<String> each = starts.returns.keySet().iterator(); starts.returns.size() > MAX_BOOT_IDS; ) {
             each.next();
             each.remove();
         }
-        if (starts.copies.size() > MOST) {
-            starts.copies.clear(); // whoever still runs is found out again
+        if (starts.copies.size() > MAX_BOOT_IDS) {
+            starts.copies.clear(); // copies that are still running will be detected again
         }
     }
 

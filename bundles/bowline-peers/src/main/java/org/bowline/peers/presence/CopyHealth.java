@@ -6,11 +6,11 @@ import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
 
-/** Complains where two machines have one key, as after a disk was copied. */
+/** Reports when two machines share a key, for example after a disk was cloned. */
 @Component
 public final class CopyHealth implements HealthCheck {
-    /** So many fit in one value. */
-    static final int MOST = 12;
+    /** The number of copies that fit in one presence value. */
+    static final int MAX_COPIES = 12;
 
     private final HeartbeatPresence presence;
 
@@ -31,8 +31,8 @@ public final class CopyHealth implements HealthCheck {
 
     private static Complaint complaint(String at) {
         String reason = at.isEmpty()
-                ? "Another machine with the same key has this host's place in the group: the disk of one was copied to the other"
-                : "A copy of this host, with the same key, runs at " + at;
-        return new Complaint(reason, "On the copy run bin/bowline link:new-identity");
+                ? "Another machine is using this host's key in the group, because a disk was copied"
+                : "A copy of this host with the same key is running at " + at;
+        return new Complaint(reason, "Run bin/bowline link:new-identity on the copy");
     }
 }

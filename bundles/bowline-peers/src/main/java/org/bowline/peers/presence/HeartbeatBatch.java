@@ -8,13 +8,13 @@ import java.util.Optional;
 import org.bowline.peers.presence.PresenceTable.News;
 
 /**
- * The messages of one round. Most peers know the same already, so that a message is encoded once for all of them. For
- * one thread.
+ * The messages of one round. Most peers are at the same revision, so each message is encoded once and shared. Not
+ * thread-safe.
  */
 final class HeartbeatBatch {
-    private static final int FRAME = 64 << 10; // bytes, about
+    private static final int FRAME = 64 << 10; // approximate size in bytes
 
-    /** All that changed from one revision to another. */
+    /** The changes between two revisions. */
     private record Batch(long upTo, List<byte[]> frames) {}
 
     private final PresenceTable table;
@@ -29,15 +29,15 @@ final class HeartbeatBatch {
         this.isBeat = isBeat;
     }
 
-    /** Whether nothing is to be sent to that peer in this round. */
+    /** Whether there is nothing to send to the peer in this round. */
     boolean isEmpty(ChannelState state) {
         return !isBeat && batch(table.sentUpTo(state)).frames().isEmpty();
     }
 
-    /** The frames for that peer; from now on they count as sent. */
+    /** Returns the frames for the peer and marks them as sent. */
     List<byte[]> take(ChannelState state) {
         Optional<PresenceMessage.Entry> original = table.original(state);
-        if (original.isPresent()) { // a copy only learns that it is one
+        if (original.isPresent()) { // a copy receives only the notice that it is a copy
             return List.of(codec.encode(table.message(List.of(original.get()), List.of())));
         }
         long since = table.sentUpTo(state);
@@ -51,25 +51,25 @@ final class HeartbeatBatch {
     }
 
     private Batch batch(long since) {
-        return batches.computeIfAbsent(since, this::make);
+        return batches.computeIfAbsent(since, this::build);
     }
 
-    private Batch make(long since) {
+    private Batch build(long since) {
         News news = table.news(since);
         List<byte[]> frames = new ArrayList<>();
-        List<PresenceMessage.Entry> some = new ArrayList<>();
+        List<PresenceMessage.Entry> entries = new ArrayList<>();
         int size = 0;
         for (PresenceMessage.Entry entry : news.entries()) {
-            some.add(entry);
+            entries.add(entry);
             size += entry.size();
             if (size >= FRAME) {
-                frames.add(codec.encode(table.message(some, List.of()).ofProgress(news.progress())));
-                some = new ArrayList<>();
+                frames.add(codec.encode(table.message(entries, List.of()).ofProgress(news.progress())));
+                entries = new ArrayList<>();
                 size = 0;
             }
         }
-        if (!some.isEmpty()) {
-            frames.add(codec.encode(table.message(some, List.of()).ofProgress(news.progress())));
+        if (!entries.isEmpty()) {
+            frames.add(codec.encode(table.message(entries, List.of()).ofProgress(news.progress())));
         }
         return new Batch(news.upTo(), frames);
     }

@@ -35,10 +35,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Presence by heartbeats over {@code presence/1}: every host sends what it reports about itself to its leader, and
- * leaders send everything to everybody. Without a leader, hosts send to each other.
+ * Implements presence with heartbeats over {@code presence/1}. Each host sends its own status to its leader, and
+ * leaders forward all statuses to every host. Without a leader, hosts send directly to each other.
  *
- * <p>Owns the thread {@code bowline-presence}, which alone sends and calls listeners, and those of
+ * <p>Owns the thread {@code bowline-presence}, which initiates all sends and calls the listeners, and the threads of
  * {@link PresenceChannels} and {@link PresenceDiallers}.
  */
 @Component(service = {Presence.class, ProtocolHandler.class, HeartbeatPresence.class})
@@ -57,12 +57,12 @@ public final class HeartbeatPresence implements Presence, ProtocolHandler {
     private final PresenceMessageCodec codec = new PresenceMessageCodec();
     private final ScheduledThreadPoolExecutor ticker = ThreadPools.timer("bowline-presence");
     private final AtomicBoolean flushDue = new AtomicBoolean();
-    private final AtomicBoolean progressWaits = new AtomicBoolean(); // for the next heartbeat
+    private final AtomicBoolean progressPending = new AtomicBoolean(); // for the next heartbeat
     private final PresenceDiallers diallers;
     private volatile long flushedAt = System.nanoTime() - TimeUnit.SECONDS.toNanos(1);
     private volatile boolean onlyMember;
-    private boolean wasAlone; // at the last heartbeat; the ticker alone
-    private ClockDifference clock = new ClockDifference(0); // the ticker alone
+    private boolean wasAlone; // at the last heartbeat; ticker thread only
+    private ClockDifference clock = new ClockDifference(0); // ticker thread only
     private Subscription trustWatch = () -> {};
 
     @Activate // wiring only; no thread runs before start
@@ -72,12 +72,12 @@ public final class HeartbeatPresence implements Presence, ProtocolHandler {
             @Reference Identity identity,
             @Reference Host host,
             @Reference ChannelRegistry registry) {
-        this(peers, trust, identity.id(), uniqueBootId(host.bootId()), HeartbeatTiming.USUAL, registry);
+        this(peers, trust, identity.id(), uniqueBootId(host.bootId()), HeartbeatTiming.DEFAULT, registry);
     }
 
     /**
-     * Each start of this module has a boot id of its own: it counts its changes from 1 again, and other hosts would
-     * take them for old ones if they knew the id.
+     * Gives each start of this module its own boot id. The change counter restarts at 1, so other hosts would discard
+     * updates under a known id as stale.
      */
     private static String uniqueBootId(String bootId) {
         return bootId + "." + Long.toHexString(ThreadLocalRandom.current().nextLong());
@@ -129,10 +129,11 @@ public final class HeartbeatPresence implements Presence, ProtocolHandler {
 
     private static void check(String key, byte[] value) {
         if (key.isBlank() || key.length() > PresenceMessageCodec.MAX_KEY) {
-            throw new IllegalArgumentException("key of " + key.length() + " characters: " + key);
+            throw new IllegalArgumentException("invalid presence key of " + key.length() + " characters: " + key);
         }
         if (value.length > MAX_VALUE) {
-            throw new IllegalArgumentException(key + " of " + value.length + " bytes, expected at most " + MAX_VALUE);
+            throw new IllegalArgumentException(
+                    "the value of " + key + " has " + value.length + " bytes, expected at most " + MAX_VALUE);
         }
     }
 
@@ -168,8 +169,8 @@ public final class HeartbeatPresence implements Presence, ProtocolHandler {
         return listeners.watch(() -> {
             try {
                 changed.run();
-            } catch (RuntimeException e) { // the others are called all the same
-                LOG.warn("A listener of presence failed; it is called again next time", e);
+            } catch (RuntimeException e) { // continue with the other listeners
+                LOG.warn("A presence listener failed; it will be called again on the next change", e);
             }
         });
     }
@@ -189,18 +190,19 @@ public final class HeartbeatPresence implements Presence, ProtocolHandler {
         PresenceChannel link = new PresenceChannel(channel, table.join(channel.peer()), accepted);
         links.add(link);
         try {
-            changed(); // the peer is told everything at once
+            changed(); // send the full state to the new peer immediately
             InputStream in = new BufferedInputStream(channel.input());
             PresenceDeltaDecoder deltas = new PresenceDeltaDecoder();
             for (Optional<PresenceMessage> message = codec.read(channel, in);
                     message.isPresent();
                     message = codec.read(channel, in)) {
-                PresenceMessage whole = deltas.complete(message.get(), host -> table.mayReport(channel.peer(), host));
-                boolean news = table.hear(link.state, whole);
+                PresenceMessage complete =
+                        deltas.complete(message.get(), host -> table.mayReport(channel.peer(), host));
+                boolean updated = table.receive(link.state, complete);
                 links.received(link);
-                if (news && whole.progress()) {
+                if (updated && complete.progress()) {
                     progressed();
-                } else if (news) {
+                } else if (updated) {
                     changed();
                 }
             }
@@ -221,13 +223,13 @@ public final class HeartbeatPresence implements Presence, ProtocolHandler {
     /** A failure detector collects the progress of all hosts, and sends it to all peers with its next heartbeat. */
     private void progressed() {
         if (table.isDetector()) {
-            progressWaits.set(true);
+            progressPending.set(true);
         } else {
             changed();
         }
     }
 
-    /** Sends what changed to all peers, soon; several calls may lead to one message. */
+    /** Schedules sending the changes to all peers. Several calls may be coalesced into one message. */
     private void changed() {
         if (flushDue.compareAndSet(false, true)) {
             long pause = (table.isDetector() ? timing.mergePause() : timing.ownPause()).toNanos();
@@ -243,11 +245,11 @@ public final class HeartbeatPresence implements Presence, ProtocolHandler {
             send(false);
             listeners.wake();
         } catch (RuntimeException e) {
-            LOG.warn("Presence could not be sent; tried again at the next change", e);
+            LOG.warn("Cannot send presence updates; retrying on the next change", e);
         }
     }
 
-    /** A host that is alone beats once more, to take back what it has said about others. */
+    /** A host that becomes standalone runs one last heartbeat to clear its reports about other hosts. */
     private void beatUnlessAlone() {
         boolean alone = onlyMember && links.open().isEmpty();
         if (!alone || !wasAlone) {
@@ -259,44 +261,44 @@ public final class HeartbeatPresence implements Presence, ProtocolHandler {
     private void beat() {
         try {
             registry.withdraw(table.isReplaced());
-            boolean news = table.beat() | progressWaits.getAndSet(false);
-            news |= table.say(COPIES, copies());
-            news |= table.say(ClockDifference.KEY, clock());
-            if (news) {
+            boolean updated = table.beat() | progressPending.getAndSet(false);
+            updated |= table.say(COPIES, copies());
+            updated |= table.say(ClockDifference.KEY, clock());
+            if (updated) {
                 changed();
             }
             links.closeAll(link -> link.stuck(timing.stuck()));
             dialWanted();
             send(true);
-        } catch (RuntimeException | Error e) { // such as that no thread can be made
-            LOG.warn("A heartbeat failed; the next one follows", e);
+        } catch (RuntimeException | Error e) { // for example, no thread can be created
+            LOG.warn("Cannot send a heartbeat; retrying at the next interval", e);
         }
     }
 
-    /** Where machines run that have another host's key beside it, a line each. */
+    /** Lists the detected copies of other hosts, with one host id and address per line. */
     private byte[] copies() {
         return links.open().stream()
                 .filter(link -> table.original(link.state).isPresent())
                 .map(link -> link.state.peer + " " + link.channel.remote().ip())
                 .sorted()
-                .limit(CopyHealth.MOST)
+                .limit(CopyHealth.MAX_COPIES)
                 .collect(Collectors.joining("\n"))
                 .getBytes(StandardCharsets.US_ASCII);
     }
 
-    /** Where a copy of this host runs, which has the same key; an empty text if this host is the copy. */
+    /** Returns the address of a running copy of this host, or an empty string if this host is the copy. */
     Optional<String> copy() {
         if (table.isDoubted()) {
             return Optional.of("");
         }
         return table.believed(COPIES).stream()
-                .flatMap(said -> new String(said, StandardCharsets.US_ASCII).lines())
+                .flatMap(value -> new String(value, StandardCharsets.US_ASCII).lines())
                 .filter(line -> line.startsWith(self + " "))
                 .map(line -> line.substring(HostId.LENGTH + 1))
                 .findFirst();
     }
 
-    /** How far this host's clock is from the leader's; a difference of one second more or less is not reported. */
+    /** Encodes this host's clock offset from the leader. Changes of up to one second are ignored. */
     private byte[] clock() {
         long ahead = Math.round(table.clockAhead() / 1000.0);
         if (Math.abs(ahead - clock.seconds()) > 1) {
@@ -320,11 +322,11 @@ public final class HeartbeatPresence implements Presence, ProtocolHandler {
         if (link.claim()) {
             links.send(link, batch.take(link.state));
         } else {
-            LOG.debug("{} has not read the last message yet; it gets the next one after that", link.state.peer);
+            LOG.debug("Host {} has not read the last message yet; deferring the next one", link.state.peer);
         }
     }
 
-    /** A link is idle now that was still writing when there was something to send. */
+    /** Sends the changes that were deferred while the channel was busy. */
     private void catchUp(PresenceChannel link) {
         ticker.execute(() -> send(link, new HeartbeatBatch(table, codec, false)));
     }

@@ -3,25 +3,25 @@ package org.bowline.peers.presence;
 import java.time.Duration;
 
 /**
- * How often hosts send heartbeats, and when silence counts.
+ * The intervals and timeouts for heartbeats.
  *
- * @param beat between two heartbeats of one host
- * @param silence after which a host counts as unreachable, its channel is closed, and a leader counts as gone
- * @param steady heartbeats in a row that an unreachable host must send to be reachable again
- * @param ownPause least time between two messages because of a change of this host's own values
- * @param mergePause least time between two messages of a failure detector because of any change
+ * @param beat the interval between heartbeats
+ * @param silence the time without a message after which a host or leader is unreachable and its channel is closed
+ * @param steady the number of consecutive heartbeats that make an unreachable host reachable again
+ * @param ownPause the minimum interval between messages triggered by changes to this host's values
+ * @param mergePause the minimum interval between a failure detector's messages triggered by any change
  */
 record HeartbeatTiming(Duration beat, Duration silence, int steady, Duration ownPause, Duration mergePause) {
-    /** A change on a follower is everywhere within 300 ms on a quiet network. */
-    static final HeartbeatTiming USUAL = new HeartbeatTiming(
+    /** With these defaults, a change on a follower reaches all hosts within 300 ms on an idle network. */
+    static final HeartbeatTiming DEFAULT = new HeartbeatTiming(
             Duration.ofSeconds(1), Duration.ofSeconds(5), 3, Duration.ofMillis(100), Duration.ofMillis(200));
 
-    /** A longer gap between two heartbeats, in nanoseconds, means that one was missed. */
+    /** Returns the gap, in nanoseconds, beyond which a heartbeat counts as missed. */
     long missed() {
         return beat.toNanos() * 5 / 2;
     }
 
-    /** How long one message may take to be written, in nanoseconds. */
+    /** Returns the write timeout for one message, in nanoseconds. */
     long stuck() {
         return silence.toNanos() / 2;
     }

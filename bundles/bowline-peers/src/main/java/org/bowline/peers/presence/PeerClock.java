@@ -5,42 +5,42 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How far a peer's wall clock is from this host's. Each side sends its time, and the last time that it received, so
- * that the time on the way can be subtracted. Guarded by the {@link PresenceTable}.
+ * Estimates the offset of a peer's wall clock. Each side sends its own time and echoes the last time that it received,
+ * so that network latency can be subtracted. Guarded by the {@link PresenceTable}.
  */
 final class PeerClock {
-    /** With a longer way the difference is a guess. */
-    private static final long LONGEST_WAY = 1000; // ms
+    /** With a longer round trip, the estimate is unreliable. */
+    private static final long MAX_ROUND_TRIP = 1000; // ms
 
-    private long heard; // by the peer's clock, ms
-    private long heardAt; // nanoTime
+    private long peerTime; // by the peer's clock, ms
+    private long receivedAt; // nanoTime
     private @Nullable Long ahead; // ms
 
     /**
-     * Takes what the peer says of its clock.
+     * Updates the estimate from the timestamps in a message.
      *
-     * @param wall this host's clock, in ms
-     * @param now nanoTime
+     * @param wall this host's wall clock time, in ms
+     * @param now the current {@code nanoTime}
      */
-    void hear(PresenceMessage message, long wall, long now) {
+    void update(PresenceMessage message, long wall, long now) {
         if (message.time() == 0) {
-            return; // an older release
+            return; // older releases send no time
         }
-        heard = message.time();
-        heardAt = now;
-        long way = wall - message.echo() - message.held();
-        if (message.echo() != 0 && way >= 0 && way <= LONGEST_WAY) {
-            ahead = message.time() + way / 2 - wall;
+        peerTime = message.time();
+        receivedAt = now;
+        long roundTrip = wall - message.echo() - message.held();
+        if (message.echo() != 0 && roundTrip >= 0 && roundTrip <= MAX_ROUND_TRIP) {
+            ahead = message.time() + roundTrip / 2 - wall;
         }
     }
 
-    /** The same message with this host's time, and with the peer's as it was heard last. */
+    /** Returns a copy of the message with this host's time and an echo of the peer's last timestamp. */
     PresenceMessage answer(PresenceMessage message, long wall, long now) {
-        long held = heard == 0 ? 0 : TimeUnit.NANOSECONDS.toMillis(now - heardAt);
-        return message.at(wall, heard, held);
+        long held = peerTime == 0 ? 0 : TimeUnit.NANOSECONDS.toMillis(now - receivedAt);
+        return message.at(wall, peerTime, held);
     }
 
-    /** Milliseconds that the peer is ahead of this host; empty until it is known. */
+    /** Returns how many milliseconds the peer is ahead of this host, or empty if that is not known yet. */
     Optional<Long> ahead() {
         return Optional.ofNullable(ahead);
     }

@@ -7,19 +7,19 @@ import org.bowline.api.transport.Channel;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** One open channel of presence; at most one thread writes to it at a time. */
+/** An open presence channel. At most one thread writes to it at a time. */
 final class PresenceChannel {
     private static final Logger LOG = LoggerFactory.getLogger(PresenceChannel.class);
 
     final Channel channel;
     final ChannelState state;
     final boolean accepted;
-    volatile boolean received; // from the peer itself, not from a copy of it
+    volatile boolean received; // a message has arrived from the peer, not from a copy
     private final AtomicBoolean claimed = new AtomicBoolean();
     private final AtomicBoolean awaited = new AtomicBoolean();
-    private volatile long writingSince; // nanoTime, 0 while nobody writes
+    private volatile long writingSince; // nanoTime; 0 if no write is in progress
 
-    /** @param accepted whether the peer dialled */
+    /** @param accepted whether the peer opened the channel */
     PresenceChannel(Channel channel, ChannelState state, boolean accepted) {
         this.channel = channel;
         this.state = state;
@@ -27,25 +27,25 @@ final class PresenceChannel {
     }
 
     /**
-     * Whether the link was idle; if so nobody else may write until {@link #write} ends. If not, that write will say
-     * that the link was awaited.
+     * Tries to claim the channel until the next {@link #write} ends. If the channel is busy, returns false, and the
+     * current write reports that another one is pending.
      */
     boolean claim() {
-        if (!idle()) {
+        if (!tryClaim()) {
             awaited.set(true);
-            return idle(); // the write may have ended before it could see that
+            return tryClaim(); // the write may have ended before the flag was set
         }
         return true;
     }
 
-    private boolean idle() {
+    private boolean tryClaim() {
         return claimed.compareAndSet(false, true);
     }
 
     /**
-     * Writes and ends the claim; a peer that is gone shows itself to whoever reads.
+     * Writes the frames and releases the claim. Errors are only logged, because the reader detects a lost peer.
      *
-     * @return whether somebody wanted to write meanwhile
+     * @return whether another write was requested in the meantime
      */
     boolean write(List<byte[]> frames) {
         writingSince = System.nanoTime() | 1;
@@ -55,7 +55,7 @@ final class PresenceChannel {
             }
             channel.output().flush();
         } catch (IOException e) {
-            LOG.debug("{} cannot be written to", channel.peer(), e);
+            LOG.debug("Cannot send presence to {}", channel.peer(), e);
         } finally {
             writingSince = 0;
             claimed.set(false);
@@ -63,7 +63,7 @@ final class PresenceChannel {
         return awaited.getAndSet(false);
     }
 
-    /** Whether a write has taken longer than that; one that waits for its turn has not begun. */
+    /** Whether the current write has exceeded the timeout. Time spent in the queue does not count. */
     boolean stuck(long nanos) {
         long since = writingSince;
         return since != 0 && System.nanoTime() - since > nanos;

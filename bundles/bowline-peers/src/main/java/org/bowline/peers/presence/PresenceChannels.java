@@ -12,8 +12,8 @@ import org.bowline.api.transport.Channel;
 import org.bowline.base.thread.ThreadPools;
 
 /**
- * The open channels of presence, and the few threads that write to all of them: {@code bowline-presence-send}. Safe for
- * use by any thread; no call waits.
+ * The open presence channels and the small pool of {@code bowline-presence-send} threads that write to them.
+ * Thread-safe. No call blocks.
  */
 final class PresenceChannels {
     private static final int SENDERS = 2;
@@ -24,8 +24,8 @@ final class PresenceChannels {
     private final Consumer<PresenceChannel> awaited;
 
     /**
-     * @param closer closes a channel without waiting
-     * @param awaited called when a link is idle again to which somebody wanted to write
+     * @param closer closes a channel without blocking
+     * @param awaited called when a channel with a deferred write becomes idle
      */
     PresenceChannels(Consumer<Channel> closer, Consumer<PresenceChannel> awaited) {
         this.closer = closer;
@@ -37,8 +37,8 @@ final class PresenceChannels {
     }
 
     /**
-     * The peer has sent something: an older link that it dialled is closed. Not before, as a copy of it may have
-     * dialled this one.
+     * Closes the peer's older inbound channels once a message arrives on this one. Closing them earlier is unsafe,
+     * because a copy of the peer may have opened this channel.
      */
     void received(PresenceChannel link) {
         if (link.accepted && !link.received && !link.state.copy) {
@@ -55,7 +55,7 @@ final class PresenceChannels {
         return open;
     }
 
-    /** Those who dialled this host. */
+    /** Returns the hosts that have an inbound channel to this host. */
     Set<HostId> answered() {
         return open.stream()
                 .filter(link -> link.accepted)
@@ -63,7 +63,7 @@ final class PresenceChannels {
                 .collect(Collectors.toSet());
     }
 
-    /** Writes on another thread; the link has to be claimed before. */
+    /** Writes the frames on another thread. The channel must have been claimed. */
     void send(PresenceChannel link, List<byte[]> frames) {
         senders.execute(() -> {
             if (link.write(frames)) {
@@ -72,11 +72,11 @@ final class PresenceChannels {
         });
     }
 
-    void closeAll(Predicate<PresenceChannel> which) {
-        open.stream().filter(which).map(link -> link.channel).forEach(closer);
+    void closeAll(Predicate<PresenceChannel> filter) {
+        open.stream().filter(filter).map(link -> link.channel).forEach(closer);
     }
 
-    /** Closes every link and ends the threads. */
+    /** Closes every channel and stops the threads. */
     void stop() {
         closeAll(link -> true);
         senders.shutdownNow();

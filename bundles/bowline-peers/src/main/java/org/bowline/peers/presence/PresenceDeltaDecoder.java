@@ -9,30 +9,30 @@ import java.util.function.Predicate;
 import org.bowline.api.identity.HostId;
 
 /**
- * Completes the entries of one channel that carry only changed values. It remembers the last entry of each host on this
- * channel, because the table may have newer or older values from another one. For one thread.
+ * Expands the delta entries of one channel into full entries. It keeps the last entry of each host per channel, because
+ * the table may hold different values from another channel. Not thread-safe.
  */
 final class PresenceDeltaDecoder {
     private final Map<HostId, PresenceMessage.Entry> last = new HashMap<>();
 
     /**
-     * The message with all values in each entry.
+     * Returns the message with every entry expanded to its full values.
      *
-     * @param believed about whom the peer may report; entries of others are left out and take no memory
-     * @throws IOException if the entries add up to more than the limits allow
+     * @param mayReport the hosts that the peer may report on; other entries are dropped and use no memory
+     * @throws IOException if the expanded entries exceed the limits
      */
-    PresenceMessage complete(PresenceMessage message, Predicate<HostId> believed) throws IOException {
+    PresenceMessage complete(PresenceMessage message, Predicate<HostId> mayReport) throws IOException {
         List<PresenceMessage.Entry> entries = new ArrayList<>();
         for (PresenceMessage.Entry entry : message.hosts()) {
             PresenceMessage.Entry before = last.remove(entry.id());
-            // A delta has no base if the peer was not believed before. Its channel is about to be opened again.
-            if (believed.test(entry.id()) && (before != null || !entry.isDelta())) {
-                PresenceMessage.Entry whole = entry.isDelta() ? apply(before, entry) : entry;
-                last.put(entry.id(), whole);
-                entries.add(whole);
+            // A delta has no base if the peer's reports were previously ignored. Its channel will be reopened shortly.
+            if (mayReport.test(entry.id()) && (before != null || !entry.isDelta())) {
+                PresenceMessage.Entry full = entry.isDelta() ? apply(before, entry) : entry;
+                last.put(entry.id(), full);
+                entries.add(full);
             }
         }
-        PresenceMessageCodec.atMost(PresenceMessageCodec.MAX_HOSTS, last.size(), "hosts");
+        PresenceMessageCodec.checkLimit(PresenceMessageCodec.MAX_HOSTS, last.size(), "hosts");
         return message.with(entries);
     }
 
@@ -41,7 +41,7 @@ final class PresenceDeltaDecoder {
         Map<String, byte[]> values = new HashMap<>(before.values());
         values.putAll(delta.values());
         values.values().removeIf(value -> value.length == 0);
-        PresenceMessageCodec.atMost(PresenceMessageCodec.MAX_KEYS, values.size(), "keys");
+        PresenceMessageCodec.checkLimit(PresenceMessageCodec.MAX_KEYS, values.size(), "keys");
         return delta.with(before.boot(), values);
     }
 }

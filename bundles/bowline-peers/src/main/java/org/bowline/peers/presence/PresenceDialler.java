@@ -12,31 +12,31 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Dials one host for as long as it is wanted. {@link PresenceDiallers} says when. */
+/** Keeps reconnecting to one host until it is no longer needed. Scheduled by {@link PresenceDiallers}. */
 final class PresenceDialler {
-    /** Reads one channel to its end. */
+    /** Reads from a channel until it closes. */
     interface ChannelReader {
         void read(Channel channel, boolean accepted) throws IOException;
     }
 
     private static final Logger LOG = LoggerFactory.getLogger(PresenceDialler.class);
-    private static final long FIRST_PAUSE = 200; // ms
-    private static final long LONGEST_URGENT_PAUSE = 2000; // ms
-    private static final long LONGEST_PAUSE = 5000; // ms
-    /** After a channel that lasted so long the pauses begin to grow anew. */
+    private static final long INITIAL_BACKOFF = 200; // ms
+    private static final long MAX_URGENT_BACKOFF = 2000; // ms
+    private static final long MAX_BACKOFF = 5000; // ms
+    /** The backoff is reset after a channel has stayed open for this long. */
     private static final long STABLE = TimeUnit.SECONDS.toNanos(10);
 
     final HostId peer;
     // Guarded by PresenceDiallers.
     boolean urgent;
-    boolean counted; // among those that are dialled at one time
+    boolean counted; // counts towards the limit on concurrent attempts
 
     @Nullable
     Future<?> pause;
 
-    int pauses; // that were cut short
+    int pauses; // number of cancelled pauses
 
-    private long backoff = FIRST_PAUSE; // ms; used by one thread at a time
+    private long backoff = INITIAL_BACKOFF; // ms; used by one thread at a time
     private @Nullable Channel channel; // guarded by this
     private boolean ended; // guarded by this
 
@@ -45,29 +45,29 @@ final class PresenceDialler {
     }
 
     /**
-     * Opens a channel and reads it to its end.
+     * Opens a channel and reads from it until it closes.
      *
-     * @param dialled called once it is known whether the peer answers
+     * @param dialled called when the connection attempt has succeeded or failed
      */
     void run(Peers peers, ChannelReader reader, Runnable dialled) {
-        if (!isWantedWith(null)) {
+        if (!setChannel(null)) {
             return;
         }
         backoff *= 2;
         long opened = System.nanoTime();
         try (Channel open = open(peers, dialled)) {
             opened = System.nanoTime();
-            if (isWantedWith(open)) {
+            if (setChannel(open)) {
                 reader.read(open, false);
             }
         } catch (IOException e) {
             LOG.debug("No presence channel to {}", peer, e);
         } catch (RuntimeException e) {
-            LOG.warn("The presence channel to {} failed; tried again", peer, e);
+            LOG.warn("The presence channel to {} failed; retrying", peer, e);
         } finally {
-            isWantedWith(null);
+            setChannel(null);
             if (System.nanoTime() - opened > STABLE) {
-                backoff = FIRST_PAUSE;
+                backoff = INITIAL_BACKOFF;
             }
         }
     }
@@ -81,21 +81,21 @@ final class PresenceDialler {
     }
 
     /**
-     * Milliseconds before the next try. Not all followers of a leader that was away should come back in the same
-     * moment.
+     * Returns the delay before the next attempt, in ms. Jitter prevents all followers from reconnecting to a returning
+     * leader at the same moment.
      */
     long nextPause() {
-        backoff = Math.min(backoff, urgent ? LONGEST_URGENT_PAUSE : LONGEST_PAUSE);
+        backoff = Math.min(backoff, urgent ? MAX_URGENT_BACKOFF : MAX_BACKOFF);
         return backoff / 2 + ThreadLocalRandom.current().nextLong(backoff / 2);
     }
 
-    /** Ends it; the channel that is returned has to be closed. */
+    /** Stops reconnecting. The caller must close the returned channel. */
     synchronized Optional<Channel> end() {
         ended = true;
         return Optional.ofNullable(channel);
     }
 
-    private synchronized boolean isWantedWith(@Nullable Channel open) {
+    private synchronized boolean setChannel(@Nullable Channel open) {
         channel = open;
         return !ended;
     }

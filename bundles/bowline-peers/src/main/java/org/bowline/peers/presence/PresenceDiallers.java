@@ -17,16 +17,16 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Holds a channel to every host that is wanted. Urgent ones are dialled at once; of the others a few at a time, each
- * after a random pause, so that a group that lost its leader does not dial everybody in the same moment.
+ * Maintains a channel to every desired host. Urgent hosts are connected immediately. The others are connected a few at
+ * a time after random delays, to avoid a connection storm when a group loses its leader.
  *
- * <p>Owns the threads {@code bowline-presence-dial}: one for each host that is being dialled or has a channel, none for
- * those that pause. Safe for use by any thread; no call waits.
+ * <p>Owns one {@code bowline-presence-dial} thread per host that is connecting or connected. Thread-safe. No call
+ * blocks.
  */
 final class PresenceDiallers {
     private static final Logger LOG = LoggerFactory.getLogger(PresenceDiallers.class);
-    /** Dialled at one time, besides the urgent ones. Who answered does not count. */
-    static final int AT_ONCE = 16;
+    /** The maximum number of concurrent non-urgent connection attempts. Established channels do not count. */
+    static final int MAX_CONCURRENT_DIALS = 16;
 
     private final Peers peers;
     private final PresenceDialler.ChannelReader reader;
@@ -36,13 +36,13 @@ final class PresenceDiallers {
     final ThreadPoolExecutor threads = ThreadPools.direct("bowline-presence-dial", Integer.MAX_VALUE);
     // Guarded by this.
     private final Map<HostId, PresenceDialler> all = new HashMap<>();
-    private int dialling; // those that are not urgent
+    private int dialling; // non-urgent attempts in progress
     private boolean stopped;
 
     /**
-     * @param timer calls back when a pause is over
-     * @param closer closes a channel without waiting
-     * @param spread of the random pauses, in ms
+     * @param timer schedules the delayed attempts
+     * @param closer closes a channel without blocking
+     * @param spread the maximum random delay, in ms
      */
     PresenceDiallers(
             Peers peers,
@@ -58,9 +58,9 @@ final class PresenceDiallers {
     }
 
     /**
-     * Dials these from now on, and nobody else.
+     * Sets the hosts to stay connected to, and disconnects from all others.
      *
-     * @param urgent those of them that wait for nothing
+     * @param urgent the subset to connect to without delay
      */
     synchronized void want(Set<HostId> wanted, Set<HostId> urgent) {
         if (stopped) {
@@ -70,15 +70,15 @@ final class PresenceDiallers {
         all.keySet().retainAll(wanted);
         for (HostId peer : wanted) {
             PresenceDialler dialler = all.computeIfAbsent(peer, this::added);
-            boolean hurries = urgent.contains(peer) && !dialler.urgent;
+            boolean becameUrgent = urgent.contains(peer) && !dialler.urgent;
             dialler.urgent = urgent.contains(peer);
-            if (hurries && endPause(dialler)) {
+            if (becameUrgent && endPause(dialler)) {
                 begin(dialler);
             }
         }
     }
 
-    /** Ends all; nobody is dialled any more. */
+    /** Closes all channels and stops reconnecting. */
     synchronized void stop() {
         stopped = true;
         all.values().forEach(this::end);
@@ -106,7 +106,7 @@ final class PresenceDiallers {
         dialler.pause = timer.schedule(() -> resume(dialler, pauses), millis, TimeUnit.MILLISECONDS);
     }
 
-    /** Whether it paused. A pause that is just over may wait for the monitor, and is cancelled too. */
+    /** Cancels the pause and returns whether there was one. Also invalidates a callback waiting for the monitor. */
     private static boolean endPause(PresenceDialler dialler) {
         Future<?> pause = dialler.pause;
         dialler.pause = null;
@@ -116,9 +116,9 @@ final class PresenceDiallers {
 
     private synchronized void resume(PresenceDialler dialler, int pauses) {
         if (dialler.pauses != pauses) {
-            return; // begun already, or ended
+            return; // already started or stopped
         }
-        if (dialler.urgent || dialling < AT_ONCE) {
+        if (dialler.urgent || dialling < MAX_CONCURRENT_DIALS) {
             dialler.pause = null;
             begin(dialler);
         } else {
@@ -131,8 +131,8 @@ final class PresenceDiallers {
         dialling += dialler.counted ? 1 : 0;
         try {
             threads.execute(() -> run(dialler));
-        } catch (OutOfMemoryError e) { // no thread can be made now
-            LOG.debug("No thread to dial {}; tried again", dialler.peer, e);
+        } catch (OutOfMemoryError e) { // no thread can be created
+            LOG.debug("Cannot create a thread to connect to {}; retrying", dialler.peer, e);
             ended(dialler);
         }
     }
@@ -145,7 +145,7 @@ final class PresenceDiallers {
         }
     }
 
-    /** It is known whether the peer answers. */
+    /** Called when the connection attempt has succeeded or failed. */
     private synchronized void dialled(PresenceDialler dialler) {
         dialling -= dialler.counted ? 1 : 0;
         dialler.counted = false;

@@ -8,18 +8,18 @@ import java.util.Objects;
 import org.bowline.api.identity.HostId;
 
 /**
- * One message of {@code presence/1}; an empty one is a heartbeat.
+ * One message of {@code presence/1}. An empty message is a heartbeat.
  *
- * @param boot of the sending agent
- * @param beat counts the sender's heartbeats since its start
- * @param hosts whose values or reachability changed since the last message on this channel: the sender itself, and from
- *     a failure detector also others
- * @param fresh from one failure detector to another: who was heard of lately, and when
- * @param time by the sender's wall clock, in ms; 0 if it does not say
- * @param echo the time that the sender heard last on this channel; 0 if none
- * @param held how long ago that was, in ms
- * @param copy whether the sender knows that another machine has its key and its place
- * @param progress whether only progress changed: a failure detector passes that on with its next heartbeat
+ * @param boot the sender's boot id
+ * @param beat the number of heartbeats since the sender started
+ * @param hosts the hosts whose values or reachability changed since the last message on this channel; only a failure
+ *     detector includes hosts other than itself
+ * @param fresh the recently seen hosts; sent only between failure detectors
+ * @param time the sender's wall clock time in ms, or 0 if not set
+ * @param echo the last time that the sender received on this channel, or 0 if none
+ * @param held how long ago the sender received that time, in ms
+ * @param copy whether the sender knows that it is a copy of another machine
+ * @param progress whether only progress changed; a failure detector forwards such changes with its next heartbeat
  */
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 record PresenceMessage(
@@ -42,7 +42,7 @@ record PresenceMessage(
         this(boot, beat, hosts, fresh, 0, 0, 0, false, false);
     }
 
-    /** The same with what {@link PeerClock} tells. */
+    /** Returns a copy with the timestamps from {@link PeerClock}. */
     PresenceMessage at(long time, long echo, long held) {
         return new PresenceMessage(boot, beat, hosts, fresh, time, echo, held, copy, progress);
     }
@@ -60,15 +60,15 @@ record PresenceMessage(
     }
 
     /**
-     * What is known of one host.
+     * The status of one host.
      *
-     * @param boot of the host's agent; {@link #SAME_BOOT} marks a delta
-     * @param count of the host's changes since its start; the higher one is newer
-     * @param beat the highest of its heartbeats that the sender knows of
-     * @param age since the sender last heard of it, in ms
-     * @param reachable as the sender decided; means nothing in an entry of the sender itself
-     * @param values all of them; in a delta those that changed since the host's last entry on this channel, and an
-     *     empty one for each key that was removed
+     * @param boot the host's boot id; {@link #SAME_BOOT} marks a delta
+     * @param count the number of changes since the host started; a higher count is newer
+     * @param beat the host's highest heartbeat number known to the sender
+     * @param age the time since the sender last saw the host, in ms
+     * @param reachable whether the sender considers the host reachable; ignored in the sender's own entry
+     * @param values all values; in a delta, only those that changed since the host's last entry on this channel, with
+     *     an empty value for each removed key
      */
     record Entry(
             HostId id, String boot, long count, long beat, long age, boolean reachable, Map<String, byte[]> values) {
@@ -89,7 +89,7 @@ record PresenceMessage(
             return new Entry(id, otherBoot, count, beat, age, reachable, otherValues);
         }
 
-        /** About how many bytes this takes before it is compressed. */
+        /** Estimates the uncompressed size in bytes. */
         int size() {
             int size = 200;
             for (Map.Entry<String, byte[]> value : values.entrySet()) {
@@ -99,7 +99,7 @@ record PresenceMessage(
         }
     }
 
-    /** That a host was heard of: its {@code beat} tells an echo from news; age in ms. */
+    /** A recent sighting of a host. {@code beat} distinguishes new sightings from echoes; {@code age} is in ms. */
     record Fresh(HostId id, String boot, long beat, long age) {
         Fresh {
             Objects.requireNonNull(id, "id");

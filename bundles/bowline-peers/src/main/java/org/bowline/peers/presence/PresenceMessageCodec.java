@@ -16,28 +16,28 @@ import org.bowline.api.transport.Frames;
 import org.bowline.base.json.Json;
 
 /**
- * Messages on the wire: four bytes of length, then JSON with values in base64. What a later release adds is ignored. A
- * message with values is compressed: its frame holds a zero byte, and then such a frame in the zlib format. Each is
- * compressed on its own, so that a leader does it once for all followers. Safe for use by any thread.
+ * The wire format of presence: a four-byte length followed by JSON with base64 values. Unknown fields are ignored. A
+ * message with values is compressed: its frame contains a zero byte followed by the zlib-compressed original frame.
+ * Messages are compressed independently, so that a leader compresses each one only once for all followers. Thread-safe.
  */
 final class PresenceMessageCodec {
     static final int MAX_KEYS = 32;
     static final int MAX_KEY = 64; // characters
     static final int MAX_BOOT = 128; // characters
 
-    /** More than any group has: bounds what a faulty leader can make this host hold. */
+    /** Larger than any real group. Limits the memory that a faulty leader can make this host use. */
     static final int MAX_HOSTS = 4096;
 
     private static final int MAX_FRAME = 1 << 20; // bytes, also after inflating
     private static final byte COMPRESSED = 0;
 
-    /** A whole frame. */
+    /** Encodes the message as a complete frame. */
     byte[] encode(PresenceMessage message) {
         try {
             byte[] frame = Frames.of(Json.bytes(message));
             return message.hosts().isEmpty() ? frame : Frames.of(deflate(frame));
         } catch (IOException e) {
-            throw new IllegalStateException("a message is always JSON", e);
+            throw new IllegalStateException("cannot encode a presence message", e);
         }
     }
 
@@ -55,13 +55,13 @@ final class PresenceMessageCodec {
             return body;
         }
         try (InputStream in = new InflaterInputStream(new ByteArrayInputStream(body, 1, body.length - 1))) {
-            return Frames.read(channel, in, MAX_FRAME).orElseThrow(() -> new EOFException("frame is cut"));
+            return Frames.read(channel, in, MAX_FRAME).orElseThrow(() -> new EOFException("the frame is truncated"));
         }
     }
 
     /**
-     * Waits for the next message; empty at the end of the stream. A message over any limit ends the channel of its
-     * sender: if it were passed on, it would end those of others.
+     * Blocks until the next message arrives, and returns empty at the end of the stream. A message that exceeds a limit
+     * closes the sender's channel, because forwarding it would break the channels of other hosts.
      *
      * @param in the channel's input, or a stream that reads from it
      */
@@ -72,33 +72,33 @@ final class PresenceMessageCodec {
         }
         PresenceMessage message = Json.read(inflate(channel, text.get()), PresenceMessage.class);
 
-        if (message.boot().isEmpty()) { // passed on, its entries would look like deltas
-            throw new IOException("a message without a boot id");
+        if (message.boot().isEmpty()) { // if forwarded, its entries would look like deltas
+            throw new IOException("the message has no boot id");
         }
-        atMost(MAX_BOOT, message.boot().length(), "characters of a boot id");
-        atMost(MAX_HOSTS, message.hosts().size(), "hosts");
-        atMost(MAX_HOSTS, message.fresh().size(), "hosts that were heard of");
+        checkLimit(MAX_BOOT, message.boot().length(), "characters in a boot id");
+        checkLimit(MAX_HOSTS, message.hosts().size(), "hosts");
+        checkLimit(MAX_HOSTS, message.fresh().size(), "recently seen hosts");
         for (PresenceMessage.Entry entry : message.hosts()) {
-            atMost(MAX_BOOT, entry.boot().length(), "characters of a boot id");
+            checkLimit(MAX_BOOT, entry.boot().length(), "characters in a boot id");
             check(entry.values());
         }
         for (PresenceMessage.Fresh fresh : message.fresh()) {
-            atMost(MAX_BOOT, fresh.boot().length(), "characters of a boot id");
+            checkLimit(MAX_BOOT, fresh.boot().length(), "characters in a boot id");
         }
         return Optional.of(message);
     }
 
     private static void check(Map<String, byte[]> values) throws IOException {
-        atMost(MAX_KEYS, values.size(), "keys");
+        checkLimit(MAX_KEYS, values.size(), "keys");
         for (Map.Entry<String, byte[]> value : values.entrySet()) {
-            atMost(MAX_KEY, value.getKey().length(), "characters of a key");
-            atMost(Presence.MAX_VALUE, value.getValue().length, "bytes of a value");
+            checkLimit(MAX_KEY, value.getKey().length(), "characters in a key");
+            checkLimit(Presence.MAX_VALUE, value.getValue().length, "bytes in a value");
         }
     }
 
-    static void atMost(int most, int there, String what) throws IOException {
-        if (there > most) {
-            throw new IOException(there + " " + what + ", expected at most " + most);
+    static void checkLimit(int max, int actual, String unit) throws IOException {
+        if (actual > max) {
+            throw new IOException("the message has " + actual + " " + unit + ", expected at most " + max);
         }
     }
 }

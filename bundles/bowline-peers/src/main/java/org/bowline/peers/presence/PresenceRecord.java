@@ -3,29 +3,29 @@ package org.bowline.peers.presence;
 import java.util.Map;
 import org.bowline.api.identity.HostId;
 
-/** What this host knows of another one. Guarded by the {@link PresenceTable}. */
+/** The presence data of another host. Guarded by the {@link PresenceTable}. */
 final class PresenceRecord {
     final HostId id;
     final ReportedValues values = new ReportedValues();
     String boot;
-    long count = -1; // of the values, by the host itself
+    long count = -1; // the version of the values, assigned by the host
     long beat = -1; // the highest known
-    long heardAt; // nanoTime of its last message, to whichever host
+    long lastSeen; // nanoTime of its last message to any host
     long directAt; // nanoTime of its last message to this host
-    boolean heardDirectly;
+    boolean seenDirectly;
     boolean reachable;
-    int steady; // heartbeats in a row since it was unreachable
-    long revision; // of the table, when anything of this changed last
+    int steady; // consecutive heartbeats since it became unreachable
+    long revision; // the table revision of the last change to this record
 
-    PresenceRecord(HostId id, String boot, long heardAt, boolean reachable) {
+    PresenceRecord(HostId id, String boot, long lastSeen, boolean reachable) {
         this.id = id;
         this.boot = boot;
-        this.heardAt = heardAt;
+        this.lastSeen = lastSeen;
         this.reachable = reachable;
     }
 
-    /** The agent was started again: what it said before does not count any more. */
-    void startedAgain(String newBoot) {
+    /** Discards the previous values because the host's agent has restarted. */
+    void onRestart(String newBoot) {
         boot = newBoot;
         count = -1;
         beat = -1;
@@ -33,17 +33,17 @@ final class PresenceRecord {
         steady = 0;
     }
 
-    /** For the wire, given its age in ms. */
+    /** Creates the wire entry with the given age in ms. */
     PresenceMessage.Entry entry(long age) {
         return new PresenceMessage.Entry(id, boot, count, beat, age, reachable, values.all());
     }
 
-    /** For the wire, given its age in ms. */
+    /** Creates the sighting for other failure detectors, with the given age in ms. */
     PresenceMessage.Fresh fresh(long age) {
         return new PresenceMessage.Fresh(id, boot, beat, age);
     }
 
-    void heard(long at) {
-        heardAt = Math.max(heardAt, at);
+    void markSeen(long at) {
+        lastSeen = Math.max(lastSeen, at);
     }
 }

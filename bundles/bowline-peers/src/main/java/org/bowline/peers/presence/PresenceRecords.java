@@ -11,8 +11,8 @@ import org.bowline.peers.presence.ReachabilityPolicy.Mode;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What this host knows of the others, and which messages count for what. Everything that changes gets a new revision.
- * Guarded by the {@link PresenceTable} it belongs to.
+ * The presence records of the other hosts, and the rules for updating them from messages. Every change gets a new
+ * revision. Guarded by the {@link PresenceTable}.
  */
 final class PresenceRecords {
     private final Map<HostId, PresenceRecord> byId = new HashMap<>();
@@ -29,7 +29,7 @@ final class PresenceRecords {
         return revision;
     }
 
-    /** A revision for a change of something else. */
+    /** Allocates a revision for a change outside these records. */
     long next() {
         return ++revision;
     }
@@ -49,7 +49,7 @@ final class PresenceRecords {
         }
     }
 
-    /** That host became a member; a leader may have reported about it before. */
+    /** Handles a new member, which a leader may already have reported on. */
     void welcome(HostId host) {
         PresenceRecord record = byId.get(host);
         if (record != null) {
@@ -57,31 +57,31 @@ final class PresenceRecords {
         }
     }
 
-    /** A host sent a message to this one. */
+    /** Handles a message received directly from the host. */
     void direct(HostId host, PresenceMessage message, long now) {
         PresenceRecord record = byId.get(host);
         if (record == null) {
             record = add(host, message.boot(), now, true);
         } else if (!record.boot.equals(message.boot())) {
-            record.startedAgain(message.boot());
+            record.onRestart(message.boot());
             renewed(record);
         }
         if (!record.reachable && message.beat() > record.beat) {
-            record.steady = now - record.heardAt <= timing.missed() ? record.steady + 1 : 1;
+            record.steady = now - record.lastSeen <= timing.missed() ? record.steady + 1 : 1;
             if (record.steady >= timing.steady() && !policy.isDecidedByLeader(host)) {
                 reachable(record, true);
             }
         }
         record.beat = Math.max(record.beat, message.beat());
-        record.heard(now);
+        record.markSeen(now);
         record.directAt = now;
-        record.heardDirectly = true;
+        record.seenDirectly = true;
     }
 
-    /** A host reports about itself. */
+    /** Handles a host's report about itself. */
     void ofItself(PresenceMessage.Entry entry, PresenceMessage message) throws IOException {
         if (!entry.boot().equals(message.boot())) {
-            throw new IOException(entry.id() + " reports about itself under another boot id");
+            throw new IOException(entry.id() + " reported its own status with a different boot id");
         }
         PresenceRecord record = byId.get(entry.id());
         if (record != null) {
@@ -89,16 +89,16 @@ final class PresenceRecords {
         }
     }
 
-    /** A leader reports about another host. */
+    /** Handles a leader's report about another host. */
     void ofAnother(ChannelState state, PresenceMessage.Entry entry, long now) {
-        PresenceRecord record = found(entry, now);
+        PresenceRecord record = recordFor(entry, now);
         if (record == null) {
             return;
         }
         values(record, entry);
         if (entry.beat() > record.beat) {
             record.beat = entry.beat();
-            record.heard(before(now, entry.age()));
+            record.markSeen(before(now, entry.age()));
         }
         if (policy.mode() == Mode.DETECTOR) {
             acceptFrom(record, entry.reachable(), now);
@@ -108,50 +108,50 @@ final class PresenceRecords {
         }
     }
 
-    /** The record that the entry updates; null if the entry does not count. */
-    private @Nullable PresenceRecord found(PresenceMessage.Entry entry, long now) {
-        long heardAt = before(now, entry.age());
+    /** Returns the record to update, or null if the entry should be ignored. */
+    private @Nullable PresenceRecord recordFor(PresenceMessage.Entry entry, long now) {
+        long lastSeen = before(now, entry.age());
         PresenceRecord record = byId.get(entry.id());
         if (record == null) {
             return byId.size() < PresenceMessageCodec.MAX_HOSTS
-                    ? add(entry.id(), entry.boot(), heardAt, entry.reachable())
+                    ? add(entry.id(), entry.boot(), lastSeen, entry.reachable())
                     : null;
         }
         if (entry.boot().equals(record.boot)) {
             return record;
         }
-        boolean newer = policy.mode() == Mode.DETECTOR ? heardAt > record.heardAt : !hearsDirectly(record, now);
+        boolean newer = policy.mode() == Mode.DETECTOR ? lastSeen > record.lastSeen : !isSeenDirectly(record, now);
         if (newer) {
-            record.startedAgain(entry.boot());
+            record.onRestart(entry.boot());
             renewed(record);
         }
         return newer ? record : null;
     }
 
-    /** Another failure detector hears a host. What it only repeats from this host does not count. */
+    /** Handles another failure detector's sighting of a host. Echoes of this host's own sightings are ignored. */
     void refresh(PresenceMessage.Fresh fresh, long now) {
         PresenceRecord record = byId.get(fresh.id());
         if (record != null && fresh.boot().equals(record.boot) && fresh.beat() > record.beat) {
             record.beat = fresh.beat();
-            record.heard(before(now, fresh.age()));
+            record.markSeen(before(now, fresh.age()));
             acceptFrom(record, true, now);
         }
     }
 
-    /** While a leader sends heartbeats, all hosts count as heard that it reported reachable. */
+    /** Treats a leader's heartbeat as a sighting of every host that the leader reported as reachable. */
     void keepFresh(ChannelState state, long now) {
         state.reachability.forEach((id, reachable) -> {
             PresenceRecord record = byId.get(id);
             if (record != null && reachable) {
-                record.heard(now);
+                record.markSeen(now);
             }
         });
     }
 
-    /** Marks hosts as unreachable that have been silent for too long. */
+    /** Marks hosts as unreachable if their heartbeats have timed out. */
     void detectFailures(long now) {
         for (PresenceRecord record : byId.values()) {
-            boolean lost = record.reachable && policy.silent(record.id, record.heardAt, now);
+            boolean lost = record.reachable && policy.silent(record.id, record.lastSeen, now);
             if (lost && !policy.isDecidedByLeader(record.id)) {
                 record.steady = 0;
                 reachable(record, false);
@@ -159,27 +159,27 @@ final class PresenceRecords {
         }
     }
 
-    /** Who was heard of lately, among these. */
+    /** Returns the records of the given members that are reachable. */
     Collection<PresenceRecord> reachable(Set<HostId> members) {
         return byId.values().stream()
                 .filter(record -> record.reachable && members.contains(record.id))
                 .toList();
     }
 
-    /** A host is reachable if any failure detector hears it. */
-    private void acceptFrom(PresenceRecord record, boolean heardByOther, long now) {
-        boolean fresh = !policy.silent(record.id, record.heardAt, now);
-        if (heardByOther && fresh && !hearsDirectly(record, now)) {
+    /** A host is reachable if any failure detector receives its heartbeats. */
+    private void acceptFrom(PresenceRecord record, boolean seenByOther, long now) {
+        boolean fresh = !policy.silent(record.id, record.lastSeen, now);
+        if (seenByOther && fresh && !isSeenDirectly(record, now)) {
             reachable(record, true);
         }
     }
 
-    private boolean hearsDirectly(PresenceRecord record, long now) {
-        return record.heardDirectly && now - record.directAt <= timing.silence().toNanos();
+    private boolean isSeenDirectly(PresenceRecord record, long now) {
+        return record.seenDirectly && now - record.directAt <= timing.silence().toNanos();
     }
 
-    private PresenceRecord add(HostId id, String boot, long heardAt, boolean reachable) {
-        PresenceRecord record = new PresenceRecord(id, boot, heardAt, reachable);
+    private PresenceRecord add(HostId id, String boot, long lastSeen, boolean reachable) {
+        PresenceRecord record = new PresenceRecord(id, boot, lastSeen, reachable);
         byId.put(id, record);
         renewed(record);
         return record;
@@ -204,7 +204,7 @@ final class PresenceRecords {
         record.revision = ++revision;
     }
 
-    /** Peers may know nothing of this start of that host, so they are sent all its values. */
+    /** Makes peers receive all of the host's values again, because they may not know its current boot id. */
     private void renewed(PresenceRecord record) {
         changed(record);
         record.values.reset(revision);

@@ -21,20 +21,21 @@ import org.bowline.api.peers.PresenceReport;
 import org.bowline.peers.presence.ReachabilityPolicy.Mode;
 
 /**
- * What is known of every host, and which peer has to be told what. Every host reports about itself; only leaders report
- * about others. It uses neither threads nor channels: one monitor guards it, and no call waits for anything else.
+ * The presence data of all hosts, and what each peer still needs to be sent. Every host reports on itself, and only
+ * leaders report on others. The table owns no threads or channels. It is guarded by one monitor, and no call blocks on
+ * anything else.
  */
 final class PresenceTable {
     /**
-     * What changed since some revision.
+     * The changes since a revision.
      *
-     * @param upTo the revision this leads to
-     * @param progress whether nothing changed but this host's progress
+     * @param upTo the revision that the changes lead to
+     * @param progress whether only this host's progress changed
      */
     record News(long upTo, List<PresenceMessage.Entry> entries, boolean progress) {}
 
-    /** Once the first of two machines with one key is away for so long, the other has its place. */
-    private static final Duration VACANT = Duration.ofMinutes(5);
+    /** If the original of two machines with the same key is unreachable for this long, the copy replaces it. */
+    private static final Duration REPLACE_AFTER = Duration.ofMinutes(5);
 
     private final HostId self;
     private final String boot;
@@ -47,11 +48,11 @@ final class PresenceTable {
     private final ReachabilityPolicy policy;
     private final PresenceRecords records;
     private final CopyDetector copies = new CopyDetector();
-    private final Map<HostId, Long> replaced = new HashMap<>(); // who takes another for this: since
+    private final Map<HostId, Long> replaced = new HashMap<>(); // peers that see another instance, and since when
     private final ReportedValues own = new ReportedValues();
     private long ownCount = 1;
     private long ownRevision = 1;
-    private long urgentRevision = 1; // of the last own change that was more than progress
+    private long urgentRevision = 1; // the last local change other than progress
     private long beat;
     private Set<HostId> members = Set.of();
     private boolean withdrawn;
@@ -66,7 +67,7 @@ final class PresenceTable {
         records = new PresenceRecords(timing, policy);
     }
 
-    /** Whether that is news. */
+    /** Sets one of this host's values. Returns whether it changed. */
     synchronized boolean say(String key, byte[] value) {
         boolean news = sayProgress(key, value);
         urgentRevision = news ? ownRevision : urgentRevision;
@@ -86,7 +87,7 @@ final class PresenceTable {
         }
         if (next.size() > PresenceMessageCodec.MAX_KEYS) {
             throw new IllegalArgumentException(
-                    key + " would be one key more than the " + PresenceMessageCodec.MAX_KEYS + " allowed");
+                    "adding " + key + " would exceed the limit of " + PresenceMessageCodec.MAX_KEYS + " keys");
         }
         ownCount++;
         ownRevision = records.next();
@@ -99,7 +100,7 @@ final class PresenceTable {
         Map<HostId, PresenceReport> heard = new TreeMap<>();
         for (PresenceRecord record : records.all()) {
             if (members.contains(record.id)) {
-                Duration age = Duration.ofMillis(millis(now - record.heardAt));
+                Duration age = Duration.ofMillis(millis(now - record.lastSeen));
                 heard.put(record.id, new PresenceReport(record.boot, record.values.all(), age, record.reachable));
             }
         }
@@ -107,16 +108,15 @@ final class PresenceTable {
         return heard;
     }
 
-    /** Whether that is how it is already. */
+    /** Whether this arrangement is already in effect. */
     synchronized boolean isArranged(Set<HostId> dial, Set<HostId> leaders, boolean detector) {
         return policy.isArranged(dial, leaders, detector);
     }
 
     /**
-     * Takes over whom to dial and whom to listen to.
+     * Sets the hosts to connect to and the leaders whose reports are accepted.
      *
-     * @return who is a leader only now: what they said of others before was not believed, so that their channels must
-     *     begin anew
+     * @return the new leaders, whose channels must be reopened because their earlier reports on others were ignored
      */
     synchronized Set<HostId> arrange(Set<HostId> dial, Set<HostId> leaders, boolean detector) {
         boolean wasDetector = isDetector();
@@ -125,7 +125,7 @@ final class PresenceTable {
         policy.arrange(dial, leaders, detector, clock.getAsLong());
         for (ChannelState state : states) {
             if (detector && !wasDetector) {
-                state.sentUpTo = 0; // the peer gets to know everybody now
+                state.sentUpTo = 0; // resend all hosts to the peer
             }
             if (detector || !policy.isLeader(state.peer)) {
                 state.reachability.clear();
@@ -134,7 +134,7 @@ final class PresenceTable {
         return promoted;
     }
 
-    /** Forgets who is no member any more; whether that changes anything. */
+    /** Sets the members and forgets removed hosts. Returns whether anything changed. */
     synchronized boolean members(Set<HostId> next) {
         long before = records.revision();
         members.stream().filter(host -> !next.contains(host)).forEach(this::forget);
@@ -159,27 +159,27 @@ final class PresenceTable {
         replaced.remove(state.peer);
     }
 
-    /** Whether entries about that host count if they come from that peer. */
+    /** Whether the peer is allowed to report on the given host. */
     synchronized boolean mayReport(HostId peer, HostId about) {
         return about.equals(peer) || about.equals(self) || policy.isLeader(peer);
     }
 
-    /** Takes a message whose entries have all values; whether anything changed. */
-    synchronized boolean hear(ChannelState state, PresenceMessage message) throws IOException {
+    /** Processes a message with expanded entries. Returns whether anything changed. */
+    synchronized boolean receive(ChannelState state, PresenceMessage message) throws IOException {
         long before = records.revision();
         long now = clock.getAsLong();
         if (isCopy(state, message, now)) {
             return false;
         }
-        meet(state, message);
-        state.heard(message, now);
-        state.clock.hear(message, wall.getAsLong(), now);
+        bindBootId(state, message);
+        state.onMessage(message, now);
+        state.clock.update(message, wall.getAsLong(), now);
         policy.settle(now);
         records.direct(state.peer, message, now);
         boolean leader = policy.isLeader(state.peer);
         for (PresenceMessage.Entry entry : message.hosts()) {
             if (entry.id().equals(self)) {
-                knows(state, entry, now);
+                onReportAboutSelf(state, entry, now);
             } else if (entry.id().equals(state.peer)) {
                 records.ofItself(entry, message);
             } else if (leader) {
@@ -199,10 +199,10 @@ final class PresenceTable {
             state.copy = true;
         } else if (state.boot == null) {
             PresenceRecord record = records.find(state.peer);
-            if (record != null && state.copy && now - record.heardAt > VACANT.toNanos()) {
+            if (record != null && state.copy && now - record.lastSeen > REPLACE_AFTER.toNanos()) {
                 copies.forget(state.peer);
             } else if (record != null) {
-                copies.met(state.peer, record.boot); // maybe only another leader has heard of it
+                copies.met(state.peer, record.boot); // this boot id may be known only from another leader
             }
             copies.met(state.peer, message.boot());
             state.copy = copies.has(state.peer, message.boot());
@@ -210,36 +210,36 @@ final class PresenceTable {
         return state.copy;
     }
 
-    /** A peer says which start of the agent it takes for this host. */
-    private void knows(ChannelState state, PresenceMessage.Entry entry, long now) {
+    /** Handles a peer's report of which instance it regards as this host. */
+    private void onReportAboutSelf(ChannelState state, PresenceMessage.Entry entry, long now) {
         if (entry.boot().equals(boot)) {
             replaced.remove(state.peer);
-        } else if (believes(state.peer)) {
+        } else if (trustsReportsFrom(state.peer)) {
             replaced.putIfAbsent(state.peer, now);
         }
     }
 
-    /** Whether to believe what that host reports about this one: a leader believes its followers. */
-    private boolean believes(HostId peer) {
+    /** Whether to trust the peer's reports about this host. Followers trust leaders, and leaders trust any peer. */
+    private boolean trustsReportsFrom(HostId peer) {
         return policy.isLeader(peer) || isDetector();
     }
 
-    /** This start knows that it is a copy, and says so to others: it never takes the place. */
+    /** Marks this instance as a copy. It reports that to its peers and never replaces the original. */
     synchronized void withdraw() {
         withdrawn = true;
     }
 
     /**
-     * Whether another machine with this host's key has its place. A follower believes its leader; a leader believes
-     * most of those it hears, and never one alone, which could end its leadership.
+     * Whether another machine with this host's key has replaced it. A follower trusts its leader. A leader requires a
+     * majority of its connected peers, and at least two, so that a single host cannot depose it.
      */
     synchronized boolean isReplaced() {
         long heard = states.stream().map(state -> state.peer).distinct().count();
-        long most = isDetector() ? Math.max(2, heard / 2 + 1) : 1;
-        return withdrawn || doubters() >= most;
+        long required = isDetector() ? Math.max(2, heard / 2 + 1) : 1;
+        return withdrawn || doubters() >= required;
     }
 
-    /** Whether anybody says so for a while. */
+    /** Whether any peer has been reporting for some time that this host is a copy. */
     synchronized boolean isDoubted() {
         return withdrawn || doubters() > 0;
     }
@@ -251,22 +251,22 @@ final class PresenceTable {
                 .count();
     }
 
-    /** What the others say under that key, as far as they are believed about this host. */
+    /** Returns the values for the key from the reachable hosts whose reports about this host are trusted. */
     synchronized List<byte[]> believed(String key) {
         return records.all().stream()
-                .filter(record -> record.reachable && believes(record.id))
+                .filter(record -> record.reachable && trustsReportsFrom(record.id))
                 .flatMap(record -> Stream.ofNullable(record.values.all().get(key)))
                 .toList();
     }
 
-    /** Whom this host takes for the peer, if the peer is a copy. */
+    /** Returns the original host's entry if the peer is a copy. */
     synchronized Optional<PresenceMessage.Entry> original(ChannelState state) {
         PresenceRecord record = state.copy ? records.find(state.peer) : null;
         return Optional.ofNullable(record).map(first -> first.entry(0));
     }
 
-    /** Of two starts of one agent, the one that was met last counts. */
-    private void meet(ChannelState state, PresenceMessage message) throws IOException {
+    /** Binds the channel to a boot id. The peer's most recently seen boot id supersedes older ones. */
+    private void bindBootId(ChannelState state, PresenceMessage message) throws IOException {
         if (state.boot == null) {
             state.boot = message.boot();
             for (ChannelState other : states) {
@@ -275,11 +275,11 @@ final class PresenceTable {
             }
         }
         if (state.outdated || !message.boot().equals(state.boot)) {
-            throw new IOException(state.peer + " was started again since this channel was opened");
+            throw new IOException(state.peer + " has restarted since this channel was opened");
         }
     }
 
-    /** Counts a heartbeat of this host; whether another one was found to be silent for too long. */
+    /** Counts a local heartbeat and checks for timeouts. Returns whether a host became unreachable. */
     synchronized boolean beat() {
         long before = records.revision();
         long now = clock.getAsLong();
@@ -290,12 +290,12 @@ final class PresenceTable {
         return records.revision() != before;
     }
 
-    /** Whom to hold a channel to, given those whose channels were accepted. */
+    /** Returns the hosts to connect to, given the hosts that already have an inbound channel. */
     synchronized Set<HostId> wanted(Set<HostId> answered) {
         return policy.wanted(self, members, answered, clock.getAsLong());
     }
 
-    /** Those of them that are to be dialled at once, whatever else is dialled. */
+    /** Returns the subset of hosts to connect to immediately, regardless of the concurrency limit. */
     synchronized Set<HostId> urgent(Set<HostId> wanted) {
         return policy.urgent(wanted, members);
     }
@@ -305,8 +305,8 @@ final class PresenceTable {
     }
 
     /**
-     * Milliseconds that this host's clock is ahead of the leader's; of several leaders the one with the lowest id is
-     * the measure, and the others say how far they are from it.
+     * Returns how many milliseconds this host's clock is ahead of the leader's. With several leaders, the one with the
+     * lowest id is the reference, and the others report their offset from it.
      */
     synchronized long clockAhead() {
         return states.stream()
@@ -318,7 +318,7 @@ final class PresenceTable {
                 .orElse(0L);
     }
 
-    /** What that leader says of itself. */
+    /** Returns the clock offset that the leader reports for itself, in ms. */
     private long ahead(HostId leader) {
         return Optional.ofNullable(heard().get(leader))
                 .flatMap(ClockDifference::of)
@@ -326,30 +326,30 @@ final class PresenceTable {
                 .orElse(0L);
     }
 
-    /** Whether that peer is another failure detector, which gets all hosts that were heard of lately. */
+    /** Whether the peer is another failure detector, which is sent all recently seen hosts. */
     synchronized boolean isOtherDetector(HostId peer) {
         return isDetector() && policy.isLeader(peer);
     }
 
-    /** The heartbeat for a peer. */
+    /** Creates the heartbeat for a peer. */
     synchronized PresenceMessage beat(ChannelState state) {
         PresenceMessage message = message(List.of(), isOtherDetector(state.peer) ? fresh() : List.of());
         return state.clock.answer(message, wall.getAsLong(), clock.getAsLong());
     }
 
-    /** The revision up to which the peer knows everything. */
+    /** Returns the revision up to which all changes have been sent to the peer. */
     synchronized long sentUpTo(ChannelState state) {
         return state.sentUpTo;
     }
 
-    /** Notes what was sent, unless all is to be sent again since. */
+    /** Records what was sent, unless a full resend was requested in the meantime. */
     synchronized void sent(ChannelState state, long since, long upTo) {
         if (state.sentUpTo == since) {
             state.sentUpTo = upTo;
         }
     }
 
-    /** What changed after that revision, as far as this host reports it. */
+    /** Returns the changes after the revision that this host is responsible for reporting. */
     synchronized News news(long since) {
         long now = clock.getAsLong();
         List<PresenceMessage.Entry> entries = new ArrayList<>();
@@ -359,22 +359,22 @@ final class PresenceTable {
         if (isDetector()) {
             for (PresenceRecord record : records.all()) {
                 if (record.revision > since && members.contains(record.id)) {
-                    entries.add(record.values.since(since, record.entry(millis(now - record.heardAt))));
+                    entries.add(record.values.since(since, record.entry(millis(now - record.lastSeen))));
                 }
             }
         }
         return new News(records.revision(), entries, !isDetector() && urgentRevision <= since);
     }
 
-    /** Whom this host hears of, for another failure detector. */
+    /** Returns the hosts that this host has recently seen, for another failure detector. */
     synchronized List<PresenceMessage.Fresh> fresh() {
         long now = clock.getAsLong();
         return records.reachable(members).stream()
-                .map(record -> record.fresh(millis(now - record.heardAt)))
+                .map(record -> record.fresh(millis(now - record.lastSeen)))
                 .toList();
     }
 
-    /** A message of this host. */
+    /** Creates a message from this host. */
     synchronized PresenceMessage message(List<PresenceMessage.Entry> entries, List<PresenceMessage.Fresh> fresh) {
         PresenceMessage message = new PresenceMessage(boot, beat, entries, fresh);
         return withdrawn ? message.ofCopy() : message;

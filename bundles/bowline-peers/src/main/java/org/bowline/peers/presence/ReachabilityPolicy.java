@@ -7,51 +7,51 @@ import java.util.stream.Collectors;
 import org.bowline.api.identity.HostId;
 
 /**
- * Who decides here who is reachable, and whom this host dials because of it. Guarded by the {@link PresenceTable} that
- * asks it.
+ * Determines whether this host or a leader decides on reachability, and which hosts to connect to as a result. Guarded
+ * by the {@link PresenceTable}.
  *
  * <pre>
- *               a leader is heard           silent for long
+ *                       no heartbeat      timeout
  *   DETECTOR    FOLLOWING ----------> LOST ----------------> ALONE
  *   (arranged)      ^---------------------------------------'
  * </pre>
  */
 final class ReachabilityPolicy {
     enum Mode {
-        /** This host is a failure detector: it decides who is reachable, and tells others. */
+        /** This host is a failure detector: it decides which hosts are reachable and reports that to others. */
         DETECTOR,
         /** Leaders decide who is reachable. */
         FOLLOWING,
-        /** No leader is heard; for a moment nothing changes. */
+        /** No leader is connected. Nothing changes during a short grace period. */
         LOST,
-        /** No leader is heard: this host decides for itself, and dials everybody. */
+        /** The grace period has expired. This host decides for itself and connects to all members. */
         ALONE
     }
 
-    /** In a group of no more, everybody may dial everybody at once. */
-    static final int FEW = 8;
+    /** Up to this group size, all hosts may connect to each other at once. */
+    static final int SMALL_GROUP = 8;
 
     private final HeartbeatTiming timing;
     private final Collection<ChannelState> states;
     private Set<HostId> dial = Set.of();
-    private Set<HostId> leaders = Set.of(); // whose reports about others count
-    private Set<HostId> chosen = Set.of(); // dialled last when that was not simply everybody
+    private Set<HostId> leaders = Set.of(); // their reports on other hosts are accepted
+    private Set<HostId> chosen = Set.of(); // the last explicit selection, as opposed to all members
     private long arrangedAt;
     private boolean detector;
     private boolean dialsAll;
     private Mode mode = Mode.LOST;
-    private long leaderHeardAt;
-    private long settledAt; // when the mode changed: others need a moment to be heard again
+    private long leaderSeenAt;
+    private long settledAt; // the last mode change; peers need time to reconnect
     private long aloneSince; // meaningful while dialsAll
-    private long awakeSince; // when this host last missed its own heartbeat: it was asleep, not the others
+    private long awakeSince; // the last time this host was paused, which must not count against peers
     private long beatAt;
 
-    /** @param states the open channels, as the table changes them */
+    /** @param states a live view of the table's open channels */
     ReachabilityPolicy(HeartbeatTiming timing, Collection<ChannelState> states, long now) {
         this.timing = timing;
         this.states = states;
         arrangedAt = now;
-        leaderHeardAt = now;
+        leaderSeenAt = now;
         settledAt = now;
         awakeSince = now;
         beatAt = now;
@@ -61,7 +61,7 @@ final class ReachabilityPolicy {
         return mode;
     }
 
-    /** Whether its reports about others count; to be dialled is not enough for that. */
+    /** Whether the host is a leader, whose reports on other hosts are accepted. */
     boolean isLeader(HostId host) {
         return leaders.contains(host);
     }
@@ -70,32 +70,32 @@ final class ReachabilityPolicy {
         dial = Set.copyOf(nextDial);
         leaders = Set.copyOf(nextLeaders);
         arrangedAt = now;
-        if (nextDetector || dial.size() <= FEW) {
+        if (nextDetector || dial.size() <= SMALL_GROUP) {
             chosen = dial;
         }
         if (detector && !nextDetector) {
-            leaderHeardAt = now;
+            leaderSeenAt = now;
         }
         detector = nextDetector;
         settle(now);
     }
 
-    boolean isArranged(Set<HostId> byThese, Set<HostId> believing, boolean detecting) {
-        return dial.equals(byThese) && leaders.equals(believing) && detector == detecting;
+    boolean isArranged(Set<HostId> otherDial, Set<HostId> otherLeaders, boolean otherDetector) {
+        return dial.equals(otherDial) && leaders.equals(otherLeaders) && detector == otherDetector;
     }
 
-    /** Whether a leader has decided about that host. */
+    /** Whether a leader has reported the host's reachability. */
     boolean isDecidedByLeader(HostId host) {
         return mode == Mode.FOLLOWING
                 && states.stream().anyMatch(state -> isLeader(state.peer) && state.reachability.containsKey(host));
     }
 
-    /** Whether any leader says that it hears that host. */
+    /** Whether any leader reports the host as reachable. */
     boolean reachable(HostId host) {
         return states.stream().anyMatch(state -> isLeader(state.peer) && state.reachability.getOrDefault(host, false));
     }
 
-    /** Notes that time passes. */
+    /** Records a local heartbeat, to detect when this host was paused. */
     void beat(long now) {
         if (now - beatAt > timing.missed()) {
             awakeSince = now;
@@ -103,12 +103,12 @@ final class ReachabilityPolicy {
         beatAt = now;
     }
 
-    /** Finds the mode. */
+    /** Recomputes the mode. */
     void settle(long now) {
         boolean steady = false;
         for (ChannelState state : states) {
             if (isLeader(state.peer) && state.boot != null) {
-                leaderHeardAt = Math.max(leaderHeardAt, state.lastMessage);
+                leaderSeenAt = Math.max(leaderSeenAt, state.lastMessage);
                 steady |= state.beats >= timing.steady();
             }
         }
@@ -128,17 +128,17 @@ final class ReachabilityPolicy {
     private Mode follow(long now) {
         long silence = timing.silence().toNanos();
         for (ChannelState state : states) {
-            boolean speaks = state.boot != null && now - state.lastMessage <= silence;
-            if (speaks && isLeader(state.peer)) {
+            boolean active = state.boot != null && now - state.lastMessage <= silence;
+            if (active && isLeader(state.peer)) {
                 return Mode.FOLLOWING;
             }
         }
-        return now - Math.max(leaderHeardAt, awakeSince) > silence ? Mode.ALONE : Mode.LOST;
+        return now - Math.max(leaderSeenAt, awakeSince) > silence ? Mode.ALONE : Mode.LOST;
     }
 
-    /** Whether a host that was last heard of at that time has been silent for too long. */
-    boolean silent(HostId host, long heardAt, long now) {
-        long since = Math.max(heardAt, awakeSince);
+    /** Whether a host that was last seen at the given time has timed out. */
+    boolean silent(HostId host, long lastSeen, long now) {
+        long since = Math.max(lastSeen, awakeSince);
         if (!(mode == Mode.ALONE && isLeader(host))) {
             since = Math.max(since, settledAt);
         }
@@ -146,10 +146,10 @@ final class ReachabilityPolicy {
     }
 
     /**
-     * Whom to hold a channel to: those that the group chose in any case. Of two other hosts the one with the lower id
-     * dials, and the other one only if nothing came of that: one channel is enough for a pair.
+     * Returns the hosts to connect to, always including those that the group selected. For any other pair, one channel
+     * is enough: the host with the lower id connects, and the other does so only if no channel arrives.
      *
-     * @param answered whose channels this host has accepted
+     * @param answered the hosts that have an inbound channel to this host
      */
     Set<HostId> wanted(HostId self, Set<HostId> members, Set<HostId> answered, long now) {
         Set<HostId> wanted = new HashSet<>();
@@ -168,19 +168,19 @@ final class ReachabilityPolicy {
     }
 
     private boolean dials(HostId self, HostId host, Set<HostId> answered, long waited, Set<HostId> members) {
-        long limit = timing.missed() * (members.size() <= FEW ? 1 : 2); // a crowd takes longer
+        long limit = timing.missed() * (members.size() <= SMALL_GROUP ? 1 : 2); // large groups take longer
         return self.compareTo(host) < 0 || waited > limit && !answered.contains(host);
     }
 
-    /** Those of the wanted hosts that are dialled at once, whatever else is dialled. */
+    /** Returns the subset of hosts to connect to immediately, regardless of the concurrency limit. */
     Set<HostId> urgent(Set<HostId> wanted, Set<HostId> members) {
         return wanted.stream()
-                .filter(host -> members.size() <= FEW || isUrgent(host, members))
+                .filter(host -> members.size() <= SMALL_GROUP || isUrgent(host, members))
                 .collect(Collectors.toUnmodifiableSet());
     }
 
-    /** Whether the group chose that host to be dialled, and not just everybody. */
+    /** Whether the group selected this host specifically, rather than as part of a full mesh. */
     private boolean isUrgent(HostId host, Set<HostId> members) {
-        return dial.contains(host) && (members.size() <= FEW || chosen.contains(host));
+        return dial.contains(host) && (members.size() <= SMALL_GROUP || chosen.contains(host));
     }
 }

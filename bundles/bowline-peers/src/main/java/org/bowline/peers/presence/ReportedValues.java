@@ -7,8 +7,8 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * The values of one host, and the revision of the table at which each of them changed last. So a peer is sent only the
- * values that it does not have. Guarded by the {@link PresenceTable}.
+ * The values of one host, with the table revision at which each last changed, so that a peer is sent only what it is
+ * missing. Guarded by the {@link PresenceTable}.
  */
 final class ReportedValues {
     private static final byte[] REMOVED = {};
@@ -32,16 +32,16 @@ final class ReportedValues {
         }
     }
 
-    /** Peers that do not have this revision are sent all values again. */
+    /** Makes peers that are behind this revision receive all values again. */
     void reset(long revision) {
         resetAt = revision;
         changedAt.clear();
     }
 
-    /** The entry for a peer that has everything up to that revision, given the one with all values. */
-    PresenceMessage.Entry since(long revision, PresenceMessage.Entry whole) {
+    /** Reduces a full entry to the delta for a peer that has everything up to the revision. */
+    PresenceMessage.Entry since(long revision, PresenceMessage.Entry full) {
         if (resetAt > revision) {
-            return whole;
+            return full;
         }
         Map<String, byte[]> changes = new HashMap<>();
         changedAt.forEach((key, at) -> {
@@ -49,6 +49,6 @@ final class ReportedValues {
                 changes.put(key, values.getOrDefault(key, REMOVED));
             }
         });
-        return whole.with(PresenceMessage.Entry.SAME_BOOT, changes);
+        return full.with(PresenceMessage.Entry.SAME_BOOT, changes);
     }
 }

@@ -1,4 +1,4 @@
-/** What each host of the group says of itself, carried by beats over {@code presence/1}. */
+/** The status that each host reports about itself, carried by heartbeats over {@code presence/1}. */
 @NullMarked
 package org.bowline.peers.presence;
 

@@ -14,7 +14,7 @@ class DamagedFilesHealthTest {
     Path data;
 
     @Test
-    void complainsOfWhatWasSetAsideUntilItIsDeleted() throws Exception {
+    void reportsADamagedFileUntilItIsDeleted() throws Exception {
         DamagedFilesHealth check = new DamagedFilesHealth(TestHost.linkable("edge-1", data));
         StateFile users = new StateFile(data.resolve("ui/users.json"));
         users.write(new byte[3]);

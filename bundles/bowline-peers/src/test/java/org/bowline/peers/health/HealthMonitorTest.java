@@ -17,35 +17,35 @@ import org.junit.jupiter.api.Test;
 class HealthMonitorTest {
     private final HostId self = new TestIdentity().id();
     private final MemoryPresence presence = new MemoryPresence(new MemoryPresence.Board(), self, "boot");
-    private final HealthMonitor rounds = new HealthMonitor(presence);
+    private final HealthMonitor monitor = new HealthMonitor(presence);
 
     @Test
     void aHostWithoutComplaintsIsHealthy() throws IOException {
-        rounds.checks = List.of(check("store-space", Optional.empty()));
+        monitor.checks = List.of(check("store-space", Optional.empty()));
 
-        rounds.round();
+        monitor.round();
 
-        assertThat(said()).isEqualTo(HealthReport.HEALTHY);
+        assertThat(published()).isEqualTo(HealthReport.HEALTHY);
         assertThat(presence.heard().get(self).text(HealthReport.KEY))
                 .contains("{\"state\":\"healthy\",\"reason\":\"\",\"fix\":\"\"}");
     }
 
     @Test
-    void everyComplaintIsSaidWithItsFix() throws IOException {
-        rounds.checks = List.of(
+    void everyComplaintIsPublishedWithItsFix() throws IOException {
+        monitor.checks = List.of(
                 check("store-space", complaint("The disk is full", "Free some space")),
                 check("clock", complaint("The clock is wrong", "Set it")));
 
-        rounds.round();
+        monitor.round();
 
-        assertThat(said().state()).isEqualTo(HealthReport.State.UNHEALTHY);
-        assertThat(said().reason()).isEqualTo("The disk is full; The clock is wrong");
-        assertThat(said().fix()).isEqualTo("Free some space; Set it");
+        assertThat(published().state()).isEqualTo(HealthReport.State.UNHEALTHY);
+        assertThat(published().reason()).isEqualTo("The disk is full; The clock is wrong");
+        assertThat(published().fix()).isEqualTo("Free some space; Set it");
     }
 
     @Test
-    void aCheckThatFailsIsAComplaint() throws IOException {
-        rounds.checks = List.of(new HealthCheck() {
+    void aCheckThatThrowsMakesTheHostUnhealthy() throws IOException {
+        monitor.checks = List.of(new HealthCheck() {
             @Override
             public String name() {
                 return "store-space";
@@ -53,28 +53,28 @@ class HealthMonitorTest {
 
             @Override
             public Optional<Complaint> complaint() {
-                throw new IllegalStateException("as the test wants it");
+                throw new IllegalStateException("simulated failure");
             }
         });
 
-        rounds.round();
+        monitor.round();
 
-        assertThat(said().state()).isEqualTo(HealthReport.State.UNHEALTHY);
-        assertThat(said().reason()).contains("store-space");
+        assertThat(published().state()).isEqualTo(HealthReport.State.UNHEALTHY);
+        assertThat(published().reason()).contains("store-space");
     }
 
     @Test
-    void longComplaintsAreCutToWhatPresenceCarries() throws IOException {
-        rounds.checks = List.of(check("x", complaint("€".repeat(2000), "\"".repeat(2000))));
+    void longComplaintsAreTruncatedToFitInPresence() throws IOException {
+        monitor.checks = List.of(check("x", complaint("€".repeat(2000), "\"".repeat(2000))));
 
-        rounds.round();
+        monitor.round();
 
-        assertThat(said().reason()).startsWith("€€").endsWith("…");
+        assertThat(published().reason()).startsWith("€€").endsWith("…");
         assertThat(presence.heard().get(self).values().get(HealthReport.KEY))
                 .hasSizeLessThanOrEqualTo(Presence.MAX_VALUE);
     }
 
-    private HealthReport said() throws IOException {
+    private HealthReport published() throws IOException {
         return new JsonMapper()
                 .readValue(presence.heard().get(self).values().get(HealthReport.KEY), HealthReport.class);
     }

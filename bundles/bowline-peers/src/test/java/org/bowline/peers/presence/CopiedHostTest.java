@@ -16,7 +16,7 @@ class CopiedHostTest {
             Duration.ofMillis(100), Duration.ofMillis(700), 3, Duration.ofMillis(10), Duration.ofMillis(20));
 
     @Test
-    void theFirstKeepsItsPlaceAndBothKnow() {
+    void theOriginalIsKeptAndBothMachinesDetectTheCopy() {
         LoopbackNetwork network = new LoopbackNetwork();
         try (Node a = new Node(network);
                 Node b = new Node(network)) {
@@ -43,7 +43,7 @@ class CopiedHostTest {
     }
 
     @Test
-    void aCopyThatKnowsItIsNotTakenForTheHostWhoeverIsMetFirst() {
+    void aWithdrawnCopyNeverReplacesTheOriginalEvenIfItConnectsFirst() {
         LoopbackNetwork network = new LoopbackNetwork();
         try (Node a = new Node(network);
                 Node b = new Node(network)) {
@@ -78,6 +78,6 @@ class CopiedHostTest {
     }
 
     private static Optional<String> heard(HeartbeatPresence by, Node of) {
-        return Optional.ofNullable(by.heard().get(of.id())).flatMap(said -> said.text("content"));
+        return Optional.ofNullable(by.heard().get(of.id())).flatMap(report -> report.text("content"));
     }
 }

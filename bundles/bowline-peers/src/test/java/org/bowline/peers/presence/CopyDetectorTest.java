@@ -12,7 +12,7 @@ class CopyDetectorTest {
     private final CopyDetector copies = new CopyDetector();
 
     @Test
-    void aHostThatIsStartedAgainIsNoCopy() {
+    void aRestartedHostIsNotACopy() {
         for (int start = 0; start < 100; start++) {
             met("start " + start, "start " + start);
 
@@ -21,7 +21,7 @@ class CopyDetectorTest {
     }
 
     @Test
-    void aLastWordThatIsReadLateMakesNoCopy() {
+    void aDelayedMessageDoesNotIndicateACopy() {
         met("before", "after", "before", "after", "after", "next");
 
         assertThat(copies.has(HOST, "before")).isFalse();
@@ -30,7 +30,7 @@ class CopyDetectorTest {
     }
 
     @Test
-    void ofTwoThatSpeakInTurnTheSecondIsTheCopy() {
+    void theSecondOfTwoAlternatingInstancesIsTheCopy() {
         met("before", "first", "second", "first", "second", "first", "second");
 
         assertThat(copies.has(HOST, "first")).isFalse();
@@ -38,7 +38,7 @@ class CopyDetectorTest {
     }
 
     @Test
-    void theFirstMayBeStartedAgainAndACopyThatIsIsFoundOutAgain() {
+    void theOriginalMayRestartAndARestartedCopyIsDetectedAgain() {
         met("first", "second", "first", "second", "first", "second", "first", "third");
         assertThat(copies.has(HOST, "third")).isFalse();
         assertThat(copies.has(HOST, "second")).isTrue();
@@ -50,7 +50,7 @@ class CopyDetectorTest {
     }
 
     @Test
-    void ofThreeTwoAreCopies() {
+    void twoOfThreeInstancesAreCopies() {
         met("a", "b", "c", "a", "b", "c", "a", "b", "c", "a", "c", "a", "c", "a");
 
         assertThat(copies.has(HOST, "a")).isFalse();

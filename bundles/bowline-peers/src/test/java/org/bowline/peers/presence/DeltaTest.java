@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** A speaker, its leader and a listener, with the real frames between them. */
+/** A reporting host, its leader and a second follower, connected by real encoded frames. */
 class DeltaTest {
     private static final HostId LEADER = new TestIdentity().id();
     private static final HostId SPEAKER = new TestIdentity().id();
@@ -35,68 +35,68 @@ class DeltaTest {
     private final Line down = new Line(leader, listener);
 
     @Test
-    void onlyWhatChangedTravels() throws IOException {
+    void onlyChangedValuesAreSent() throws IOException {
         speaker.say("facts", "many");
         speaker.say("health", "good");
         speaker.say("content", "1");
-        carry();
+        deliver();
 
         speaker.say("content", "2");
         speaker.say("health", "");
-        carry();
+        deliver();
 
         assertThat(up.entry(SPEAKER).values()).containsOnlyKeys("content", "health");
         assertThat(down.entry(SPEAKER).values()).containsOnlyKeys("content", "health");
-        assertThat(listener.hears()).containsOnlyKeys("facts", "content").containsEntry("content", bytes("2"));
+        assertThat(listener.received()).containsOnlyKeys("facts", "content").containsEntry("content", bytes("2"));
     }
 
     @Test
-    void keysThatComeAndGoBreakNoLimit() throws IOException {
+    void addingAndRemovingKeysDoesNotExceedTheLimit() throws IOException {
         speaker.say("facts", "many");
-        carry();
+        deliver();
 
         for (int i = 1; i <= 3 * PresenceMessageCodec.MAX_KEYS; i++) {
             speaker.say("key" + (i - 1), "");
             speaker.say("key" + i, "x");
-            up.carry();
+            up.deliver();
         }
-        down.carry();
+        down.deliver();
 
-        assertThat(listener.hears()).containsOnlyKeys("facts", "key96");
+        assertThat(listener.received()).containsOnlyKeys("facts", "key96");
     }
 
     @Test
-    void aHostThatWasForgottenForAMomentIsKnownWholeWithItsNextChange() throws IOException {
+    void aBrieflyForgottenHostIsFullyRestoredByItsNextChange() throws IOException {
         speaker.say("facts", "many");
-        carry();
+        deliver();
         listener.table.members(Set.of(LEADER, LISTENER));
         listener.table.members(members);
 
         speaker.say("content", "1");
-        carry();
+        deliver();
 
-        assertThat(listener.hears()).containsOnlyKeys("facts", "content");
+        assertThat(listener.received()).containsOnlyKeys("facts", "content");
     }
 
     @Test
-    void aDeltaDoesNotCountIfItsBaseWasNotBelieved() throws IOException {
+    void aDeltaIsIgnoredIfItsBaseWasIgnored() throws IOException {
         listener.table.arrange(Set.of(), Set.of(), false);
         speaker.say("facts", "many");
-        carry();
+        deliver();
         listener.table.arrange(Set.of(LEADER), Set.of(LEADER), false);
 
         speaker.say("content", "1");
-        carry();
+        deliver();
 
         assertThat(listener.table.heard()).doesNotContainKey(SPEAKER);
     }
 
     @Test
-    void deltasThatAddUpToTooManyKeysEndTheChannel() throws IOException {
+    void deltasThatAddUpToTooManyKeysCloseTheChannel() throws IOException {
         for (int i = 0; i < PresenceMessageCodec.MAX_KEYS; i++) {
             speaker.say("key" + i, "x");
         }
-        up.carry();
+        up.deliver();
         PresenceMessage.Entry more = up.entry(SPEAKER).with("", Map.of("one more", bytes("x")));
 
         assertThatThrownBy(() -> up.deltas.complete(speaker.table.message(List.of(more), List.of()), host -> true))
@@ -106,22 +106,22 @@ class DeltaTest {
 
     @Test
     void aMessageIsProgressOnlyIfNothingElseChanged() throws IOException {
-        carry();
+        deliver();
 
         speaker.table.sayProgress("content", bytes("1"));
-        up.carry();
+        up.deliver();
         assertThat(up.last.progress()).isTrue();
 
         speaker.say("health", "bad");
         speaker.table.sayProgress("content", bytes("2"));
-        up.carry();
+        up.deliver();
         assertThat(up.last.progress()).isFalse();
     }
 
-    /** Prints the figures of docs/measurements.md for groups that are too large to start. */
+    /** Prints the figures in docs/measurements.md for groups that are too large to run. */
     @ParameterizedTest
     @CsvSource({"8, 1", "100, 3", "300, 3"})
-    void theProgressOfAHostTakesFewBytesOfAHeartbeat(int followers, int secondsBetweenReports) throws IOException {
+    void progressAddsOnlyAFewBytesPerHostToAHeartbeat(int followers, int secondsBetweenReports) throws IOException {
         Random random = new Random(1);
         String digest = hex(random);
         List<Line> lines = new ArrayList<>();
@@ -129,20 +129,20 @@ class DeltaTest {
             Line line = new Line(new Host(new TestIdentity().id()), leader);
             members.add(line.from.id);
             line.from.say("audit", hex(random));
-            line.carry();
+            line.deliver();
             lines.add(line);
         }
         leader.table.members(members);
-        down.carry();
+        down.deliver();
 
         int reports = followers / secondsBetweenReports;
         for (Line line : lines.subList(0, reports)) {
             line.from.table.sayProgress("content", progress(digest, random));
-            line.carry();
+            line.deliver();
         }
-        int size = down.carry();
+        int size = down.deliver();
 
-        System.out.println(followers + " followers: " + size + " bytes of progress a follower and second");
+        System.out.println(followers + " followers: " + size + " bytes of progress per follower per second");
         assertThat(size).isLessThan(700 + 60 * reports);
     }
 
@@ -160,9 +160,9 @@ class DeltaTest {
         return HexFormat.of().formatHex(hash);
     }
 
-    private void carry() throws IOException {
-        up.carry();
-        down.carry();
+    private void deliver() throws IOException {
+        up.deliver();
+        down.deliver();
     }
 
     private static byte[] bytes(String text) {
@@ -175,7 +175,7 @@ class DeltaTest {
 
         Host(HostId id) {
             this.id = id;
-            table = new PresenceTable(id, UUID.randomUUID().toString(), HeartbeatTiming.USUAL, () -> 1, () -> 1);
+            table = new PresenceTable(id, UUID.randomUUID().toString(), HeartbeatTiming.DEFAULT, () -> 1, () -> 1);
             Set<HostId> leaders = id.equals(LEADER) ? Set.of() : Set.of(LEADER);
             table.arrange(leaders, leaders, id.equals(LEADER));
             table.members(members);
@@ -185,7 +185,7 @@ class DeltaTest {
             table.say(key, bytes(value));
         }
 
-        Map<String, byte[]> hears() {
+        Map<String, byte[]> received() {
             return table.heard().get(SPEAKER).values();
         }
     }
@@ -206,13 +206,13 @@ class DeltaTest {
             receiving = to.table.join(from.id);
         }
 
-        /** Sends what changed, and answers how many bytes that took. */
-        int carry() throws IOException {
+        /** Sends the pending changes and returns their size in bytes. */
+        int deliver() throws IOException {
             int size = 0;
             for (byte[] frame : new HeartbeatBatch(from.table, codec, false).take(sending)) {
                 last = codec.read(new OpenChannel(from.id), new ByteArrayInputStream(frame))
                         .orElseThrow();
-                to.table.hear(receiving, deltas.complete(last, host -> to.table.mayReport(from.id, host)));
+                to.table.receive(receiving, deltas.complete(last, host -> to.table.mayReport(from.id, host)));
                 size += frame.length;
             }
             return size;

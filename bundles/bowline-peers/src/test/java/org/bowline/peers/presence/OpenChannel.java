@@ -11,10 +11,10 @@ import org.bowline.api.identity.Endpoint;
 import org.bowline.api.identity.HostId;
 import org.bowline.api.transport.Channel;
 
-/** A channel to a peer that says nothing, and takes in what the test lets it. */
+/** A channel whose peer sends nothing and accepts writes only when the test allows it. */
 public final class OpenChannel implements Channel {
-    final AtomicInteger writes = new AtomicInteger(); // begun
-    final Semaphore allowed = new Semaphore(0); // for writes
+    final AtomicInteger writes = new AtomicInteger(); // counts started writes
+    final Semaphore allowed = new Semaphore(0); // one permit per write
     private final HostId peer;
     private final int last;
     private final CountDownLatch closed = new CountDownLatch(1);
@@ -23,7 +23,7 @@ public final class OpenChannel implements Channel {
         this(peer, -1);
     }
 
-    /** @param last what a read answers once the channel is closed */
+    /** @param last the value that a read returns once the channel is closed */
     public OpenChannel(HostId peer, int last) {
         this.peer = peer;
         this.last = last;
@@ -86,7 +86,7 @@ public final class OpenChannel implements Channel {
 
     @Override
     public void readTimeout(Duration timeout) {
-        // the peer says nothing anyway
+        // the peer never sends anything
     }
 
     @Override

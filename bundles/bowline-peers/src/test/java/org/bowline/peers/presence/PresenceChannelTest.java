@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 class PresenceChannelTest {
     private static final Duration MOMENT = Duration.ofMillis(1);
 
-    /** Whose beats never come. */
+    /** Timing with no heartbeats during the test, so that only changes are sent. */
     private static final HeartbeatTiming CHANGES_ONLY =
             new HeartbeatTiming(Duration.ofHours(1), Duration.ofHours(5), 3, MOMENT, MOMENT);
 
@@ -29,7 +29,7 @@ class PresenceChannelTest {
     private final OpenChannel channel = new OpenChannel(peer);
 
     @Test
-    void whoWantedALinkThatWasWritingIsCalledWhenItIsIdle() {
+    void aDeferredWriterIsNotifiedWhenTheChannelIsIdle() {
         AtomicInteger calls = new AtomicInteger();
         PresenceChannels links = new PresenceChannels(Channel::close, link -> calls.incrementAndGet());
         PresenceChannel link = new PresenceChannel(channel, new ChannelState(peer), true);
@@ -48,7 +48,7 @@ class PresenceChannelTest {
     }
 
     @Test
-    void whoWaitsBehindPeersThatReadNothingIsNotStuck() {
+    void aWriteQueuedBehindStalledPeersIsNotStuck() {
         PresenceChannels links = new PresenceChannels(Channel::close, link -> {});
         List<PresenceChannel> round = Stream.generate(
                         () -> new PresenceChannel(new OpenChannel(peer), new ChannelState(peer), true))
@@ -65,19 +65,19 @@ class PresenceChannelTest {
     }
 
     @Test
-    void aChangeThatMetALinkStillWritingIsToldWithoutABeat() throws Exception {
+    void aDeferredChangeIsSentWithoutWaitingForAHeartbeat() throws Exception {
         try (Node node = new Node(new LoopbackNetwork())) {
             HeartbeatPresence presence =
                     new HeartbeatPresence(node.peers(), node.trust, node.id(), "boot", CHANGES_ONLY, node.registry);
             presence.start();
             Thread reader = new Thread(() -> read(presence, channel));
             reader.start();
-            await().until(() -> channel.writes.get() == 1); // all that is known
+            await().until(() -> channel.writes.get() == 1); // the initial full state
 
             AtomicInteger flushes = new AtomicInteger();
             presence.watch(flushes::incrementAndGet);
             presence.say("content", "news".getBytes(UTF_8));
-            await().until(() -> flushes.get() > 0); // it met the link still writing
+            await().until(() -> flushes.get() > 0); // the flush found the channel busy
             assertThat(channel.writes).hasValue(1);
             channel.allowed.release();
 
@@ -88,7 +88,7 @@ class PresenceChannelTest {
     }
 
     @Test
-    void beatsGoOnThoughAThreadCannotBeMade() {
+    void heartbeatsContinueAfterAThreadShortage() {
         HeartbeatTiming quick = new HeartbeatTiming(Duration.ofMillis(10), Duration.ofHours(5), 3, MOMENT, MOMENT);
         Shortage shortage = new Shortage(2);
         OpenChannel next = new OpenChannel(peer);
@@ -101,7 +101,7 @@ class PresenceChannelTest {
             next.allowed.release(1 << 20);
 
             new Thread(() -> read(presence, channel)).start();
-            await().until(shortage::isOver);
+            await().until(shortage::hasFailed);
             new Thread(() -> read(presence, next)).start();
 
             await().until(() -> next.writes.get() > 3);

@@ -23,21 +23,21 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 class PresenceDiallersTest {
-    private static final int CROWD = 300;
-    private static final HostId SOMEBODY = new TestIdentity().id();
+    private static final int HOST_COUNT = 300;
+    private static final HostId HOST = new TestIdentity().id();
 
-    /** A network on which nobody answers before the test lets them. */
+    /** A network on which connection attempts block until the test releases them. */
     private final class SlowPeers implements Peers {
         final List<HostId> dialled = new CopyOnWriteArrayList<>();
         final AtomicInteger trying = new AtomicInteger();
-        final AtomicInteger most = new AtomicInteger();
+        final AtomicInteger maxConcurrent = new AtomicInteger();
         final Semaphore answers = new Semaphore(0);
         final Semaphore failures = new Semaphore(0);
 
         @Override
         public Channel open(HostId member, String protocol) throws IOException {
             dialled.add(member);
-            most.accumulateAndGet(trying.incrementAndGet(), Math::max);
+            maxConcurrent.accumulateAndGet(trying.incrementAndGet(), Math::max);
             try {
                 answers.acquire();
             } catch (InterruptedException e) {
@@ -46,19 +46,19 @@ class PresenceDiallersTest {
                 trying.decrementAndGet();
             }
             if (failures.tryAcquire()) {
-                throw new IOException(member + " does not answer");
+                throw new IOException(member + " is unreachable");
             }
             return new OpenChannel(member);
         }
 
         @Override
         public Channel open(Endpoint at, HostId expected, String protocol, Duration timeout) throws IOException {
-            throw new IOException("not of this test");
+            throw new IOException("not used in this test");
         }
     }
 
     private final SlowPeers peers = new SlowPeers();
-    private final Set<HostId> talking = ConcurrentHashMap.newKeySet();
+    private final Set<HostId> connected = ConcurrentHashMap.newKeySet();
     private final ScheduledThreadPoolExecutor timer = new ScheduledThreadPoolExecutor(1);
     private final PresenceDiallers diallers = new PresenceDiallers(peers, this::read, timer, Channel::close, 10);
 
@@ -70,119 +70,119 @@ class PresenceDiallersTest {
     }
 
     @Test
-    void ofACrowdAFewAreTriedAtOneTimeAndTheOthersCostNoThread() {
-        diallers.want(crowd(CROWD), Set.of());
+    void limitsConcurrentAttemptsAndUsesNoThreadsForWaitingHosts() {
+        diallers.want(hosts(HOST_COUNT), Set.of());
 
-        await().until(() -> peers.trying.get() == PresenceDiallers.AT_ONCE);
+        await().until(() -> peers.trying.get() == PresenceDiallers.MAX_CONCURRENT_DIALS);
         peers.failures.release(50);
         peers.answers.release(50);
-        await().until(() -> peers.dialled.size() >= 50 + PresenceDiallers.AT_ONCE);
+        await().until(() -> peers.dialled.size() >= 50 + PresenceDiallers.MAX_CONCURRENT_DIALS);
 
-        assertThat(peers.most).hasValue(PresenceDiallers.AT_ONCE);
-        assertThat(threads()).isLessThan(CROWD / 2);
+        assertThat(peers.maxConcurrent).hasValue(PresenceDiallers.MAX_CONCURRENT_DIALS);
+        assertThat(threads()).isLessThan(HOST_COUNT / 2);
     }
 
     @Test
-    void whoAnsweredIsFollowedByTheNext() {
-        diallers.want(crowd(40), Set.of());
+    void aSuccessfulAttemptFreesItsSlot() {
+        diallers.want(hosts(40), Set.of());
 
         peers.answers.release(40);
 
-        await().until(() -> talking.size() == 40);
-        assertThat(peers.most.get()).isLessThanOrEqualTo(PresenceDiallers.AT_ONCE);
+        await().until(() -> connected.size() == 40);
+        assertThat(peers.maxConcurrent.get()).isLessThanOrEqualTo(PresenceDiallers.MAX_CONCURRENT_DIALS);
     }
 
     @Test
-    void anUrgentOneIsDialledThoughTheOthersWait() {
-        Set<HostId> crowd = crowd(40);
-        diallers.want(crowd, Set.of());
-        await().until(() -> peers.trying.get() == PresenceDiallers.AT_ONCE);
+    void anUrgentHostBypassesTheLimit() {
+        Set<HostId> hosts = hosts(40);
+        diallers.want(hosts, Set.of());
+        await().until(() -> peers.trying.get() == PresenceDiallers.MAX_CONCURRENT_DIALS);
 
-        crowd.add(SOMEBODY);
-        diallers.want(crowd, Set.of(SOMEBODY));
+        hosts.add(HOST);
+        diallers.want(hosts, Set.of(HOST));
 
-        await().until(() -> peers.dialled.contains(SOMEBODY));
+        await().until(() -> peers.dialled.contains(HOST));
     }
 
     @Test
-    void whoBecomesUrgentIsDialledThoughTheOthersWait() {
-        Set<HostId> crowd = crowd(40);
-        diallers.want(crowd, Set.of());
-        await().until(() -> peers.trying.get() == PresenceDiallers.AT_ONCE);
-        HostId waiting = crowd.stream()
+    void aHostThatBecomesUrgentBypassesTheLimit() {
+        Set<HostId> hosts = hosts(40);
+        diallers.want(hosts, Set.of());
+        await().until(() -> peers.trying.get() == PresenceDiallers.MAX_CONCURRENT_DIALS);
+        HostId waiting = hosts.stream()
                 .filter(host -> !peers.dialled.contains(host))
                 .findAny()
                 .orElseThrow();
 
-        diallers.want(crowd, Set.of(waiting));
+        diallers.want(hosts, Set.of(waiting));
 
         await().until(() -> peers.dialled.contains(waiting));
-        await().until(() -> peers.trying.get() == PresenceDiallers.AT_ONCE + 1);
+        await().until(() -> peers.trying.get() == PresenceDiallers.MAX_CONCURRENT_DIALS + 1);
     }
 
     @Test
-    void whoBecomesUrgentAsItsRestEndsIsDialledOnce() throws Exception {
+    void aHostThatBecomesUrgentAsItsPauseEndsIsDialledOnce() throws Exception {
         Thread ticking = timer.submit(Thread::currentThread).get();
         synchronized (diallers) {
-            diallers.want(Set.of(SOMEBODY), Set.of());
+            diallers.want(Set.of(HOST), Set.of());
             await().until(() -> ticking.getState() == Thread.State.BLOCKED);
 
-            diallers.want(Set.of(SOMEBODY), Set.of(SOMEBODY));
+            diallers.want(Set.of(HOST), Set.of(HOST));
         }
-        timer.submit(() -> {}).get(); // what was blocked is done
+        timer.submit(() -> {}).get(); // wait for the blocked task to finish
 
         assertThat(diallers.threads.getPoolSize()).isEqualTo(1);
     }
 
     @Test
-    void whoIsNotWantedAnyMoreIsNotTried() {
-        Set<HostId> crowd = crowd(40);
-        diallers.want(crowd, Set.of());
-        await().until(() -> peers.trying.get() == PresenceDiallers.AT_ONCE);
+    void aHostThatIsNoLongerNeededIsNotDialled() {
+        Set<HostId> hosts = hosts(40);
+        diallers.want(hosts, Set.of());
+        await().until(() -> peers.trying.get() == PresenceDiallers.MAX_CONCURRENT_DIALS);
 
-        diallers.want(Set.of(SOMEBODY), Set.of());
-        peers.answers.release(PresenceDiallers.AT_ONCE);
+        diallers.want(Set.of(HOST), Set.of());
+        peers.answers.release(PresenceDiallers.MAX_CONCURRENT_DIALS);
 
-        await().until(() -> peers.dialled.contains(SOMEBODY));
-        assertThat(peers.dialled).hasSize(PresenceDiallers.AT_ONCE + 1);
-        assertThat(talking).doesNotContainAnyElementsOf(crowd);
+        await().until(() -> peers.dialled.contains(HOST));
+        assertThat(peers.dialled).hasSize(PresenceDiallers.MAX_CONCURRENT_DIALS + 1);
+        assertThat(connected).doesNotContainAnyElementsOf(hosts);
     }
 
     @Test
-    void aChannelThatIsNotWantedAnyMoreIsClosed() {
+    void aChannelThatIsNoLongerNeededIsClosed() {
         peers.answers.release();
-        diallers.want(Set.of(SOMEBODY), Set.of(SOMEBODY));
-        await().until(() -> talking.contains(SOMEBODY));
+        diallers.want(Set.of(HOST), Set.of(HOST));
+        await().until(() -> connected.contains(HOST));
 
         diallers.want(Set.of(), Set.of());
 
-        await().until(talking::isEmpty);
+        await().until(connected::isEmpty);
     }
 
     @Test
-    void whoGetsNoThreadIsTriedAgain() {
+    void retriesAfterAThreadShortage() {
         diallers.threads.setThreadFactory(new Shortage(1));
 
-        diallers.want(Set.of(SOMEBODY), Set.of(SOMEBODY));
+        diallers.want(Set.of(HOST), Set.of(HOST));
 
-        await().until(() -> peers.dialled.contains(SOMEBODY));
+        await().until(() -> peers.dialled.contains(HOST));
     }
 
     @Test
-    void whoDoesNotAnswerIsTriedAgain() {
+    void retriesAnUnreachableHost() {
         peers.failures.release(2);
         peers.answers.release(3);
 
-        diallers.want(Set.of(SOMEBODY), Set.of());
+        diallers.want(Set.of(HOST), Set.of());
 
-        await().until(() -> talking.contains(SOMEBODY));
+        await().until(() -> connected.contains(HOST));
         assertThat(peers.dialled).hasSize(3);
     }
 
     private void read(Channel channel, boolean accepted) throws IOException {
-        talking.add(channel.peer());
+        connected.add(channel.peer());
         channel.input().read();
-        talking.remove(channel.peer());
+        connected.remove(channel.peer());
     }
 
     private static long threads() {
@@ -191,11 +191,11 @@ class PresenceDiallersTest {
                 .count();
     }
 
-    private static Set<HostId> crowd(int size) {
-        Set<HostId> crowd = new HashSet<>();
-        while (crowd.size() < size) {
-            crowd.add(HostId.of(new byte[] {(byte) crowd.size(), (byte) (crowd.size() >> 8)}));
+    private static Set<HostId> hosts(int size) {
+        Set<HostId> hosts = new HashSet<>();
+        while (hosts.size() < size) {
+            hosts.add(HostId.of(new byte[] {(byte) hosts.size(), (byte) (hosts.size() >> 8)}));
         }
-        return crowd;
+        return hosts;
     }
 }

@@ -17,9 +17,9 @@ import org.bowline.testkit.TestIdentity;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Whatever a member says over {@code presence/1}. */
+/** Fuzzes the input that a member can send over {@code presence/1}. */
 class PresenceFuzzTest {
-    private static final String WORD = """
+    private static final String MESSAGE = """
             {"boot":"x","beat":7,"hosts":[{"id":"%1$s","boot":"x","count":1,"beat":7,"age":0,
              "reachable":true,"values":{"content":"%2$s"}}],
              "fresh":[{"id":"%1$s","boot":"x","beat":7,"age":3}]}
@@ -32,7 +32,7 @@ class PresenceFuzzTest {
             new MemoryTrust(other.trusted(new Endpoint("tls", "192.0.2.1", 5082))),
             node.id(),
             "boot",
-            HeartbeatTiming.USUAL,
+            HeartbeatTiming.DEFAULT,
             node.registry);
 
     @AfterEach
@@ -47,10 +47,10 @@ class PresenceFuzzTest {
     }
 
     @Test
-    void anyWord() {
+    void anyMessage() {
         presence.start();
         String value = Base64.getEncoder().encodeToString("{\"state\":\"synced\"}".getBytes());
-        byte[] message = String.format(WORD, other.id(), value).getBytes(StandardCharsets.UTF_8);
+        byte[] message = String.format(MESSAGE, other.id(), value).getBytes(StandardCharsets.UTF_8);
 
         Fuzz.feed(json -> heard(Fuzz.framed(json)), message);
         Fuzz.feed(this::heard, Fuzz.framed(message));

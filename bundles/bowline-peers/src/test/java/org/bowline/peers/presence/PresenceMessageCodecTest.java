@@ -21,7 +21,7 @@ class PresenceMessageCodecTest {
     private final PresenceMessageCodec codec = new PresenceMessageCodec();
 
     @Test
-    void aWordComesBackAsItWas() throws IOException {
+    void aMessageSurvivesARoundTrip() throws IOException {
         Map<String, byte[]> values = Map.of("content", new byte[] {0, -1, 7});
         PresenceMessage.Entry entry = new PresenceMessage.Entry(HOST, "boot", 3, 4, 5, true, values);
         PresenceMessage message =
@@ -33,7 +33,7 @@ class PresenceMessageCodecTest {
     }
 
     @Test
-    void aBeatIsSmall() {
+    void aHeartbeatIsSmall() {
         PresenceMessage beat = new PresenceMessage("67a5d2a7-2f22-4a50-9a36-1c7a2f3f0000", 12345, List.of(), List.of());
         long now = 1_800_000_000_000L;
 
@@ -41,7 +41,7 @@ class PresenceMessageCodecTest {
     }
 
     @Test
-    void whatALaterReleaseAddsIsIgnored() throws IOException {
+    void unknownFieldsAreIgnored() throws IOException {
         PresenceMessage message =
                 read(frame("{\"boot\":\"b\",\"beat\":1,\"mood\":\"fine\"}")).orElseThrow();
 
@@ -50,7 +50,7 @@ class PresenceMessageCodecTest {
     }
 
     @Test
-    void nonsenseIsAnIoException() {
+    void malformedInputCausesAnIoException() {
         assertRefused("{");
         assertRefused("[]");
         assertRefused("{}");
@@ -71,14 +71,14 @@ class PresenceMessageCodecTest {
             many.put("key" + i, new byte[1]);
         }
 
-        assertThatThrownBy(() -> read(said(many))).isInstanceOf(IOException.class);
-        assertThatThrownBy(() -> read(said(Map.of("key", new byte[1025])))).isInstanceOf(IOException.class);
-        assertThatThrownBy(() -> read(said(Map.of("k".repeat(65), new byte[1]))))
+        assertThatThrownBy(() -> read(encoded(many))).isInstanceOf(IOException.class);
+        assertThatThrownBy(() -> read(encoded(Map.of("key", new byte[1025])))).isInstanceOf(IOException.class);
+        assertThatThrownBy(() -> read(encoded(Map.of("k".repeat(65), new byte[1]))))
                 .isInstanceOf(IOException.class);
     }
 
     @Test
-    void aBootIdOverTheLimitIsRefusedWhereverItStands() {
+    void aBootIdOverTheLimitIsRefusedInEveryField() {
         String boot = "b".repeat(PresenceMessageCodec.MAX_BOOT + 1);
         PresenceMessage.Entry entry = new PresenceMessage.Entry(HOST, boot, 1, 1, 0, true, Map.of());
 
@@ -99,14 +99,14 @@ class PresenceMessageCodecTest {
 
     @Test
     void aSmallFrameThatInflatesBeyondTheLimitIsRefused() {
-        byte[] bomb = said(Map.of("key", new byte[1 << 20]));
+        byte[] bomb = encoded(Map.of("key", new byte[1 << 20]));
 
         assertThat(bomb).hasSizeLessThan(4 << 10);
         assertThatThrownBy(() -> read(bomb)).hasMessageContaining("at most " + (1 << 20));
     }
 
     @Test
-    void theEndOfTheStreamIsNoWord() throws IOException {
+    void theEndOfTheStreamYieldsNoMessage() throws IOException {
         assertThat(read(new byte[0])).isEmpty();
     }
 
@@ -114,7 +114,7 @@ class PresenceMessageCodecTest {
         assertThatThrownBy(() -> read(frame(text))).as(text).isInstanceOf(IOException.class);
     }
 
-    private byte[] said(Map<String, byte[]> values) {
+    private byte[] encoded(Map<String, byte[]> values) {
         PresenceMessage.Entry entry = new PresenceMessage.Entry(HOST, "boot", 1, 1, 0, true, values);
         return codec.encode(new PresenceMessage("boot", 1, List.of(entry), List.of()));
     }

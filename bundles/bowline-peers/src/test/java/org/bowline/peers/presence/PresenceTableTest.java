@@ -18,7 +18,7 @@ import org.bowline.api.peers.PresenceReport;
 import org.bowline.testkit.TestIdentity;
 import org.junit.jupiter.api.Test;
 
-/** Hosts whose time a test turns; {@code tell} carries what one has to say to another. */
+/** Tests tables with a simulated clock. {@code deliver} passes one table's updates to another. */
 class PresenceTableTest {
     private static final HostId A = new TestIdentity().id();
     private static final HostId B = new TestIdentity().id();
@@ -26,20 +26,20 @@ class PresenceTableTest {
     private static final HostId G = new TestIdentity().id();
 
     private final AtomicLong clock = new AtomicLong(1);
-    private final Map<HostId, Long> fast = new HashMap<>(); // whose clock is ahead, in ms
+    private final Map<HostId, Long> clockOffsets = new HashMap<>(); // clock offsets in ms
 
     private long wall(HostId host) {
-        return 1_800_000_000_000L + clock.get() / 1_000_000 + fast.getOrDefault(host, 0L);
+        return 1_800_000_000_000L + clock.get() / 1_000_000 + clockOffsets.getOrDefault(host, 0L);
     }
 
     @Test
-    void fiveSecondsWithoutAWordMakeAHostUnreachable() throws IOException {
+    void fiveSecondsWithoutAMessageMakeAHostUnreachable() throws IOException {
         PresenceTable leader = table(A);
         leader.arrange(Set.of(), Set.of(), true);
         PresenceTable follower = table(F);
         ChannelState state = leader.join(F);
         beats(10, follower, leader);
-        tell(follower, leader, state);
+        deliver(follower, leader, state);
 
         beats(5, leader);
         assertThat(leader.heard().get(F).reachable()).isTrue();
@@ -50,34 +50,34 @@ class PresenceTableTest {
     }
 
     @Test
-    void threeSteadyBeatsMakeItReachableAgain() throws IOException {
+    void threeConsecutiveHeartbeatsMakeAHostReachableAgain() throws IOException {
         PresenceTable leader = table(A);
         leader.arrange(Set.of(), Set.of(), true);
         PresenceTable follower = table(F);
         ChannelState state = leader.join(F);
-        tell(follower, leader, state);
+        deliver(follower, leader, state);
         beats(10, leader, follower);
 
-        for (int lonely = 0; lonely < 5; lonely++) {
+        for (int isolated = 0; isolated < 5; isolated++) {
             beats(4, leader, follower);
-            tell(follower, leader, state);
-            tell(follower, leader, state); // twice the same beat is one
+            deliver(follower, leader, state);
+            deliver(follower, leader, state); // a repeated heartbeat counts only once
             assertThat(leader.heard().get(F).reachable()).isFalse();
         }
         for (int steady = 2; steady <= 3; steady++) {
             beats(1, leader, follower);
-            tell(follower, leader, state);
+            deliver(follower, leader, state);
             assertThat(leader.heard().get(F).reachable()).isEqualTo(steady == 3);
         }
     }
 
     @Test
-    void aHostThatSleptDoesNotBlameTheOthers() throws IOException {
+    void aPausedHostDoesNotMarkOthersUnreachable() throws IOException {
         PresenceTable leader = table(A);
         leader.arrange(Set.of(), Set.of(), true);
         PresenceTable follower = table(F);
         ChannelState state = leader.join(F);
-        tell(follower, leader, state);
+        deliver(follower, leader, state);
 
         clock.addAndGet(Duration.ofMinutes(10).toNanos());
         leader.beat();
@@ -88,112 +88,112 @@ class PresenceTableTest {
     }
 
     @Test
-    void nobodyButALeaderSpeaksOfOthers() throws IOException {
+    void onlyALeaderMayReportOnOtherHosts() throws IOException {
         PresenceTable here = table(A);
         here.arrange(Set.of(B), Set.of(B), true);
         ChannelState follower = here.join(F);
-        ChannelState fellow = here.join(B);
+        ChannelState peer = here.join(B);
 
-        here.hear(follower, message(F, entry(F, "f", 1, "own"), entry(G, "g", 1, "forged")));
+        here.receive(follower, message(F, entry(F, "f", 1, "own"), entry(G, "g", 1, "forged")));
         assertThat(here.heard()).doesNotContainKey(G);
 
-        here.hear(fellow, message(B, entry(G, "g", 1, "true")));
-        here.hear(follower, message(F, entry(G, "g", 2, "forged")));
-        assertThat(said(here, F)).isEqualTo("own");
-        assertThat(said(here, G)).isEqualTo("true");
+        here.receive(peer, message(B, entry(G, "g", 1, "true")));
+        here.receive(follower, message(F, entry(G, "g", 2, "forged")));
+        assertThat(content(here, F)).isEqualTo("own");
+        assertThat(content(here, G)).isEqualTo("true");
     }
 
     @Test
-    void aFollowerThatALeaderDialsSpeaksForItselfAlone() throws IOException {
+    void aFollowerThatALeaderDialsReportsOnlyOnItself() throws IOException {
         PresenceTable here = table(A);
         here.arrange(Set.of(F), Set.of(), true);
         ChannelState sought = here.join(F);
 
-        here.hear(sought, message(F, entry(F, "f", 1, "own"), entry(G, "g", 1, "forged")));
-        here.hear(
+        here.receive(sought, message(F, entry(F, "f", 1, "own"), entry(G, "g", 1, "forged")));
+        here.receive(
                 sought,
                 new PresenceMessage("f", 2, List.of(), List.of(new PresenceMessage.Fresh(B, "boot of " + B, 9, 0))));
 
-        assertThat(said(here, F)).isEqualTo("own");
+        assertThat(content(here, F)).isEqualTo("own");
         assertThat(here.heard()).doesNotContainKeys(G, B);
         assertThat(here.isOtherDetector(F)).isFalse();
     }
 
     @Test
-    void whileTheLeaderIsLostNobodyElseSpeaksOfOthers() throws IOException {
+    void reportsOnOthersAreIgnoredWhileTheLeaderIsLost() throws IOException {
         PresenceTable here = table(F);
         here.arrange(Set.of(A), Set.of(A), false);
-        here.hear(here.join(A), message(A, entry(G, "g", 1, "true")));
+        here.receive(here.join(A), message(A, entry(G, "g", 1, "true")));
         beats(15, here);
         here.arrange(Set.of(A, B, G), Set.of(A), false);
 
-        ChannelState fellow = here.join(B);
-        here.hear(fellow, message(B, entry(B, "boot of " + B, 1, "own"), entry(G, "g", 2, "forged")));
+        ChannelState peer = here.join(B);
+        here.receive(peer, message(B, entry(B, "boot of " + B, 1, "own"), entry(G, "g", 2, "forged")));
 
-        assertThat(said(here, B)).isEqualTo("own");
-        assertThat(said(here, G)).isEqualTo("true");
+        assertThat(content(here, B)).isEqualTo("own");
+        assertThat(content(here, G)).isEqualTo("true");
         assertThat(here.heard().get(G).reachable()).isFalse();
-        assertThat(here.wanted(Set.of())).contains(A, B, G); // alone still
+        assertThat(here.wanted(Set.of())).contains(A, B, G); // still without a leader
     }
 
     @Test
-    void aHostKnowsHowFarItsClockIsFromTheLeadersWhateverTheWayTakes() throws IOException {
+    void theClockOffsetIsIndependentOfLatency() throws IOException {
         PresenceTable leader = table(A);
         leader.arrange(Set.of(), Set.of(), true);
         PresenceTable follower = table(F);
         follower.arrange(Set.of(A), Set.of(A), false);
         ChannelState there = leader.join(F);
         ChannelState here = follower.join(A);
-        fast.put(F, 7_200_000L);
+        clockOffsets.put(F, 7_200_000L);
 
         PresenceMessage hello = follower.beat(here);
         clock.addAndGet(Duration.ofMillis(400).toNanos());
-        leader.hear(there, hello);
+        leader.receive(there, hello);
         clock.addAndGet(Duration.ofMillis(900).toNanos());
         PresenceMessage answer = leader.beat(there);
         clock.addAndGet(Duration.ofMillis(400).toNanos());
-        follower.hear(here, answer);
+        follower.receive(here, answer);
 
         assertThat(follower.clockAhead()).isEqualTo(7_200_000);
         assertThat(leader.clockAhead()).isZero();
     }
 
     @Test
-    void nobodySpeaksForThisHost() throws IOException {
+    void aPeerCannotOverwriteThisHostsValues() throws IOException {
         PresenceTable here = table(F);
         here.arrange(Set.of(A), Set.of(A), false);
         here.say("content", "mine".getBytes(UTF_8));
 
-        here.hear(here.join(A), message(A, entry(F, "f", 99, "forged")));
+        here.receive(here.join(A), message(A, entry(F, "f", 99, "forged")));
 
-        assertThat(said(here, F)).isEqualTo("mine");
+        assertThat(content(here, F)).isEqualTo("mine");
         assertThat(here.heard().get(F).bootId()).isEqualTo("boot of " + F);
     }
 
     @Test
-    void ofWhatALeaderSaysTheNewerCounts() throws IOException {
+    void aLeadersNewerReportWins() throws IOException {
         PresenceTable here = table(F);
         here.arrange(Set.of(A), Set.of(A), false);
         ChannelState leader = here.join(A);
 
-        here.hear(leader, message(A, entry(G, "g", 2, "newer")));
-        here.hear(leader, message(A, entry(G, "g", 1, "older")));
-        assertThat(said(here, G)).isEqualTo("newer");
+        here.receive(leader, message(A, entry(G, "g", 2, "newer")));
+        here.receive(leader, message(A, entry(G, "g", 1, "older")));
+        assertThat(content(here, G)).isEqualTo("newer");
 
-        here.hear(leader, message(A, entry(G, "started again", 1, "newest")));
-        assertThat(said(here, G)).isEqualTo("newest");
+        here.receive(leader, message(A, entry(G, "started again", 1, "newest")));
+        assertThat(content(here, G)).isEqualTo("newest");
     }
 
     @Test
-    void whoIsNoMemberYetIsShownOnceTheGroupSaysSo() throws IOException {
+    void aHostIsShownOnlyOnceItIsAMember() throws IOException {
         PresenceTable here = table(F);
         here.members(Set.of(A, F));
         here.arrange(Set.of(A), Set.of(A), false);
-        here.hear(here.join(A), message(A, entry(G, "g", 1, "early")));
+        here.receive(here.join(A), message(A, entry(G, "g", 1, "early")));
         assertThat(here.heard()).doesNotContainKey(G);
 
         assertThat(here.members(Set.of(A, F, G))).isTrue();
-        assertThat(said(here, G)).isEqualTo("early");
+        assertThat(content(here, G)).isEqualTo("early");
 
         assertThat(here.members(Set.of(A, F))).isTrue();
         assertThat(here.members(Set.of(A, F, G))).isFalse();
@@ -209,23 +209,23 @@ class PresenceTableTest {
         ChannelState ofThere = here.join(B);
         ChannelState ofHere = there.join(A);
         PresenceTable follower = table(F);
-        tell(follower, here, here.join(F));
+        deliver(follower, here, here.join(F));
 
         for (int second = 0; second < 7; second++) {
             beats(1, here, there);
-            tell(here, there, ofHere);
-            tell(there, here, ofThere);
+            deliver(here, there, ofHere);
+            deliver(there, here, ofThere);
             assertThat(there.heard().get(F).reachable()).isEqualTo(second < 5);
         }
         assertThat(here.heard().get(F).reachable()).isFalse();
     }
 
     @Test
-    void withoutALeaderAHostWantsToTalkToAllAndStopsWhenItIsBack() throws IOException {
+    void aHostConnectsToAllMembersUntilItsLeaderReturns() throws IOException {
         PresenceTable here = table(F);
         here.arrange(Set.of(A), Set.of(A), false);
         ChannelState leader = here.join(A);
-        here.hear(leader, message(A));
+        here.receive(leader, message(A));
         assertThat(here.wanted(Set.of())).containsExactly(A);
 
         beats(9, here);
@@ -233,13 +233,13 @@ class PresenceTableTest {
 
         for (int beat = 1; beat <= 3; beat++) {
             assertThat(here.wanted(Set.of())).contains(A, B, G);
-            here.hear(leader, new PresenceMessage("boot of " + A, beat, List.of(), List.of()));
+            here.receive(leader, new PresenceMessage("boot of " + A, beat, List.of(), List.of()));
         }
         assertThat(here.wanted(Set.of())).containsExactly(A);
     }
 
     @Test
-    void ofTwoHostsThatAreAloneTheLowerOneDialsAndTheOtherOnlyIfItMust() throws IOException {
+    void withoutALeaderTheLowerIdDialsAndTheHigherIdIsTheFallback() throws IOException {
         HostId low = F.compareTo(G) < 0 ? F : G;
         HostId high = low.equals(F) ? G : F;
         PresenceTable lower = table(low);
@@ -258,45 +258,45 @@ class PresenceTableTest {
     }
 
     @Test
-    void inACrowdOnlyTheLowerOneOfAPairDialsAtFirstAndOnlyLeadersAreUrgent() {
-        TreeSet<HostId> crowd = crowd();
-        HostId leader = crowd.first();
-        HostId self = crowd.last(); // everybody else is to dial this one
+    void inALargeGroupTheLowerIdDialsFirstAndOnlyLeadersAreUrgent() {
+        TreeSet<HostId> largeGroup = largeGroup();
+        HostId leader = largeGroup.first();
+        HostId self = largeGroup.last(); // highest id, so all other hosts connect to it
         PresenceTable here = table(self);
-        here.members(crowd);
+        here.members(largeGroup);
         here.arrange(Set.of(leader), Set.of(leader), false);
 
-        crowd.remove(self);
-        here.arrange(crowd, Set.of(leader), false);
+        largeGroup.remove(self);
+        here.arrange(largeGroup, Set.of(leader), false);
 
         assertThat(here.wanted(Set.of())).containsExactly(leader);
-        assertThat(here.urgent(crowd)).containsExactly(leader);
+        assertThat(here.urgent(largeGroup)).containsExactly(leader);
         beats(6, here);
-        HostId answered = crowd.last();
+        HostId answered = largeGroup.last();
         assertThat(here.wanted(Set.of(answered)))
-                .hasSize(crowd.size() - 1)
+                .hasSize(largeGroup.size() - 1)
                 .contains(leader)
                 .doesNotContain(answered);
-        assertThat(here.urgent(crowd)).containsExactly(leader);
+        assertThat(here.urgent(largeGroup)).containsExactly(leader);
     }
 
     @Test
-    void inACrowdALeaderThatIsNewIsUrgent() {
-        TreeSet<HostId> crowd = crowd();
-        HostId self = crowd.pollLast();
+    void inALargeGroupANewLeaderIsUrgent() {
+        TreeSet<HostId> largeGroup = largeGroup();
+        HostId self = largeGroup.pollLast();
         PresenceTable here = table(self);
-        here.members(crowd);
-        here.arrange(crowd, Set.of(), false);
-        assertThat(here.urgent(crowd)).isEmpty();
+        here.members(largeGroup);
+        here.arrange(largeGroup, Set.of(), false);
+        assertThat(here.urgent(largeGroup)).isEmpty();
 
-        here.arrange(Set.of(crowd.last()), Set.of(crowd.last()), false);
+        here.arrange(Set.of(largeGroup.last()), Set.of(largeGroup.last()), false);
 
-        assertThat(here.wanted(Set.of())).containsExactly(crowd.last());
-        assertThat(here.urgent(crowd)).containsExactly(crowd.last());
+        assertThat(here.wanted(Set.of())).containsExactly(largeGroup.last());
+        assertThat(here.urgent(largeGroup)).containsExactly(largeGroup.last());
     }
 
     @Test
-    void aFewHostsAreAllUrgentAndDialWhomTheyAreToldAtOnce() {
+    void inASmallGroupAllHostsAreUrgent() {
         HostId high = F.compareTo(G) < 0 ? G : F;
         PresenceTable here = table(high);
 
@@ -307,35 +307,35 @@ class PresenceTableTest {
     }
 
     @Test
-    void theOlderStartOfAnAgentIsNotHeardAnyMore() throws IOException {
+    void messagesFromBeforeARestartAreRejected() throws IOException {
         PresenceTable here = table(A);
         ChannelState old = here.join(F);
-        ChannelState young = here.join(F);
-        here.hear(old, new PresenceMessage("old", 1, List.of(), List.of()));
-        here.hear(young, new PresenceMessage("young", 1, List.of(), List.of()));
+        ChannelState newer = here.join(F);
+        here.receive(old, new PresenceMessage("old", 1, List.of(), List.of()));
+        here.receive(newer, new PresenceMessage("young", 1, List.of(), List.of()));
 
-        assertThatThrownBy(() -> here.hear(old, new PresenceMessage("old", 2, List.of(), List.of())))
+        assertThatThrownBy(() -> here.receive(old, new PresenceMessage("old", 2, List.of(), List.of())))
                 .isInstanceOf(IOException.class);
         assertThat(here.heard().get(F).bootId()).isEqualTo("young");
     }
 
-    /** Just more than a few, and one. */
-    private static TreeSet<HostId> crowd() {
-        TreeSet<HostId> crowd = new TreeSet<>();
-        while (crowd.size() <= ReachabilityPolicy.FEW + 1) {
-            crowd.add(new TestIdentity().id());
+    /** Creates a group that is just too large to count as small, even without one host. */
+    private static TreeSet<HostId> largeGroup() {
+        TreeSet<HostId> largeGroup = new TreeSet<>();
+        while (largeGroup.size() <= ReachabilityPolicy.SMALL_GROUP + 1) {
+            largeGroup.add(new TestIdentity().id());
         }
-        return crowd;
+        return largeGroup;
     }
 
     private PresenceTable table(HostId self) {
         PresenceTable table =
-                new PresenceTable(self, "boot of " + self, HeartbeatTiming.USUAL, clock::get, () -> wall(self));
+                new PresenceTable(self, "boot of " + self, HeartbeatTiming.DEFAULT, clock::get, () -> wall(self));
         table.members(Set.of(A, B, F, G));
         return table;
     }
 
-    /** Lets seconds pass, with a beat of these at the end of each. */
+    /** Advances the clock second by second, with a heartbeat on each table. */
     private void beats(int seconds, PresenceTable... tables) {
         for (int i = 0; i < seconds; i++) {
             clock.addAndGet(Duration.ofSeconds(1).toNanos());
@@ -345,11 +345,11 @@ class PresenceTableTest {
         }
     }
 
-    private static void tell(PresenceTable from, PresenceTable to, ChannelState state) throws IOException {
-        to.hear(state, from.message(from.news(0).entries(), from.fresh()));
+    private static void deliver(PresenceTable from, PresenceTable to, ChannelState state) throws IOException {
+        to.receive(state, from.message(from.news(0).entries(), from.fresh()));
     }
 
-    private static String said(PresenceTable table, HostId host) {
+    private static String content(PresenceTable table, HostId host) {
         Map<HostId, PresenceReport> heard = table.heard();
         assertThat(new HashSet<>(heard.keySet())).contains(host);
         return heard.get(host).text("content").orElse("");

@@ -25,105 +25,105 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 class PresenceTest {
-    /** Ten times as fast as usual. */
+    /** About ten times faster than the defaults. */
     private static final HeartbeatTiming FAST = new HeartbeatTiming(
             Duration.ofMillis(100), Duration.ofMillis(700), 3, Duration.ofMillis(10), Duration.ofMillis(20));
 
-    /** As usual, but for the beats, which never come. */
+    /** The defaults, but with no heartbeats during the test. */
     private static final HeartbeatTiming CHANGES_ONLY = new HeartbeatTiming(
             Duration.ofHours(1),
             Duration.ofHours(5),
             3,
-            HeartbeatTiming.USUAL.ownPause(),
-            HeartbeatTiming.USUAL.mergePause());
+            HeartbeatTiming.DEFAULT.ownPause(),
+            HeartbeatTiming.DEFAULT.mergePause());
 
     private final LoopbackNetwork network = new LoopbackNetwork();
-    private final List<Talker> talkers = new ArrayList<>();
+    private final List<PresenceHost> hosts = new ArrayList<>();
 
     @AfterEach
     void end() {
-        talkers.forEach(Talker::close);
+        hosts.forEach(PresenceHost::close);
     }
 
     @Test
-    void everyHostHearsWhatEveryOtherSays() {
-        Talker leader = talker(FAST);
-        Talker one = talker(FAST);
-        Talker other = talker(FAST);
+    void everyHostReceivesTheValuesOfAllOthers() {
+        PresenceHost leader = newHost(FAST);
+        PresenceHost one = newHost(FAST);
+        PresenceHost other = newHost(FAST);
         lead(leader, one, other);
 
-        leader.says("content", "l");
-        one.says("content", "1");
-        other.says("content", "2");
+        leader.publish("content", "l");
+        one.publish("content", "1");
+        other.publish("content", "2");
 
         await().untilAsserted(() -> {
-            for (Talker talker : talkers) {
-                assertThat(talker.hears(leader)).contains("l");
-                assertThat(talker.hears(one)).contains("1");
-                assertThat(talker.hears(other)).contains("2");
-                assertThat(talker.presence.heard()).hasSize(3);
+            for (PresenceHost host : hosts) {
+                assertThat(host.contentOf(leader)).contains("l");
+                assertThat(host.contentOf(one)).contains("1");
+                assertThat(host.contentOf(other)).contains("2");
+                assertThat(host.presence.heard()).hasSize(3);
             }
         });
         assertThat(other.presence.heard().get(one.id()).bootId()).isEqualTo(one.boot);
     }
 
     @Test
-    void aChangeOnAFollowerIsOnTheOtherWithoutABeat() {
-        Talker leader = talker(CHANGES_ONLY);
-        Talker one = talker(CHANGES_ONLY);
-        Talker other = talker(CHANGES_ONLY);
+    void aChangeReachesOtherFollowersWithoutAHeartbeat() {
+        PresenceHost leader = newHost(CHANGES_ONLY);
+        PresenceHost one = newHost(CHANGES_ONLY);
+        PresenceHost other = newHost(CHANGES_ONLY);
         lead(leader, one, other);
-        one.says("content", "before");
-        await().until(() -> other.hears(one).isPresent());
+        one.publish("content", "before");
+        await().until(() -> other.contentOf(one).isPresent());
 
-        one.says("content", "after");
+        one.publish("content", "after");
 
-        await().until(() -> other.hears(one).equals(Optional.of("after")));
+        await().until(() -> other.contentOf(one).equals(Optional.of("after")));
     }
 
     @Test
-    void progressReachesAllAndTheLeadersWatchersToo() {
-        Talker leader = talker(FAST);
-        Talker one = talker(FAST);
-        Talker other = talker(FAST);
+    void progressReachesAllHostsAndTheLeadersWatchers() {
+        PresenceHost leader = newHost(FAST);
+        PresenceHost one = newHost(FAST);
+        PresenceHost other = newHost(FAST);
         lead(leader, one, other);
         await().until(() -> other.reaches(one));
-        List<Optional<String>> told = new CopyOnWriteArrayList<>();
-        leader.presence.watch(() -> told.add(leader.hears(one)));
+        List<Optional<String>> observed = new CopyOnWriteArrayList<>();
+        leader.presence.watch(() -> observed.add(leader.contentOf(one)));
 
         one.presence.sayProgress("content", "40 %".getBytes(UTF_8));
 
-        await().until(() -> other.hears(one).isPresent() && told.contains(Optional.of("40 %")));
+        await().until(() -> other.contentOf(one).isPresent() && observed.contains(Optional.of("40 %")));
     }
 
     @Test
-    void aValueThatIsTakenBackIsGoneEverywhere() {
-        Talker leader = talker(FAST);
-        Talker one = talker(FAST);
+    void aClearedValueIsRemovedOnOtherHosts() {
+        PresenceHost leader = newHost(FAST);
+        PresenceHost one = newHost(FAST);
         lead(leader, one);
-        one.says("content", "x");
-        await().until(() -> leader.hears(one).isPresent());
+        one.publish("content", "x");
+        await().until(() -> leader.contentOf(one).isPresent());
 
-        one.says("content", "");
+        one.publish("content", "");
 
-        await().until(() -> leader.hears(one).isEmpty());
+        await().until(() -> leader.contentOf(one).isEmpty());
     }
 
     @Test
-    void aHostThatIsCutOffIsUnreachableForAllAndComesBack() {
-        Talker leader = talker(FAST);
-        Talker one = talker(FAST);
-        Talker other = talker(FAST);
+    void aPartitionedHostIsUnreachableUntilTheNetworkHeals() {
+        PresenceHost leader = newHost(FAST);
+        PresenceHost one = newHost(FAST);
+        PresenceHost other = newHost(FAST);
         lead(leader, one, other);
         await().until(() -> other.reaches(one) && leader.reaches(one));
 
         network.isolate(one.id());
 
         await().until(() -> !leader.reaches(one) && !other.reaches(one));
-        await().untilAsserted( // what it said before may be read only now
+        await().untilAsserted( // earlier messages may arrive late
                         () -> assertThat(leader.presence.heard().get(one.id()).age())
                                 .isGreaterThan(FAST.silence()));
-        await().until( // beats that came before the cut may be read only now, too
+        await().until( // so may heartbeats from before the partition
                         () -> leader.reaches(other)
                                 && other.reaches(leader)
                                 && !leader.reaches(one)
@@ -136,33 +136,33 @@ class PresenceTest {
     }
 
     @Test
-    void withoutTheLeaderFollowersGoOnHearingEachOther() {
-        Talker leader = talker(FAST);
-        Talker one = talker(FAST);
-        Talker other = talker(FAST);
+    void followersStayInContactWithoutTheLeader() {
+        PresenceHost leader = newHost(FAST);
+        PresenceHost one = newHost(FAST);
+        PresenceHost other = newHost(FAST);
         lead(leader, one, other);
         await().until(() -> one.reaches(other) && other.reaches(one));
 
         network.isolate(leader.id());
         await().until(() -> !one.reaches(leader) && !other.reaches(leader));
-        one.says("content", "alone");
-        await().until(() -> other.hears(one).equals(Optional.of("alone")));
+        one.publish("content", "alone");
+        await().until(() -> other.contentOf(one).equals(Optional.of("alone")));
         await().until(() -> one.reaches(other) && other.reaches(one));
 
         network.heal();
         await().until(() -> one.reaches(leader)
                 && leader.reaches(one)
                 && leader.reaches(other)
-                && leader.hears(one).equals(Optional.of("alone")));
+                && leader.contentOf(one).equals(Optional.of("alone")));
         await().until(() -> one.links() == 1 && other.links() == 1);
         await().until(() -> one.reaches(other) && other.reaches(one));
     }
 
     @Test
-    void whoIsToldToDialEverybodyHearsEverybody() {
-        Talker leader = talker(FAST);
-        Talker one = talker(FAST);
-        Talker other = talker(FAST);
+    void followersInAFullMeshSeeEachOther() {
+        PresenceHost leader = newHost(FAST);
+        PresenceHost one = newHost(FAST);
+        PresenceHost other = newHost(FAST);
         lead(leader, one, other);
         await().until(() -> one.reaches(other) && other.reaches(one));
 
@@ -170,8 +170,8 @@ class PresenceTest {
         one.presence.arrange(Set.of(leader.id(), other.id()), Set.of(leader.id()), false);
         other.presence.arrange(Set.of(leader.id(), one.id()), Set.of(leader.id()), false);
 
-        one.says("content", "alone");
-        await().until(() -> other.hears(one).equals(Optional.of("alone")));
+        one.publish("content", "alone");
+        await().until(() -> other.contentOf(one).equals(Optional.of("alone")));
         await().until(() -> !one.reaches(leader) && !other.reaches(leader));
         await().until(() -> one.reaches(other) && other.reaches(one));
 
@@ -183,19 +183,19 @@ class PresenceTest {
     }
 
     @Test
-    void leadersTellEachOtherOfTheirFollowers() {
-        Talker here = talker(FAST);
-        Talker there = talker(FAST);
-        Talker one = talker(FAST);
-        Talker other = talker(FAST);
+    void leadersForwardTheirFollowersToEachOther() {
+        PresenceHost here = newHost(FAST);
+        PresenceHost there = newHost(FAST);
+        PresenceHost one = newHost(FAST);
+        PresenceHost other = newHost(FAST);
         link();
         here.presence.arrange(Set.of(there.id()), Set.of(there.id()), true);
         there.presence.arrange(Set.of(here.id()), Set.of(here.id()), true);
         one.presence.arrange(Set.of(here.id()), Set.of(here.id()), false);
         other.presence.arrange(Set.of(there.id()), Set.of(there.id()), false);
 
-        one.says("content", "1");
-        await().until(() -> other.hears(one).equals(Optional.of("1")));
+        one.publish("content", "1");
+        await().until(() -> other.contentOf(one).equals(Optional.of("1")));
 
         network.isolate(one.id());
         await().until(() -> !other.reaches(one) && !there.reaches(one));
@@ -206,10 +206,10 @@ class PresenceTest {
     }
 
     @Test
-    void anExpelledHostIsForgottenByAll() {
-        Talker leader = talker(FAST);
-        Talker one = talker(FAST);
-        Talker other = talker(FAST);
+    void aRemovedHostIsForgottenByAll() {
+        PresenceHost leader = newHost(FAST);
+        PresenceHost one = newHost(FAST);
+        PresenceHost other = newHost(FAST);
         lead(leader, one, other);
         await().until(() -> other.reaches(one) && leader.reaches(one));
 
@@ -224,104 +224,104 @@ class PresenceTest {
 
     @Test
     void anotherLeaderTakesOver() {
-        Talker leader = talker(FAST);
-        Talker heir = talker(FAST);
-        Talker one = talker(FAST);
-        Talker other = talker(FAST);
-        lead(leader, heir, one, other);
-        await().until(() -> one.reaches(other) && one.reaches(heir));
+        PresenceHost leader = newHost(FAST);
+        PresenceHost successor = newHost(FAST);
+        PresenceHost one = newHost(FAST);
+        PresenceHost other = newHost(FAST);
+        lead(leader, successor, one, other);
+        await().until(() -> one.reaches(other) && one.reaches(successor));
         network.isolate(leader.id());
 
-        heir.presence.arrange(Set.of(), Set.of(), true);
-        one.presence.arrange(Set.of(heir.id()), Set.of(heir.id()), false);
-        other.presence.arrange(Set.of(heir.id()), Set.of(heir.id()), false);
-        one.says("content", "new");
+        successor.presence.arrange(Set.of(), Set.of(), true);
+        one.presence.arrange(Set.of(successor.id()), Set.of(successor.id()), false);
+        other.presence.arrange(Set.of(successor.id()), Set.of(successor.id()), false);
+        one.publish("content", "new");
 
-        await().until(() -> other.hears(one).equals(Optional.of("new")));
+        await().until(() -> other.contentOf(one).equals(Optional.of("new")));
         await().until(() -> !one.reaches(leader) && !other.reaches(leader));
-        await().until(() -> one.reaches(other) && heir.reaches(one));
+        await().until(() -> one.reaches(other) && successor.reaches(one));
     }
 
     @Test
-    void anAgentThatIsStartedAnewSpeaksForItself() {
-        Talker leader = talker(FAST);
-        Talker one = talker(FAST);
-        Talker other = talker(FAST);
+    void aRestartedAgentReplacesItsOldValues() {
+        PresenceHost leader = newHost(FAST);
+        PresenceHost one = newHost(FAST);
+        PresenceHost other = newHost(FAST);
         lead(leader, one, other);
-        one.says("content", "first run");
-        one.says("health", "first run");
-        await().until(() -> other.hears(one).isPresent());
+        one.publish("content", "first run");
+        one.publish("health", "first run");
+        await().until(() -> other.contentOf(one).isPresent());
 
-        Talker again = one.restarted();
-        talkers.add(again);
+        PresenceHost again = one.restarted();
+        hosts.add(again);
         again.presence.arrange(Set.of(leader.id()), Set.of(leader.id()), false);
-        again.says("content", "second run");
+        again.publish("content", "second run");
 
         await().untilAsserted(() -> {
-            PresenceReport said = other.presence.heard().get(one.id());
-            assertThat(said.bootId()).isEqualTo(again.boot);
-            assertThat(said.text("content")).contains("second run");
-            assertThat(said.text("health")).isEmpty();
+            PresenceReport report = other.presence.heard().get(one.id());
+            assertThat(report.bootId()).isEqualTo(again.boot);
+            assertThat(report.text("content")).contains("second run");
+            assertThat(report.text("health")).isEmpty();
         });
     }
 
     @Test
-    void watchersAreCalledUntilTheyClose() {
-        Talker leader = talker(FAST);
-        Talker one = talker(FAST);
+    void watchersAreCalledUntilTheyUnsubscribe() {
+        PresenceHost leader = newHost(FAST);
+        PresenceHost one = newHost(FAST);
         lead(leader, one);
-        List<Optional<String>> told = new CopyOnWriteArrayList<>();
-        Subscription subscription = leader.presence.watch(() -> told.add(leader.hears(one)));
+        List<Optional<String>> observed = new CopyOnWriteArrayList<>();
+        Subscription subscription = leader.presence.watch(() -> observed.add(leader.contentOf(one)));
 
-        one.says("content", "x");
-        await().until(() -> told.contains(Optional.of("x")));
+        one.publish("content", "x");
+        await().until(() -> observed.contains(Optional.of("x")));
         subscription.close();
-        one.says("content", "y");
-        await().until(() -> leader.hears(one).equals(Optional.of("y")));
+        one.publish("content", "y");
+        await().until(() -> leader.contentOf(one).equals(Optional.of("y")));
 
-        assertThat(told).doesNotContain(Optional.of("y"));
+        assertThat(observed).doesNotContain(Optional.of("y"));
     }
 
     @Test
-    void whatIsTooLargeIsRefusedWithItsSize() {
-        Talker alone = talker(FAST);
+    void oversizedValuesAndExtraKeysAreRefused() {
+        PresenceHost alone = newHost(FAST);
 
         assertThatThrownBy(() -> alone.presence.say("content", new byte[1025]))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining("1025");
         for (int i = 0; i < PresenceMessageCodec.MAX_KEYS; i++) {
-            alone.says("key" + i, "x");
+            alone.publish("key" + i, "x");
         }
-        assertThatThrownBy(() -> alone.says("one more", "x"))
+        assertThatThrownBy(() -> alone.publish("one more", "x"))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining("one more");
     }
 
-    /** Links all, and arranges them as a leader and its followers. */
-    private void lead(Talker leader, Talker... followers) {
+    /** Links all hosts and arranges them as a leader with followers. */
+    private void lead(PresenceHost leader, PresenceHost... followers) {
         link();
         leader.presence.arrange(Set.of(), Set.of(), true);
         Stream.of(followers).forEach(f -> f.presence.arrange(Set.of(leader.id()), Set.of(leader.id()), false));
     }
 
     private void link() {
-        Node.link(talkers.stream().map(talker -> talker.node).toArray(Node[]::new));
+        Node.link(hosts.stream().map(host -> host.node).toArray(Node[]::new));
     }
 
-    private Talker talker(HeartbeatTiming timing) {
-        Talker talker = new Talker(new Node(network), timing);
-        talkers.add(talker);
-        return talker;
+    private PresenceHost newHost(HeartbeatTiming timing) {
+        PresenceHost host = new PresenceHost(new Node(network), timing);
+        hosts.add(host);
+        return host;
     }
 
-    /** Or what a module says that was replaced alone would be old for all others. */
+    /** Otherwise peers would discard the updates of a module that was replaced without an agent restart. */
     @Test
-    void eachRunOfThisModuleIsToldFromTheOneBefore() {
-        Talker talker = talker(FAST);
+    void eachStartOfThisModuleHasANewBootId() {
+        PresenceHost one = newHost(FAST);
         TestHost host = TestHost.linkable("node", Path.of("unused"));
 
-        String first = bootOf(talker.node, host);
-        String second = bootOf(talker.node, host);
+        String first = bootOf(one.node, host);
+        String second = bootOf(one.node, host);
 
         assertThat(first).startsWith(host.bootId()).isNotEqualTo(second);
     }
@@ -334,13 +334,13 @@ class PresenceTest {
     }
 
     /** A host and its presence. */
-    private static final class Talker {
+    private static final class PresenceHost {
         final Node node;
         final HeartbeatTiming timing;
         final String boot = UUID.randomUUID().toString();
         final HeartbeatPresence presence;
 
-        Talker(Node node, HeartbeatTiming timing) {
+        PresenceHost(Node node, HeartbeatTiming timing) {
             this.node = node;
             this.timing = timing;
             presence = new HeartbeatPresence(node.peers(), node.trust, node.id(), boot, timing, node.registry);
@@ -348,25 +348,25 @@ class PresenceTest {
             presence.start();
         }
 
-        Talker restarted() {
+        PresenceHost restarted() {
             presence.stop();
             node.unserve(presence);
-            return new Talker(node, timing);
+            return new PresenceHost(node, timing);
         }
 
         HostId id() {
             return node.id();
         }
 
-        void says(String key, String value) {
+        void publish(String key, String value) {
             presence.say(key, value.getBytes(UTF_8));
         }
 
-        Optional<String> hears(Talker other) {
-            return Optional.ofNullable(presence.heard().get(other.id())).flatMap(said -> said.text("content"));
+        Optional<String> contentOf(PresenceHost other) {
+            return Optional.ofNullable(presence.heard().get(other.id())).flatMap(report -> report.text("content"));
         }
 
-        boolean reaches(Talker other) {
+        boolean reaches(PresenceHost other) {
             Map<HostId, PresenceReport> heard = presence.heard();
             return heard.containsKey(other.id()) && heard.get(other.id()).reachable();
         }
