@@ -39,6 +39,6 @@ class ClosedShellTest {
 
         Files.writeString(run.resolve("trouble"), "host.key is damaged\n");
 
-        assertThat(told()).contains("cannot start: host.key is damaged", "automatically");
+        assertThat(told()).contains("cannot start: host.key is damaged", "by itself");
     }
 }

@@ -162,7 +162,7 @@ class LinkCommandsTest {
         assertThat(ran.code()).isEqualTo(5);
         assertThat(ran.error()).isEqualTo("""
                         The hosts run different operating systems: debian 12 here, ubuntu 24.04 there.
-                        In agent mode link only hosts with the same OS and version.
+                        In agent mode, link only hosts that have the same OS and version.
                         """);
         assertThat(pairing.acts).isEmpty();
     }
@@ -173,7 +173,7 @@ class LinkCommandsTest {
 
         assertThat(ran.code()).isEqualTo(6);
         assertThat(ran.error()).isEqualTo("""
-                        This is not a token: it is not base64: It has 7 characters.
+                        The token is not valid base64: It has 7 characters.
                         Copy the whole token again.
                         """);
         assertThat(shell.run("", "link:join", "-y").code()).isEqualTo(6);

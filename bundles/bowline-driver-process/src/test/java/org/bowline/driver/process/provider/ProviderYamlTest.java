@@ -161,9 +161,9 @@ class ProviderYamlTest {
     @ParameterizedTest
     @CsvSource(delimiter = '~', quoteCharacter = '`', textBlock = """
                     every-node: {strat: x} ~ line 3: every-node: start is missing
-                    every-node:\\n  start: x\\n  strat: x ~ line 5: every-node: unknown key strat; there are env, files, snapshot
+                    every-node:\\n  start: x\\n  strat: x ~ line 5: every-node: unknown key strat; valid keys are env, files, snapshot
                     every-node: {start: } ~ line 3: start has no value
-                    every-node:\\n  start: x\\n  start: y ~ line 5: start is there a second time
+                    every-node:\\n  start: x\\n  start: y ~ line 5: start is defined twice
                     every-node:\\n  start: [x, "${nod.name}"] ~ line 4: no variable nod.name here; there are cluster.id
                     every-node:\\n  start: |\\n    cd\\n    x ${HOME} ~ line 6: no variable HOME here
                     every-node:\\n  start: x ${node.name ~ line 4: ${node.name has no end
@@ -173,25 +173,25 @@ class ProviderYamlTest {
                     every-node: {start: x, facts: {a: "${cluster.secret}"}} ~ line 3: no variable cluster.secret here
                     every-node: {start: []} ~ line 3: start: expected a line for the shell, or a list
                     every-node: {start: {run: {a: b}}} ~ line 3: start: expected a line for the shell, or a list
-                    every-node: {start: {run: x, within: 5s}} ~ line 3: start: unknown key within; there are run, env
+                    every-node: {start: {run: x, within: 5s}} ~ line 3: start: unknown key within; valid keys are run, env
                     every-node: {start: x, health: {run: x, every: 5}} ~ line 3: every: expected a time such as 10s or 2m
                     every-node: {start: x, health: {run: x, within: 2m}} ~ line 3: within: expected a time such as 10s or 2m, up to 60s
                     every-node: {start: x, stop: {signal: KILL}} ~ line 3: signal: expected one of TERM|INT
-                    every-node: {start: x, files: {../a: b}} ~ line 3: files: no name for that: ../a
+                    every-node: {start: x, files: {../a: b}} ~ line 3: files: invalid name: ../a
                     every-node: {start: x, credentials: {key: ../host.key}} ~ line 3: key: expected a file below
-                    every-node: {start: x, env: {A-B: b}} ~ line 3: env: no name for that: A-B
-                    every-node: {start: x, env: {BOWLINE_PROCESS: b}} ~ line 3: env: no name for that: BOWLINE_PROCESS
+                    every-node: {start: x, env: {A-B: b}} ~ line 3: env: invalid name: A-B
+                    every-node: {start: x, env: {BOWLINE_PROCESS: b}} ~ line 3: env: invalid name: BOWLINE_PROCESS
                     every-node: {start: x, facts: [a]} ~ line 3: facts: expected lines of the form key: value
                     every-node: {start: x}\\nworker: {start: x} ~ line 4: worker: every-node says it already
-                    lists: {first: {of: worker, each: x}} ~ line 3: lists: no name for that: first
-                    lists: {process: {of: worker, each: x}} ~ line 3: lists: no name for that: process
+                    lists: {first: {of: worker, each: x}} ~ line 3: lists: invalid name: first
+                    lists: {process: {of: worker, each: x}} ~ line 3: lists: invalid name: process
                     lists: {a: {of: workers, each: x}} ~ line 3: of: expected one of every-node|control-plane|worker
                     lists: {a: {of: worker, each: "${node.name}"}} ~ line 3: no variable node.name here; there are each.address
-                    needs: {ports: {tcp: 80}} ~ line 3: ports: expected one value
+                    needs: {ports: {tcp: 80}} ~ line 3: ports: expected a single value
                     needs:\\n  ports:\\n  - 80\\n  - 65536 ~ line 6: ports: expected a port such as 80 or 53/udp
                     needs: {programs: [../sh]} ~ line 3: programs: expected the name of a program
                     every-node: {start: x, needs: {host: [gpu]}} ~ line 3: host: expected root, default-route
-                    upgrade: {to: [2]} ~ line 3: upgrade: unknown key to; there are from, warning
+                    upgrade: {to: [2]} ~ line 3: upgrade: unknown key to; valid keys are from, warning
                     description: none ~ line 1: provider.yaml: every-node is missing
                     every-node: {start: [x, ${node.name}]} ~ line 3: invalid YAML: expected ',' or ']', but got {; inside
                     every-node: [ ~ line 4: invalid YAML
