@@ -7,7 +7,7 @@ import java.util.Arrays;
 import org.bowline.base.shell.ShellFrame;
 import org.jspecify.annotations.Nullable;
 
-/** The connection to the agent. Any thread may send; one reads. */
+/** The connection to the agent. Any thread may send, but only one may read. */
 final class AgentConnection {
     private final ByteChannel channel;
     private @Nullable IOException refused;
@@ -21,7 +21,10 @@ final class AgentConnection {
         new ShellFrame(type, Arrays.copyOf(bytes, length)).write(channel);
     }
 
-    /** Sends the first frame. An agent that has refused the connection does not read it, but has sent the reason. */
+    /**
+     * Sends the first frame. A failure is deferred, because an agent that rejects the connection has already sent the
+     * reason.
+     */
     void hello(byte[] json) {
         try {
             send(ShellFrame.HELLO, json, json.length);

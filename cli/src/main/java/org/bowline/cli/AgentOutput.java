@@ -12,7 +12,7 @@ import java.nio.file.Path;
 import org.bowline.base.shell.ShellFrame;
 import org.bowline.base.thread.NamedThreads;
 
-/** Copies what the agent says to the standard streams until the exit code comes. */
+/** Copies the agent's output to the standard streams until the exit code arrives. */
 final class AgentOutput {
     private final AgentConnection wire;
     private final StandardInput input;
@@ -20,8 +20,8 @@ final class AgentOutput {
     private final FileOutputStream error = new FileOutputStream(FileDescriptor.err);
 
     /**
-     * @param input asked whenever the agent wants standard input
-     * @param out gets the command's standard output
+     * @param input notified whenever the agent requests standard input
+     * @param out receives the command's standard output
      */
     AgentOutput(AgentConnection wire, StandardInput input, OutputStream out) {
         this.out = out;
@@ -29,36 +29,36 @@ final class AgentOutput {
         this.input = input;
     }
 
-    /** Copies; returns the exit code. */
+    /** Copies the output, and returns the exit code. */
     int run() throws IOException {
         NamedThreads.start("bowline-input", input);
         while (true) {
             ShellFrame frame;
             try {
                 frame = wire.read();
-            } catch (EOFException e) { // a terminal may still be raw: so \r
+            } catch (EOFException e) { // the terminal may still be in raw mode, hence the \r
                 System.err.println(
-                        "bowline: the agent ended the connection: it was killed, or it is being replaced.\r");
-                System.err.println("What was ordered goes on; see whether it answers again: bin/bowline op:list\r");
+                        "bowline: lost the connection to the agent; it was killed or is being replaced.\r");
+                System.err.println("Operations in progress continue. When the agent is back, run: bowline op:list\r");
                 return ExitCode.NO_AGENT;
             }
             if (frame.type() == ShellFrame.EXIT) {
                 return ByteBuffer.wrap(frame.bytes()).getInt();
             }
-            if (!pass(frame.type(), frame.bytes())) {
+            if (!handle(frame.type(), frame.bytes())) {
                 return ExitCode.INTERNAL;
             }
         }
     }
 
-    private boolean pass(char type, byte[] bytes) {
+    private boolean handle(char type, byte[] bytes) {
         try {
             if (type == ShellFrame.OUT) {
                 out.write(bytes);
             } else if (type == ShellFrame.ERROR) {
                 error.write(bytes);
             } else if (type == ShellFrame.READ) {
-                input.ask(1);
+                input.request(1);
             } else if (type == ShellFrame.QUIET) {
                 input.hide();
             } else if (type == ShellFrame.FILE) {
@@ -67,22 +67,22 @@ final class AgentOutput {
             return true;
         } catch (IOException e) {
             if (!isPipe()) {
-                System.err.println("bowline: the output is cut off: " + e.getMessage() + "\r");
+                System.err.println("bowline: the output is incomplete: " + e.getMessage() + "\r");
             }
             return false;
         }
     }
 
     /**
-     * Whether standard output is a pipe: that fails only when its reader is gone, as {@code head} is, and nobody wants
-     * to hear of it. The error itself is told in the user's language.
+     * Whether standard output is a pipe. Writing to a pipe fails only when the reader has exited, as {@code head} does,
+     * which is not worth reporting. The exception message cannot be used to detect this, because it is localised.
      */
     private static boolean isPipe() {
         try {
             String out = Files.readSymbolicLink(Path.of("/proc/self/fd/1")).toString();
             return out.startsWith("pipe:") || out.startsWith("socket:");
         } catch (IOException e) {
-            return false; // better one message too many
+            return false; // when in doubt, report the error
         }
     }
 }

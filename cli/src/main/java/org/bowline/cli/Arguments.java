@@ -5,13 +5,13 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the command line says.
+ * The parsed command line.
  *
- * @param help whether only help is wanted
- * @param version whether only the version is wanted
- * @param base the agent's folder
- * @param host the name or address of an agent on another machine; empty for the one in {@code base}
- * @param command what to run there, word by word; empty for a session
+ * @param help whether {@code --help} was given
+ * @param version whether {@code --version} was given
+ * @param base the agent's base directory
+ * @param host the name or address of a remote agent; empty for the agent in {@code base}
+ * @param command the command and its arguments; empty for an interactive session
  */
 record Arguments(boolean help, boolean version, Path base, String host, List<String> command) {
     static final String HELP = """
@@ -38,7 +38,7 @@ record Arguments(boolean help, boolean version, Path base, String host, List<Str
             127 no such command, 130 interrupted.
             """;
 
-    /** @throws IllegalArgumentException if it cannot be understood; the message says why */
+    /** @throws IllegalArgumentException if the command line is invalid; the message gives the reason */
     static Arguments of(String[] args) {
         String base = null;
         String host = "";
@@ -48,9 +48,9 @@ record Arguments(boolean help, boolean version, Path base, String host, List<Str
             if (option.equals("--")) {
                 break;
             } else if (option.equals("--help") || option.equals("-h")) {
-                return new Arguments(true, false, folder(base), host, List.of());
+                return new Arguments(true, false, baseDirectory(base), host, List.of());
             } else if (option.equals("--version")) {
-                return new Arguments(false, true, folder(base), host, List.of());
+                return new Arguments(false, true, baseDirectory(base), host, List.of());
             } else if (option.equals("--base") && at < args.length) {
                 base = args[at++];
             } else if (option.startsWith("--base=")) {
@@ -63,13 +63,13 @@ record Arguments(boolean help, boolean version, Path base, String host, List<Str
                 throw new IllegalArgumentException("--host needs a name or an address");
             } else {
                 throw new IllegalArgumentException(
-                        option.equals("--base") ? "--base needs a folder" : "unknown option " + option);
+                        option.equals("--base") ? "--base needs a directory" : "unknown option " + option);
             }
         }
-        return new Arguments(false, false, folder(base), host, List.of(args).subList(at, args.length));
+        return new Arguments(false, false, baseDirectory(base), host, List.of(args).subList(at, args.length));
     }
 
-    private static Path folder(@Nullable String option) {
+    private static Path baseDirectory(@Nullable String option) {
         String named = option != null ? option : System.getenv("BOWLINE_BASE");
         if (named == null || named.isEmpty()) {
             named = System.getProperty("bowline.home", ".");

@@ -3,7 +3,7 @@ package org.bowline.cli;
 import java.io.IOException;
 import java.io.PrintStream;
 
-/** Why the client cannot carry out a command. The message ends with what to do about it. */
+/** Thrown when the client cannot run a command. The message ends with a suggested fix. */
 public final class CliException extends IOException {
     private static final long serialVersionUID = 1L;
 
@@ -19,17 +19,17 @@ public final class CliException extends IOException {
         this(code, message + "\n" + fix);
     }
 
-    /** With {@link ExitCode#USAGE}. */
+    /** Creates an exception with the exit code {@link ExitCode#USAGE}. */
     public static CliException usage(String message, String fix) {
         return new CliException(ExitCode.USAGE, message, fix);
     }
 
-    /** With {@link ExitCode#NOT_FOUND}. */
+    /** Creates an exception with the exit code {@link ExitCode#NOT_FOUND}. */
     public static CliException notFound(String message, String fix) {
         return new CliException(ExitCode.NOT_FOUND, message, fix);
     }
 
-    /** With {@link ExitCode#PRECONDITION}. */
+    /** Creates an exception with the exit code {@link ExitCode#PRECONDITION}. */
     public static CliException unfit(String message, String fix) {
         return new CliException(ExitCode.PRECONDITION, message, fix);
     }

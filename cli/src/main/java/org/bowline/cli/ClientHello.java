@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.StringJoiner;
 
-/** The first message to the agent. It is written by hand, because loading Jackson would slow down every command. */
+/** The first message to the agent. The JSON is built by hand, because loading Jackson would slow down every command. */
 final class ClientHello {
     private ClientHello() {}
 

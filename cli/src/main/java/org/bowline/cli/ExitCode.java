@@ -1,23 +1,23 @@
 package org.bowline.cli;
 
-/** The exit codes that the client gives by itself. The agent's commands give the same ones, and more. */
+/** The exit codes that the client itself returns. The agent's commands use the same codes, and a few more. */
 public final class ExitCode {
-    /** Something unexpected failed. */
+    /** An unexpected error occurred. */
     public static final int INTERNAL = 1;
 
-    /** The command line, or a name or version on it, is not right. */
+    /** The command line is invalid, or contains an invalid name or version. */
     public static final int USAGE = 2;
 
-    /** This user or this token may not use the agent. */
+    /** The user or API token is not allowed to use the agent. */
     public static final int NOT_ALLOWED = 3;
 
-    /** A file is not there. */
+    /** A file does not exist. */
     public static final int NOT_FOUND = 4;
 
-    /** A file is there, but not what it should be. */
+    /** A file exists, but is invalid or unsuitable. */
     public static final int PRECONDITION = 5;
 
-    /** The agent does not answer. */
+    /** The agent is unreachable. */
     public static final int NO_AGENT = 7;
 
     private ExitCode() {}

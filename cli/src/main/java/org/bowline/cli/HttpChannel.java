@@ -17,11 +17,11 @@ import java.util.regex.Pattern;
 import org.bowline.base.shell.ShellFrame;
 
 /**
- * One {@code POST /api/v1/shell} whose request and response flow at the same time (RFC 9112). Java's own HTTP clients
- * read no response before the request has ended. One thread may write while another reads.
+ * A full-duplex {@code POST /api/v1/shell} request (RFC 9112). The JDK's HTTP clients cannot be used, because they do
+ * not read the response until the request is complete. One thread may write while another reads.
  */
 final class HttpChannel implements ByteChannel {
-    private static final int LONGEST_LINE = 8192;
+    private static final int MAX_LINE_LENGTH = 8192;
     private static final byte[] CRLF = {'\r', '\n'};
 
     private final Socket socket;
@@ -37,9 +37,9 @@ final class HttpChannel implements ByteChannel {
     }
 
     /**
-     * Sends the request's head and waits for that of the response. The channel owns the socket.
+     * Sends the request headers and waits for the response headers. The channel takes ownership of the socket.
      *
-     * @throws CliException if the agent refuses, with its reason
+     * @throws CliException if the agent refuses the request; the message contains its reason
      */
     static HttpChannel open(Socket socket, URI url, String token) throws IOException {
         HttpChannel channel = new HttpChannel(socket);
@@ -72,12 +72,12 @@ final class HttpChannel implements ByteChannel {
         }
     }
 
-    /** @param problem RFC 9457, if an agent has answered */
+    /** @param problem the response body, which is an RFC 9457 problem if it came from an agent */
     private static CliException refusal(URI url, String status, String problem) {
         String title = field(problem, "title");
-        String why = title.isEmpty() ? status : title + ": " + field(problem, "detail") + "\n" + field(problem, "fix");
+        String reason = title.isEmpty() ? status : title + ": " + field(problem, "detail") + "\n" + field(problem, "fix");
         boolean denied = status.matches("HTTP/1.1 4(01|03|21).*");
-        return new CliException(denied ? ExitCode.NOT_ALLOWED : ExitCode.NO_AGENT, url + " answers: " + why);
+        return new CliException(denied ? ExitCode.NOT_ALLOWED : ExitCode.NO_AGENT, url + " refused the request: " + reason);
     }
 
     private static String field(String json, String name) {
@@ -89,8 +89,8 @@ final class HttpChannel implements ByteChannel {
     private String line() throws IOException {
         StringBuilder line = new StringBuilder();
         for (int next = in.read(); next != '\n'; next = in.read()) {
-            if (next < 0 || line.length() > LONGEST_LINE) {
-                throw new EOFException("the answer breaks off");
+            if (next < 0 || line.length() > MAX_LINE_LENGTH) {
+                throw new EOFException("the response is truncated");
             }
             line.append((char) next);
         }
@@ -101,14 +101,14 @@ final class HttpChannel implements ByteChannel {
     public int read(ByteBuffer into) throws IOException {
         if (chunked && leftInChunk == 0) {
             String size = line();
-            size = size.isEmpty() ? line() : size; // the empty line ends the chunk before
+            size = size.isEmpty() ? line() : size; // an empty line terminates the previous chunk
             leftInChunk = size.matches("[0-9a-fA-F]{1,7}") ? Integer.parseInt(size, 16) : 0;
             if (leftInChunk == 0) {
                 return -1;
             }
         }
-        int most = chunked ? Math.min(leftInChunk, into.remaining()) : into.remaining();
-        int count = in.read(into.array(), into.arrayOffset() + into.position(), most);
+        int limit = chunked ? Math.min(leftInChunk, into.remaining()) : into.remaining();
+        int count = in.read(into.array(), into.arrayOffset() + into.position(), limit);
         if (count > 0) {
             into.position(into.position() + count);
             leftInChunk -= chunked ? count : 0;

@@ -10,7 +10,7 @@ import java.util.Map;
 import org.bowline.base.shell.ShellFrame;
 import org.jspecify.annotations.Nullable;
 
-/** Carries this terminal to the agent's shell until the session ends. */
+/** Connects this terminal to the agent's shell until the session ends. */
 final class InteractiveClient {
     private final AgentConnection wire;
     private final Terminal terminal;
@@ -20,7 +20,7 @@ final class InteractiveClient {
         this.terminal = terminal;
     }
 
-    /** Returns the exit code once the session has ended; the terminal is as it was before. */
+    /** Runs the session, restores the terminal, and returns the exit code. */
     int run(OutputStream out) throws IOException {
         int[] size = terminal.size();
         terminal.raw();
@@ -28,14 +28,17 @@ final class InteractiveClient {
             wire.hello(ClientHello.of(terminal, size[0], size[1], List.of()));
             watchSize();
             StandardInput keys = new StandardInput(wire, terminal, Map.of());
-            keys.ask(Integer.MAX_VALUE); // a session does not ask
+            keys.request(Integer.MAX_VALUE); // an interactive session never requests input explicitly
             return new AgentOutput(wire, keys, out).run();
         } finally {
             terminal.restore();
         }
     }
 
-    /** By reflection: the compiler warns of this class in a way that cannot be told to be silent. */
+    /**
+     * Forwards terminal resizes. Uses reflection, because the compiler warning for sun.misc.Signal cannot be
+     * suppressed.
+     */
     private void watchSize() {
         try {
             Class<?> signal = Class.forName("sun.misc.Signal");
@@ -45,7 +48,7 @@ final class InteractiveClient {
             signal.getMethod("handle", signal, handler)
                     .invoke(null, signal.getConstructor(String.class).newInstance("WINCH"), resized);
         } catch (ReflectiveOperationException e) {
-            System.err.println("bowline: the shell will not notice another size: " + e + "\r");
+            System.err.println("bowline: the shell will not adapt when the terminal is resized: " + e + "\r");
         }
     }
 

@@ -13,17 +13,17 @@ import java.util.Objects;
 import java.util.Properties;
 
 /**
- * An agent on another machine. What is known of it is in a file of its name in {@code ~/.config/bowline/hosts}, which
- * only the user may read.
+ * A remote agent. Its details are stored in a file named after it in {@code ~/.config/bowline/hosts}, which only the
+ * user can read.
  *
- * @param url scheme, host and port
- * @param pin the SHA-256 of its certificate, as hex; empty before the first use
+ * @param url the scheme, host and port
+ * @param pin the SHA-256 fingerprint of the agent's certificate, in hex; empty before the first connection
  * @param token an API token; empty if none was saved
  */
 record KnownHost(Path file, URI url, String pin, String token) {
-    private static final int USUAL_PORT = 5080;
+    private static final int DEFAULT_PORT = 5080;
 
-    /** The host that was saved under that name; or else the name is taken as its address. */
+    /** Returns the host that was saved under the name. If there is none, the name is used as an address. */
     static KnownHost named(String name) throws IOException {
         Path file = fileOf(name);
         return Files.exists(file) ? read(file) : new KnownHost(file, url(name), "", "").at(name);
@@ -38,34 +38,36 @@ record KnownHost(Path file, URI url, String pin, String token) {
                 file, url(saved.getProperty("url", "")), saved.getProperty("pin", ""), saved.getProperty("token", ""));
     }
 
-    /** The same host at that address. A pin that is saved for it, or else for the address, still holds. */
+    /**
+     * Returns this host with a new address. Keeps the host's pin, or else uses a pin that was saved for that address.
+     */
     KnownHost at(String address) throws IOException {
-        URI there = url(address);
+        URI target = url(address);
         if (pin.isEmpty() && Files.isDirectory(file.getParent())) {
             try (DirectoryStream<Path> all = Files.newDirectoryStream(file.getParent(), "[!.]*")) {
                 for (Path other : all) {
                     KnownHost known = read(other);
-                    if (known.url.equals(there)) {
-                        return new KnownHost(file, there, known.pin, token);
+                    if (known.url.equals(target)) {
+                        return new KnownHost(file, target, known.pin, token);
                     }
                 }
             }
         }
-        return new KnownHost(file, there, pin, token);
+        return new KnownHost(file, target, pin, token);
     }
 
     void save() throws IOException {
-        Path folder = file.getParent();
-        Files.createDirectories(folder);
-        Path next = Files.createTempFile(folder, ".", null); // only the user may read it
+        Path directory = file.getParent();
+        Files.createDirectories(directory);
+        Path next = Files.createTempFile(directory, ".", null); // readable only by the user
         Files.writeString(next, "url = " + url + "\npin = " + pin + "\ntoken = " + token + "\n");
         Files.move(next, file, StandardCopyOption.ATOMIC_MOVE);
     }
 
-    /** Each way to write one address has the same file, and so the same pin. */
+    /** Normalises the name, so that all spellings of an address share one file and one pin. */
     private static Path fileOf(String name) throws CliException {
         URI url = url(name);
-        String plain = url.getHost() + (url.getPort() == USUAL_PORT ? "" : ":" + url.getPort());
+        String plain = url.getHost() + (url.getPort() == DEFAULT_PORT ? "" : ":" + url.getPort());
         String home = Objects.requireNonNullElse(System.getenv("HOME"), System.getProperty("user.home"));
         String config = Objects.requireNonNullElse(System.getenv("XDG_CONFIG_HOME"), "");
         return Path.of(
@@ -77,7 +79,7 @@ record KnownHost(Path file, URI url, String pin, String token) {
             URI url = new URI(address.contains("://") ? address : "https://" + address);
             if ("https".equals(url.getScheme()) && url.getHost() != null && url.getPort() <= 65535) {
                 return new URI(
-                        "https", null, url.getHost(), url.getPort() < 0 ? USUAL_PORT : url.getPort(), null, null, null);
+                        "https", null, url.getHost(), url.getPort() < 0 ? DEFAULT_PORT : url.getPort(), null, null, null);
             }
             throw notAHost(address, "");
         } catch (URISyntaxException e) {
@@ -85,10 +87,10 @@ record KnownHost(Path file, URI url, String pin, String token) {
         }
     }
 
-    private static CliException notAHost(String address, String why) {
+    private static CliException notAHost(String address, String reason) {
         return new CliException(
                 ExitCode.USAGE,
-                address + " is not the name or address of a host" + why
-                        + "\nWrite it like edge-3, 192.0.2.13 or https://[2001:db8::13]:5080.");
+                address + " is not a valid host name or address" + reason
+                        + "\nUse a form such as edge-3, 192.0.2.13 or https://[2001:db8::13]:5080.");
     }
 }

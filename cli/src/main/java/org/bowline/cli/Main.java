@@ -19,17 +19,18 @@ import java.util.List;
 import org.bowline.cli.release.Offline;
 
 /**
- * {@code bin/bowline}: carries a terminal, or one command, to the agent's shell through its Unix domain socket, and
- * returns the exit code.
+ * {@code bin/bowline}: runs an interactive session or a single command in the agent's shell, over its Unix domain
+ * socket, and returns the exit code.
  *
- * <p>No lambdas and no regular expressions on the way of one command: their first use costs more than the rest of it.
+ * <p>The code path of a single command avoids lambdas and regular expressions, because their first use takes longer
+ * than everything else combined.
  */
 public final class Main {
     private Main() {}
 
-    /** Ends the process with the exit code. */
+    /** Runs the client, and exits the process with the command's exit code. */
     public static void main(String[] args) {
-        // Threads that wait for a terminal would keep the process.
+        // Threads that are blocked on the terminal would otherwise keep the process alive.
         System.exit(run(args));
     }
 
@@ -39,7 +40,7 @@ public final class Main {
             arguments = Arguments.of(args);
         } catch (IllegalArgumentException e) {
             System.err.println("bowline: " + e.getMessage());
-            System.err.println("Try bin/bowline --help");
+            System.err.println("Run \"bowline --help\" for usage.");
             return USAGE;
         }
         if (arguments.help()) {
@@ -48,14 +49,14 @@ public final class Main {
         }
         if (arguments.version()) {
             String version = Main.class.getPackage().getImplementationVersion();
-            System.out.println("bowline " + (version == null ? "(not packed)" : version));
+            System.out.println("bowline " + (version == null ? "(development build)" : version));
             return 0;
         }
         if (!arguments.command().isEmpty() && arguments.command().get(0).equals("login")) {
             return RemoteClient.login(
                     arguments.command().subList(1, arguments.command().size()));
         }
-        return runsHere(arguments.command())
+        return runsInClient(arguments.command())
                 ? Offline.run(arguments.command(), System.out, System.err, (words, out) -> send(arguments, words, out))
                 : send(arguments, arguments.command(), new FileOutputStream(FileDescriptor.out));
     }
@@ -66,10 +67,10 @@ public final class Main {
                 : RemoteClient.run(arguments.host(), command, out);
     }
 
-    /** Releases are made here, where the publisher's key is. */
-    private static boolean runsHere(List<String> command) {
+    /** Release commands run in the client, because that is where the publisher's key is. */
+    private static boolean runsInClient(List<String> command) {
         return switch (command.isEmpty() ? "" : command.get(0)) {
-            case "keygen", "bundle", "sign", "deploy", "show", "inspect" -> true;
+            case "keygen", "release", "sign", "deploy", "show", "inspect" -> true;
             default -> false;
         };
     }
@@ -77,7 +78,7 @@ public final class Main {
     private static int connect(Path base, List<String> command, OutputStream out) {
         Path socket = base.resolve("run").resolve("shell.sock");
         try (SocketChannel channel = SocketChannel.open(UnixDomainSocketAddress.of(socket))) {
-            return talk(new AgentConnection(channel), command, out);
+            return runSession(new AgentConnection(channel), command, out);
         } catch (AccessDeniedException e) {
             return refused(socket);
         } catch (SocketException e) {
@@ -87,9 +88,9 @@ public final class Main {
         }
     }
 
-    private static int talk(AgentConnection wire, List<String> wanted, OutputStream out) throws IOException {
+    private static int runSession(AgentConnection wire, List<String> requested, OutputStream out) throws IOException {
         Terminal terminal = Terminal.ofProcess();
-        List<String> command = wanted;
+        List<String> command = requested;
         if (command.isEmpty() && !(terminal.input && terminal.output)) {
             command = script();
             if (command.isEmpty()) {
@@ -101,22 +102,22 @@ public final class Main {
                 : runCommand(wire, terminal, command, out);
     }
 
-    /** Returns the command's exit code. Ctrl-C ends this process, and then the agent ends the command. */
+    /** Returns the command's exit code. Ctrl-C terminates this process, and the agent then interrupts the command. */
     static int runCommand(AgentConnection wire, Terminal terminal, List<String> command, OutputStream out)
             throws IOException {
-        wire.hello(ClientHello.of(terminal, 0, 0, command)); // only a session uses the size
+        wire.hello(ClientHello.of(terminal, 0, 0, command)); // only interactive sessions use the size
         return new AgentOutput(wire, new StandardInput(wire, terminal, NamedFiles.of(command)), out).run();
     }
 
-    /** Without a terminal, standard input is what to run. */
+    /** Reads the commands to run from standard input. Used when there is no terminal. */
     private static List<String> script() throws IOException {
         String text = new String(System.in.readAllBytes(), StandardCharsets.UTF_8).strip();
         return text.isEmpty() ? List.of() : List.of(text);
     }
 
     private static int refused(Path socket) {
-        System.err.println("bowline: this user may not open " + socket);
-        System.err.println("Run it as the user who runs the agent, or as root.");
+        System.err.println("bowline: permission denied: cannot open " + socket);
+        System.err.println("Run the command as root or as the agent's user.");
         return NOT_ALLOWED;
     }
 

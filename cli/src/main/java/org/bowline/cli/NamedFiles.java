@@ -6,14 +6,14 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The files that the user wants to upload: each word of the form {@code @FILE}, and the files of {@code content:add}.
- * An agent that cannot read such a file asks this client for it. It gets no other file, because the client often runs
- * as root. The agent has no say in which files these are, since it may be hostile.
+ * The files that the user wants to upload: each argument of the form {@code @FILE}, and the arguments of {@code
+ * content:add}. An agent that cannot read such a file requests it from the client. The client sends no other file,
+ * because it often runs as root and the agent may be hostile.
  */
 final class NamedFiles {
     private NamedFiles() {}
 
-    /** Those that are readable, by the word that names them. */
+    /** Returns the readable files, keyed by the argument that names each. */
     static Map<String, File> of(List<String> command) {
         Map<String, File> files = new LinkedHashMap<>();
         for (int at = 1; at < command.size(); at++) {

@@ -25,20 +25,20 @@ import org.bowline.base.hash.Sha256;
 import org.bowline.base.shell.ShellFrame;
 import org.bowline.base.thread.NamedThreads;
 
-/** Runs a command in the agent of another machine, over its REST port. The certificate is pinned at the first use. */
+/** Runs a command on a remote agent, over its REST port. The agent's certificate is pinned on first use. */
 final class RemoteClient {
-    private static final int PATIENCE = 20_000; // milliseconds to connect, and for each answer until the command runs
+    private static final int TIMEOUT = 20_000; // milliseconds, for connecting and for each read until the command starts
     private static final int KEEP_ALIVE = 10_000; // milliseconds; the agent closes a connection after 60 s of silence
 
     private RemoteClient() {}
 
-    /** Returns the exit code. */
+    /** Runs the command, and returns its exit code. */
     static int run(String name, List<String> command, OutputStream out) {
         try {
             if (command.isEmpty()) {
                 throw new CliException(
                         ExitCode.USAGE,
-                        "--host runs one command, and opens no session\nTry: bowline --host " + name + " help");
+                        "--host needs a command; it cannot open an interactive session\nTry: bowline --host " + name + " help");
             }
             KnownHost host = KnownHost.named(name);
             String given = Objects.requireNonNullElse(System.getenv("BOWLINE_TOKEN"), "");
@@ -52,18 +52,18 @@ final class RemoteClient {
         }
     }
 
-    /** Asks for a token, and saves it if the host accepts it. Returns the exit code. */
+    /** Prompts for an API token, and saves it if the host accepts it. Returns the exit code. */
     static int login(List<String> words) {
         if (words.isEmpty() || words.size() > 2 || words.get(0).startsWith("-")) {
             System.err.println(
-                    "Usage: bowline login NAME [ADDRESS]\nAsks for an API token of an admin, and saves it for --host NAME.");
+                    "Usage: bowline login NAME [ADDRESS]\nPrompts for an API token and saves it for use with --host NAME.");
             return words.contains("--help") ? 0 : ExitCode.USAGE;
         }
         try {
             KnownHost saved = KnownHost.named(words.get(0));
             KnownHost host = words.size() == 2 ? saved.at(words.get(1)) : saved;
             open(host, askForToken(), true).close();
-            System.out.println("Saved in " + host.file() + ". Try: bowline --host " + words.get(0) + " link:hosts");
+            System.out.println("Token saved in " + host.file() + ". Try: bowline --host " + words.get(0) + " link:hosts");
             return 0;
         } catch (IOException e) {
             return failed(words.get(0), e);
@@ -85,11 +85,11 @@ final class RemoteClient {
             return known.report(System.err);
         }
         if (cause instanceof FileSystemException) {
-            System.err.println("bowline: the file about " + name + " cannot be read or written: " + cause);
+            System.err.println("bowline: cannot read or write the saved login for " + name + ": " + cause);
             return ExitCode.INTERNAL;
         }
-        System.err.println("bowline: no connection to " + name + ": " + cause);
-        System.err.println("Check the address, and that its agent runs.");
+        System.err.println("bowline: cannot connect to " + name + ": " + cause);
+        System.err.println("Check that the address is correct and that the agent is running.");
         return ExitCode.NO_AGENT;
     }
 
@@ -97,39 +97,42 @@ final class RemoteClient {
         if (!token.matches("[!-\\[\\]-~]+")) {
             throw new CliException(
                     ExitCode.NOT_ALLOWED,
-                    "there is no API token for " + host.url().getHost()
-                            + "\nOn that host, run: bowline user:token-add NAME --role admin"
-                            + "\nHere, give it to bowline login, or set BOWLINE_TOKEN.");
+                    "no API token for " + host.url().getHost()
+                            + "\nCreate one on that host: bowline user:token-add NAME --role ROLE"
+                            + "\nThen run bowline login on this machine, or set BOWLINE_TOKEN.");
         }
         SSLSocket socket = connect(host.url(), anyCertificate(), false);
-        String seen = fingerprint(socket);
-        if (!host.pin().isEmpty() && !host.pin().equals(seen)) {
+        String actual = fingerprint(socket);
+        if (!host.pin().isEmpty() && !host.pin().equals(actual)) {
             socket.close();
-            socket = connectByAuthority(host, seen);
-            seen = fingerprint(socket);
+            socket = connectByAuthority(host, actual);
+            actual = fingerprint(socket);
         }
-        if (host.pin().isEmpty()) { // before the token leaves, whatever the answer is
-            System.err.println("bowline: first use of " + host.url() + "; its certificate has the SHA-256 " + seen);
+        if (host.pin().isEmpty()) { // print this before sending the token, whatever the response
+            System.err.println("bowline: first connection to " + host.url() + "; the SHA-256 of its certificate is " + actual);
         }
         HttpChannel channel = HttpChannel.open(socket, host.url(), token);
-        socket.setSoTimeout(0); // a command may say nothing for long
-        if (saveToken || !host.pin().equals(seen)) {
-            new KnownHost(host.file(), host.url(), seen, saveToken ? token : host.token()).save();
+        socket.setSoTimeout(0); // a command may produce no output for a long time
+        if (saveToken || !host.pin().equals(actual)) {
+            new KnownHost(host.file(), host.url(), actual, saveToken ? token : host.token()).save();
         }
         return channel;
     }
 
-    /** A certificate may change if an authority that this machine trusts has signed the new one for that name. */
-    private static SSLSocket connectByAuthority(KnownHost host, String seen) throws IOException {
+    /**
+     * Accepts a changed certificate if a certificate authority that this machine trusts has issued it for the host's
+     * name.
+     */
+    private static SSLSocket connectByAuthority(KnownHost host, String actual) throws IOException {
         try {
             return connect(host.url(), (SSLSocketFactory) SSLSocketFactory.getDefault(), true);
         } catch (SSLException e) {
             throw new CliException(
                     ExitCode.NOT_ALLOWED,
-                    host.url() + " has another certificate than before, so it did not get the token (" + e.getMessage()
+                    "the certificate of " + host.url() + " has changed, so the token was not sent (" + e.getMessage()
                             + ")"
-                            + "\nIts SHA-256 is " + seen
-                            + "\nIf site:certificate on that host shows the same, write it as the pin into "
+                            + "\nThe SHA-256 of the new certificate is " + actual
+                            + "\nIf site:certificate on that host shows the same value, set it as the pin in "
                             + host.file());
         }
     }
@@ -137,8 +140,8 @@ final class RemoteClient {
     private static SSLSocket connect(URI url, SSLSocketFactory factory, boolean checkName) throws IOException {
         Socket plain = new Socket();
         try {
-            plain.connect(new InetSocketAddress(url.getHost(), url.getPort()), PATIENCE);
-            plain.setSoTimeout(PATIENCE);
+            plain.connect(new InetSocketAddress(url.getHost(), url.getPort()), TIMEOUT);
+            plain.setSoTimeout(TIMEOUT);
             plain.setTcpNoDelay(true);
             SSLSocket socket = (SSLSocket) factory.createSocket(plain, url.getHost(), url.getPort(), true);
             if (checkName) {
@@ -161,7 +164,7 @@ final class RemoteClient {
             context.init(null, new TrustManager[] {new AcceptAnyCertificate()}, null);
             return context.getSocketFactory();
         } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("every Java platform has TLS", e);
+            throw new IllegalStateException("TLS is not available on this Java platform", e);
         }
     }
 
@@ -169,7 +172,7 @@ final class RemoteClient {
         try {
             return Sha256.hex(socket.getSession().getPeerCertificates()[0].getEncoded());
         } catch (CertificateEncodingException e) {
-            throw new IOException("its certificate cannot be read", e);
+            throw new IOException("cannot read the host's certificate", e);
         }
     }
 
@@ -180,7 +183,7 @@ final class RemoteClient {
                 wire.send(ShellFrame.KEEP_ALIVE, new byte[0], 0);
             }
         } catch (IOException | InterruptedException e) {
-            // the thread that reads the agent says why, and ends the process
+            // The thread that reads from the agent reports the error and exits the process.
             Thread.currentThread().interrupt();
         }
     }

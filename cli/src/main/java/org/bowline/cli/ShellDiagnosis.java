@@ -5,54 +5,54 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
-/** Why the agent's shell does not answer, as far as its folder shows: it may be starting, or not be able to. */
+/** Explains why the agent's shell is unreachable, using the files in its base directory. */
 final class ShellDiagnosis {
-    private static final long FULL = 64 << 10; // bytes that the smallest of its files need
+    private static final long MIN_FREE_SPACE = 64 << 10; // the minimum free space, in bytes, that the agent needs to start
 
     private ShellDiagnosis() {}
 
-    /** The reason, and what to do about it. */
+    /** Returns two lines: the reason and the fix. */
     static List<String> of(Path socket, String cause) {
         Path run = socket.toAbsolutePath().getParent();
         String trouble = read(run.resolve("trouble"));
-        if (!runs(read(run.resolve("agent.pid")))) {
+        if (!isRunning(read(run.resolve("agent.pid")))) {
             String refused = read(run.resolve("refused"));
             if (!refused.isEmpty()) {
-                return List.of("bowline: the agent did not start: " + refused, "Once that is mended, start it again.");
+                return List.of("bowline: the agent did not start: " + refused, "Fix the problem, then start the agent again.");
             }
             return isFull(run)
                     ? List.of(
-                            "bowline: no agent answers at " + socket + ", and its disk is full",
-                            "Free some space. An agent that runs goes on by itself then.")
+                            "bowline: no agent is listening on " + socket + ", and its disk is full",
+                            "Free up disk space. If the agent is running, it will recover automatically.")
                     : List.of(
-                            "bowline: no agent answers at " + socket + " (" + cause + ")",
-                            "Start it with bin/bowline-agent, or name its folder: bin/bowline --base" + " DIR");
+                            "bowline: no agent is listening on " + socket + " (" + cause + ")",
+                            "Start the agent (bin/bowline-agent, or systemctl start bowline), or specify its base directory with --base DIR.");
         }
         if (!trouble.isEmpty()) {
-            return List.of("bowline: the agent cannot start: " + trouble, "Once that is mended it goes on by itself.");
+            return List.of("bowline: the agent cannot start: " + trouble, "Startup continues once you fix the problem.");
         }
         return isFull(run)
                 ? List.of(
-                        "bowline: the agent cannot start: its disk is full, at " + run,
-                        "Free some space. It goes on by itself then.")
+                        "bowline: the agent cannot start because the disk is full: " + run,
+                        "Free up disk space. Startup then continues automatically.")
                 : List.of(
                         "bowline: the agent is starting, and its shell is not open yet",
-                        "Try again in a few seconds; log/bowline.log says how far it is.");
+                        "Try again in a few seconds, or check the progress in log/bowline.log.");
     }
 
-    private static boolean runs(String pid) {
+    private static boolean isRunning(String pid) {
         try {
             return ProcessHandle.of(Long.parseLong(pid)).isPresent();
         } catch (NumberFormatException e) {
-            return false; // there is none, or a full disk did not take it
+            return false; // the PID file is missing, or empty because the disk was full
         }
     }
 
-    private static boolean isFull(Path folder) {
+    private static boolean isFull(Path directory) {
         try {
-            return Files.getFileStore(folder).getUsableSpace() < FULL;
+            return Files.getFileStore(directory).getUsableSpace() < MIN_FREE_SPACE;
         } catch (IOException e) {
-            return false; // there is no such folder
+            return false; // the directory does not exist
         }
     }
 

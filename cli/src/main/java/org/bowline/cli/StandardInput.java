@@ -9,25 +9,25 @@ import java.util.Map;
 import java.util.concurrent.Semaphore;
 import org.bowline.base.shell.ShellFrame;
 
-/** Sends standard input, a part each time the agent asks. */
+/** Sends standard input to the agent, one block for each request. */
 final class StandardInput implements Runnable {
     private final AgentConnection wire;
     private final Terminal terminal;
     private final Map<String, File> files;
     private volatile FileInputStream in = new FileInputStream(FileDescriptor.in);
-    private final Semaphore asked = new Semaphore(0);
+    private final Semaphore requested = new Semaphore(0);
 
-    /** @param files which the agent may ask for instead */
+    /** @param files the files that the agent may request instead of standard input */
     StandardInput(AgentConnection wire, Terminal terminal, Map<String, File> files) {
         this.terminal = terminal;
         this.wire = wire;
         this.files = files;
     }
 
-    /** Sends that file from now on; false, with the reason on standard error, if it does not. */
+    /** Switches the input to the given file. On failure, prints the reason on standard error and returns false. */
     boolean replaceBy(String file) {
         if (!files.containsKey(file)) {
-            System.err.println("bowline: the agent asked for a file that the command does not name");
+            System.err.println("bowline: the agent requested a file that is not on the command line");
             return false;
         }
         try {
@@ -39,14 +39,14 @@ final class StandardInput implements Runnable {
         }
     }
 
-    /** Does not show what is typed from now on. */
+    /** Hides typed input from now on. */
     void hide() throws IOException {
         terminal.quiet();
     }
 
-    /** That many more parts are wanted. */
-    void ask(int parts) {
-        asked.release(parts);
+    /** Requests the given number of additional blocks. */
+    void request(int blocks) {
+        requested.release(blocks);
     }
 
     @Override
@@ -55,12 +55,12 @@ final class StandardInput implements Runnable {
         try {
             int count = 0;
             while (count >= 0) {
-                asked.acquire();
+                requested.acquire();
                 count = in.read(bytes);
                 wire.send(ShellFrame.DATA, bytes, Math.max(count, 0));
             }
         } catch (IOException | InterruptedException e) {
-            // the command is over: the thread that reads the agent ends the process
+            // The command has finished. The thread that reads from the agent exits the process.
             Thread.currentThread().interrupt();
         }
     }

@@ -6,7 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The terminal this process was started in, driven through {@code stty}. */
+/** The terminal of this process, controlled through {@code stty}. */
 final class Terminal {
     /** Whether standard input is a terminal. */
     final boolean input;
@@ -21,7 +21,7 @@ final class Terminal {
         this.output = output;
     }
 
-    /** As the start script found it; without the script, what Java knows. */
+    /** Uses the terminal flags from the start script, and falls back to {@code System.console()} without them. */
     static Terminal ofProcess() {
         String tty = System.getProperty("bowline.tty");
         if (tty == null) {
@@ -31,12 +31,12 @@ final class Terminal {
         return new Terminal(tty.indexOf('i') >= 0, tty.indexOf('o') >= 0);
     }
 
-    /** Passes on every key as it is typed, including Ctrl-C, until {@link #restore} or the end of the process. */
+    /** Switches to raw mode, which forwards every key including Ctrl-C, until {@link #restore} or process exit. */
     void raw() throws IOException {
         change("raw", "-echo");
     }
 
-    /** Shows nothing of what is typed except the end of a line, until the end of the process. */
+    /** Turns off echo, except for newlines, until the process exits. */
     void quiet() throws IOException {
         if (input) {
             change("-echo", "echonl");
@@ -46,27 +46,27 @@ final class Terminal {
     private synchronized void change(String... settings) throws IOException {
         if (saved == null) {
             saved = stty("-g");
-            Runtime.getRuntime().addShutdownHook(new Thread(this::restore, "bowline-restore")); // also after Ctrl-C
+            Runtime.getRuntime().addShutdownHook(new Thread(this::restore, "bowline-restore")); // also runs on Ctrl-C
         }
         stty(settings);
     }
 
-    /** As it was before; also called when it never was changed. */
+    /** Restores the original terminal settings. Does nothing if they were never changed. */
     synchronized void restore() {
         if (saved != null) {
             try {
                 stty(saved);
                 saved = null;
             } catch (IOException e) {
-                System.err.println("bowline: type 'stty sane': " + e.getMessage());
+                System.err.println("bowline: cannot restore the terminal; run 'stty sane': " + e.getMessage());
             }
         }
     }
 
     /**
-     * Its size now.
+     * Returns the current size of the terminal.
      *
-     * @return columns and rows
+     * @return the columns and rows
      */
     int[] size() throws IOException {
         String text = stty("size");
@@ -84,15 +84,15 @@ final class Terminal {
                 .redirectInput(ProcessBuilder.Redirect.INHERIT)
                 .redirectErrorStream(true)
                 .start();
-        String said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8).strip();
+        String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8).strip();
         try {
             if (process.waitFor() != 0) {
-                throw new IOException("stty: " + said);
+                throw new IOException("stty: " + output);
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new IOException("interrupted", e);
         }
-        return said;
+        return output;
     }
 }

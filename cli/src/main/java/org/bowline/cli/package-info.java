@@ -1,4 +1,4 @@
-/** The small client behind {@code bin/bowline}: plain Java, so that one command takes a moment. */
+/** The client behind {@code bin/bowline}. It uses plain Java without frameworks, so that it starts quickly. */
 @NullMarked
 package org.bowline.cli;
 

@@ -7,10 +7,10 @@ import java.util.List;
 @FunctionalInterface
 public interface AgentCommands {
     /**
-     * Runs one and waits for its end. Its errors, and why the agent cannot be reached, go to standard error.
+     * Runs a command and waits for it to finish. Command errors and connection errors go to standard error.
      *
-     * @param out gets its standard output; stays open
-     * @return its exit code
+     * @param out receives the command's standard output; not closed
+     * @return the exit code
      */
     int run(List<String> command, OutputStream out);
 }

@@ -13,18 +13,21 @@ import org.bowline.cli.CliException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An OSGi bundle to be delivered.
+ * An OSGi bundle to include in a release.
  *
  * @param file the jar
- * @param needs the product's features whose packages it imports
+ * @param needs the agent's features whose packages the bundle imports
  */
 record BundleJar(Path file, String symbolicName, String version, List<String> needs) {
-    /** The Maven group of all bundles. A pom in the jar has no say: it may be that of a library in it. */
+    /**
+     * The Maven group id for all OSGi bundles. A pom in the jar is ignored, because it may belong to an embedded
+     * library.
+     */
     private static final String GROUP = "bundle";
 
-    private static final String FIX = "Name jars of OSGi bundles, such as bnd or its plugins make";
+    private static final String FIX = "Specify jars that are OSGi bundles, such as those built with bnd";
 
-    /** The product's features, and patterns of the packages that they export. */
+    /** The agent's features, each with a pattern for the packages that it exports. */
     private static final List<Map.Entry<String, String>> PACKAGES = List.of(
             Map.entry("bowline-json", "com\\.fasterxml\\.jackson(\\..*)?"),
             Map.entry("bowline-api", "org\\.bowline\\.api(\\..*)?"),
@@ -36,7 +39,7 @@ record BundleJar(Path file, String symbolicName, String version, List<String> ne
         try {
             headers = JarHeaders.read(file);
         } catch (IOException e) {
-            throw CliException.unfit(file + " is not a jar that can be read: " + e.getMessage(), FIX);
+            throw CliException.unfit(file + " is not a readable jar: " + e.getMessage(), FIX);
         }
         return of(file, headers.orElseThrow(() -> CliException.unfit(file + " has no manifest", FIX)));
     }
@@ -51,8 +54,8 @@ record BundleJar(Path file, String symbolicName, String version, List<String> ne
         }
         if (headers.getValue("Fragment-Host") != null) {
             throw CliException.unfit(
-                    file + " is a fragment, which never becomes active, so no host could tell whether it works",
-                    "Put what it holds into the bundle that it belongs to");
+                    file + " is a fragment. Fragments never become active, so hosts cannot check whether they work",
+                    "Move its contents into its host bundle");
         }
         try {
             BundleJar bundle = new BundleJar(
@@ -60,14 +63,17 @@ record BundleJar(Path file, String symbolicName, String version, List<String> ne
                     Names.name("Bundle-SymbolicName", name),
                     Names.version("Bundle-Version", value(headers, "Bundle-Version", "0.0.0")),
                     needs(headers.getValue("Import-Package")));
-            bundle.path(); // it must have one
+            bundle.path(); // throws if the name and version do not form a valid path
             return bundle;
         } catch (IllegalArgumentException e) {
             throw CliException.unfit(file + ": " + e.getMessage(), FIX);
         }
     }
 
-    /** The features whose packages it imports, the lowest first. Unless named, they could be removed while it runs. */
+    /**
+     * Returns the features whose packages are imported, lowest layer first. Without this dependency, they could be
+     * removed while the module is running.
+     */
     private static List<String> needs(@Nullable String imports) {
         List<PackageClause> required = PackageClause.parse(imports).stream()
                 .filter(clause -> !clause.optional())
@@ -79,25 +85,27 @@ record BundleJar(Path file, String symbolicName, String version, List<String> ne
                 .toList();
     }
 
-    /** Where it is in the release's Maven repository. */
+    /** Returns the jar's path in the release's Maven repository. */
     String path() {
         return Names.pathOf(url());
     }
 
-    /** What the feature repository names it by. */
+    /** Returns the jar's URL in the feature repository. */
     String url() {
         return "mvn:" + GROUP + "/" + symbolicName + "/" + version;
     }
 
-    /** As the product names its features; of any other bundle its symbolic name. */
+    /**
+     * Returns the default feature name: {@code bowline-x} for Bowline's own modules, and otherwise the symbolic name.
+     */
     String feature() {
         return symbolicName.startsWith("org.bowline.")
                 ? symbolicName.substring("org.".length()).replace('.', '-')
                 : symbolicName;
     }
 
-    private static String value(Attributes headers, String name, String otherwise) {
+    private static String value(Attributes headers, String name, String fallback) {
         @Nullable String value = headers.getValue(name);
-        return value == null ? otherwise : value.split(";", 2)[0].strip();
+        return value == null ? fallback : value.split(";", 2)[0].strip();
     }
 }

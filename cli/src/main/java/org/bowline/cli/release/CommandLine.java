@@ -8,26 +8,26 @@ import java.util.List;
 import org.bowline.cli.CliException;
 import org.jspecify.annotations.Nullable;
 
-/** The arguments of a command, one after the other; {@code --option=value} is two of them. */
+/** Iterates over the arguments of a command. {@code --option=value} counts as two arguments. */
 final class CommandLine {
     private final Iterator<String> arguments;
     private final String command;
-    private @Nullable String value; // given with the last option, and not taken yet
+    private @Nullable String value; // the value of the last --option=value, until it is consumed
 
     CommandLine(String command, List<String> arguments) {
         this.command = command;
         this.arguments = arguments.iterator();
     }
 
-    /** Whether there is one more. */
+    /** Whether another argument follows. */
     boolean more() throws CliException {
         if (value != null) {
-            throw wrong("\"" + value + "\" is a value of an option that takes none");
+            throw usageError("unexpected value \"" + value + "\" for an option that takes no value");
         }
         return arguments.hasNext();
     }
 
-    /** The next option or operand. */
+    /** Returns the next option or operand. */
     String next() {
         String argument = arguments.next();
         int equals = argument.startsWith("--") ? argument.indexOf('=') : -1;
@@ -38,7 +38,7 @@ final class CommandLine {
         return argument.substring(0, equals);
     }
 
-    /** The value of the option that came last. */
+    /** Returns the value of the current option. */
     String value(String option) throws CliException {
         String given = value;
         value = null;
@@ -46,52 +46,52 @@ final class CommandLine {
             given = arguments.next();
         }
         if (given == null) {
-            throw wrong(option + " needs a value");
+            throw usageError(option + " needs a value");
         }
         return given;
     }
 
-    /** An operand, or the value of an option, as a path. */
+    /** Converts an operand or an option value to a path. */
     Path path(String argument) throws CliException {
         if (argument.startsWith("-")) {
-            throw wrong("unknown option " + argument);
+            throw usageError("unknown option " + argument);
         }
         try {
             return Path.of(argument);
         } catch (InvalidPathException e) {
-            throw wrong(e.getMessage());
+            throw usageError(e.getMessage());
         }
     }
 
-    /** The path of a file to read, which must be there. */
+    /** Returns the path of an input file, which must exist. */
     Path input(String argument) throws CliException {
         Path file = path(argument);
         if (!Files.isRegularFile(file)) {
-            throw CliException.notFound("There is no file " + file, "Name one that is there");
+            throw CliException.notFound("File not found: " + file, "Check the path");
         }
         return file;
     }
 
-    /** The path of a file to write, whose folder must be there. */
+    /** Returns the path of an output file, whose directory must exist. */
     Path output(String argument) throws CliException {
         Path file = path(argument).toAbsolutePath();
         if (Files.isDirectory(file) || !Files.isDirectory(file.resolveSibling(""))) {
             throw CliException.notFound(
-                    Files.isDirectory(file) ? file + " is a folder" : "There is no folder " + file.getParent(),
-                    "Name a file in a folder that is there");
+                    Files.isDirectory(file) ? file + " is a directory" : "Directory not found: " + file.getParent(),
+                    "Specify a file in an existing directory");
         }
         return Path.of(argument);
     }
 
-    /** Requires an option or operand. */
-    <T> T needed(@Nullable T given, String what) throws CliException {
+    /** Returns a required option or operand, or throws if it is missing. */
+    <T> T required(@Nullable T given, String what) throws CliException {
         if (given == null) {
-            throw wrong(what + " is missing");
+            throw usageError(what + " is missing");
         }
         return given;
     }
 
-    CliException wrong(String why) {
-        return CliException.usage(why, "Try bin/bowline " + command + " --help");
+    CliException usageError(String message) {
+        return CliException.usage(message, "Run \"bowline " + command + " --help\" for usage");
     }
 }

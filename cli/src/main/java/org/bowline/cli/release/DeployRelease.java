@@ -14,13 +14,15 @@ import org.bowline.base.hash.Sha256;
 import org.bowline.cli.CliException;
 import org.jspecify.annotations.Nullable;
 
-/** {@code bowline deploy}: bundles and signs here, then runs {@code content:add} and {@code update:apply}. */
+/**
+ * {@code bowline deploy}: builds and signs a release locally, then runs {@code content:add} and {@code update:apply}.
+ */
 final class DeployRelease implements OfflineCommand {
-    private static final String NOTHING = "Nothing was deployed";
-    private static final String AGAIN = "Mend what is said above, and deploy again";
+    private static final String NOT_DEPLOYED = "Nothing was deployed";
+    private static final String RETRY = "Fix the problem reported above, and deploy again";
 
     private final AgentCommands agent;
-    private final BundleRelease contents = new BundleRelease();
+    private final BuildRelease contents = new BuildRelease();
     private final List<String> applyOptions = new ArrayList<>();
     private @Nullable Path keyFile;
     private String wait = "600"; // seconds
@@ -52,43 +54,44 @@ final class DeployRelease implements OfflineCommand {
     @Override
     public void run(CommandLine line, PrintStream out) throws IOException {
         while (line.more()) {
-            take(line.next(), line);
+            parse(line.next(), line);
         }
-        SigningKey key = SigningKey.read(line.needed(keyFile, "--key FILE"));
+        SigningKey key = SigningKey.read(line.required(keyFile, "--key FILE"));
         Optional<FeatureRepository.Part> first = contents.firstFeature(line);
         String name = contents.name != null
                 ? contents.name
-                : line.needed(first.map(FeatureRepository.Part::name).orElse(null), "JAR or --name");
+                : line.required(first.map(FeatureRepository.Part::name).orElse(null), "JAR or --name");
         String version = contents.version != null
                 ? contents.version
-                : line.needed(first.map(FeatureRepository.Part::version).orElse(null), "JAR or --version");
+                : line.required(first.map(FeatureRepository.Part::version).orElse(null), "JAR or --version");
         long sequence = contents.sequence != null ? contents.sequence : sequence(name, version);
         ReleaseDraft draft = contents.fill(new ReleaseDraft(name, version, sequence), line);
 
         String digest = add(draft, key, name + "-" + version + ".release", out);
         List<String> apply = new ArrayList<>(List.of("update:apply", digest, "--wait", wait));
         apply.addAll(applyOptions);
-        ask(apply, out, name + " " + version + " was added, but is not on all hosts", "Look at update:status");
+        runOnAgent(apply, out, name + " " + version + " was uploaded, but is not installed on all hosts", "Check update:status");
     }
 
-    private void take(String argument, CommandLine line) throws CliException {
+    private void parse(String argument, CommandLine line) throws CliException {
         switch (argument) {
             case "--key" -> keyFile = line.input(line.value(argument));
             case "--wait" -> wait = line.value(argument);
             case "-y", "--yes" -> applyOptions.add(argument);
             case "--first", "--max-failures" -> applyOptions.addAll(List.of(argument, line.value(argument)));
-            case "-o", "--output" -> throw line.wrong("deploy writes no file; bundle does");
-            default -> contents.take(argument, line);
+            case "-o", "--output" -> throw line.usageError("deploy does not write a file; use bowline release for that");
+            default -> contents.parse(argument, line);
         }
     }
 
     /**
-     * A version keeps its sequence, so a second try makes the same release, and an old jar is refused as old. Releases
-     * without a trusted signature do not count: whoever may upload could otherwise use up all numbers.
+     * Chooses the sequence number. A known version keeps its number, so a retry produces the same release and an old
+     * jar is refused as outdated. Releases without a trusted signature are ignored, because anyone who can upload could
+     * otherwise exhaust the numbers.
      */
     private long sequence(String name, String version) throws IOException {
         ByteArrayOutputStream rows = new ByteArrayOutputStream();
-        ask(List.of("update:list", "--no-format", "-c", "name,version,sequence,signed-by"), rows, NOTHING, AGAIN);
+        runOnAgent(List.of("update:list", "--no-format", "-c", "name,version,sequence,signed-by"), rows, NOT_DEPLOYED, RETRY);
         long highest = 0;
         for (String row : rows.toString(StandardCharsets.UTF_8).split("\n")) {
             String[] cells = row.split("\t"); // drops the last cell if it is empty
@@ -103,23 +106,26 @@ final class DeployRelease implements OfflineCommand {
         return highest + 1;
     }
 
-    /** Returns the digest of the release, which names it even if another one has its name and version. */
+    /**
+     * Uploads the release and returns its digest, which is unique even if another release has the same name and
+     * version.
+     */
     private String add(ReleaseDraft draft, SigningKey key, String name, PrintStream out) throws IOException {
         Path file = Files.createTempFile("bowline-", ".release");
         try {
             draft.write(file, key);
             String digest = "sha256:" + Sha256.hex(file);
-            ask(List.of("content:add", file.toString(), "--name", name, "--digest", digest), out, NOTHING, AGAIN);
+            runOnAgent(List.of("content:add", file.toString(), "--name", name, "--digest", digest), out, NOT_DEPLOYED, RETRY);
             return digest;
         } finally {
             Files.deleteIfExists(file);
         }
     }
 
-    private void ask(List<String> command, OutputStream out, String otherwise, String fix) throws CliException {
+    private void runOnAgent(List<String> command, OutputStream out, String failure, String fix) throws CliException {
         int code = agent.run(command, out);
         if (code != 0) {
-            throw new CliException(code, otherwise, fix);
+            throw new CliException(code, failure, fix);
         }
     }
 }

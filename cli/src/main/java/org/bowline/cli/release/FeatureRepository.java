@@ -9,14 +9,14 @@ import org.bowline.base.release.ReleaseManifest;
 /**
  * The Karaf feature repository of a release.
  *
- * @param name of the release
- * @param version of the release
+ * @param name the release name
+ * @param version the release version
  */
 record FeatureRepository(String name, String version) {
     /**
-     * One feature.
+     * A feature in the repository.
      *
-     * @param replaces the feature whose place it takes; empty if none
+     * @param replaces the feature that this one replaces; empty if none
      */
     record Part(String name, String version, String replaces, List<BundleJar> jars) {
         Part {
@@ -24,7 +24,7 @@ record FeatureRepository(String name, String version) {
             jars = List.copyOf(jars);
         }
 
-        /** What is empty is as the first jar says. */
+        /** Creates a feature. An empty name or version defaults to that of the first jar. */
         static Part of(String name, String version, String replaces, List<BundleJar> jars) {
             BundleJar first = jars.get(0);
             return new Part(
@@ -59,17 +59,19 @@ record FeatureRepository(String name, String version) {
         }
     }
 
-    /** Where it is in the release. */
+    /** Returns the repository's path in the release. */
     String path() {
         return Names.pathOf(url());
     }
 
-    /** The URL by which Karaf finds it. */
+    /** Returns the URL from which Karaf loads the repository. */
     String url() {
         return "mvn:org.bowline.release/%s/%s/xml/features".formatted(name, version);
     }
 
-    /** No value needs escaping: names, versions and paths are of safe letters. */
+    /**
+     * Returns the repository as XML. Names, versions and paths contain only safe characters, so nothing needs escaping.
+     */
     byte[] xml(List<Part> parts) {
         return """
         <?xml version="1.0" encoding="UTF-8"?>

@@ -27,28 +27,28 @@ final class Keygen implements OfflineCommand {
         Path named = null;
         while (line.more()) {
             if (named != null) {
-                throw line.wrong("one publisher at a time");
+                throw line.usageError("specify only one publisher");
             }
             named = line.path(line.next());
         }
-        Path publisher = line.needed(named, "PUBLISHER");
+        Path publisher = line.required(named, "PUBLISHER");
         String name = String.valueOf(publisher.getFileName());
         try {
             Names.name("the publisher", name);
         } catch (IllegalArgumentException e) {
-            throw line.wrong(e.getMessage());
+            throw line.usageError(e.getMessage());
         }
         SigningKey key = SigningKey.generate();
-        Path secret = publisher.resolveSibling(name + ".key");
-        Path open = publisher.resolveSibling(name + ".pem");
-        if (Files.exists(open)) { // before the private key is written
-            throw there(open);
+        Path privateKey = publisher.resolveSibling(name + ".key");
+        Path publicKey = publisher.resolveSibling(name + ".pem");
+        if (Files.exists(publicKey)) { // check this before writing the private key
+            throw alreadyExists(publicKey);
         }
-        create(secret, key.pem(), "rw-------");
-        create(open, key.publisher().pem(), "rw-r--r--");
+        create(privateKey, key.pem(), "rw-------");
+        create(publicKey, key.publisher().pem(), "rw-r--r--");
         out.println("Key " + key.publisher().id());
-        out.println(secret + " signs releases: keep it offline, it opens every host.");
-        out.println(open + " verifies them: the operator of each host installs it there, as");
+        out.println(privateKey + " is the private key. Keep it offline: it can install code on every host.");
+        out.println(publicKey + " is the public key. Install it on each host as");
         out.println("<base>/etc/publishers/" + name + ".pem");
     }
 
@@ -57,13 +57,13 @@ final class Keygen implements OfflineCommand {
             Files.createFile(file, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString(mode)));
             Files.writeString(file, text);
         } catch (FileAlreadyExistsException e) {
-            throw there(file);
+            throw alreadyExists(file);
         } catch (NoSuchFileException e) {
-            throw CliException.notFound("There is no folder for " + file, "Name a folder that is there");
+            throw CliException.notFound("The directory of " + file + " does not exist", "Create it first");
         }
     }
 
-    private static CliException there(Path file) {
-        return CliException.unfit(file + " is there already", "Choose another name, or move it away");
+    private static CliException alreadyExists(Path file) {
+        return CliException.unfit(file + " already exists", "Choose a different name, or move the file");
     }
 }

@@ -6,30 +6,30 @@ import java.util.List;
 import org.bowline.cli.CliException;
 import org.bowline.cli.ExitCode;
 
-/** The commands that make releases. They run in the client, and only {@code deploy} needs an agent. */
+/** The commands that build releases. They run in the client, and only {@code deploy} needs an agent. */
 public final class Offline {
     private Offline() {}
 
     /**
-     * Runs one.
+     * Runs a command.
      *
-     * @param words its name and what follows it
-     * @param agent the one that {@code --base} or {@code --host} names
-     * @return its exit code
+     * @param words the command name and its arguments
+     * @param agent the agent selected by {@code --base} or {@code --host}
+     * @return the exit code
      */
     public static int run(List<String> words, PrintStream out, PrintStream err, AgentCommands agent) {
         String name = words.isEmpty() ? "" : words.get(0);
         List<String> arguments = words.subList(Math.min(1, words.size()), words.size());
         OfflineCommand command = switch (name) {
             case "keygen" -> new Keygen();
-            case "bundle" -> new BundleRelease();
+            case "release" -> new BuildRelease();
             case "sign" -> new SignRelease();
             case "deploy" -> new DeployRelease(agent);
             case "show", "inspect" -> new ShowRelease();
             default -> null;
         };
         if (command == null) {
-            err.println("bowline: no command \"" + name + "\" that needs no agent");
+            err.println("bowline: unknown offline command \"" + name + "\"");
             return ExitCode.USAGE;
         }
         if (arguments.contains("--help") || arguments.contains("-h")) {

@@ -3,11 +3,11 @@ package org.bowline.cli.release;
 import java.io.IOException;
 import java.io.PrintStream;
 
-/** One command that runs in the client. */
+/** A command that runs in the client. */
 interface OfflineCommand {
-    /** What {@code --help} shows. */
+    /** Returns the text that {@code --help} prints. */
     String help();
 
-    /** Carries it out and prints the result. */
+    /** Runs the command and prints the result. */
     void run(CommandLine line, PrintStream out) throws IOException;
 }

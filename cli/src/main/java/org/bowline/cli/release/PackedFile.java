@@ -14,8 +14,8 @@ import org.bowline.cli.CliException;
 /**
  * A file that is packed into a release.
  *
- * @param entry what the manifest says of it
- * @param bytes opens it
+ * @param entry the file's entry in the manifest
+ * @param bytes opens the file's content
  */
 record PackedFile(ReleaseManifest.Entry entry, Source bytes) {
     /** Opens a file. */
@@ -40,7 +40,7 @@ record PackedFile(ReleaseManifest.Entry entry, Source bytes) {
         try (InputStream in = bytes.open()) {
             if (!Sha256.copy(in, entry.size(), out).equals(entry.sha256())) {
                 throw CliException.unfit(
-                        entry.path() + " changed while it was packed", "Try again when nobody writes it");
+                        entry.path() + " changed while it was being packed", "Try again when the file is no longer being written");
             }
         }
         out.write(new byte[TarHeader.padding(entry.size())]);

@@ -11,18 +11,18 @@ import org.bowline.base.release.ProductDescriptor;
 import org.bowline.base.release.ReleaseManifest;
 import org.bowline.cli.CliException;
 
-/** A whole agent, as its archive unpacks. */
+/** The installation directory of an agent, as unpacked from its archive. */
 final class ProductHome {
-    private static final String FIX = "Name the folder of a freshly unpacked product";
-    /** What a run leaves behind: the state of a host, which must not travel. */
+    private static final String FIX = "Specify a freshly unpacked installation directory";
+    /** The directories that a running agent creates. They hold a host's state, which must not end up in a release. */
     private static final List<String> STATE = List.of("data", "log", "run");
 
-    private static final List<String> NEEDED =
+    private static final List<String> REQUIRED_FILES =
             List.of("bin/bowline-agent", ReleaseManifest.START, ProductDescriptor.FILE);
 
     private ProductHome() {}
 
-    /** The version of the product there. */
+    /** Returns the version of the agent in the directory. */
     static String version(Path home) throws IOException {
         try {
             return ProductDescriptor.read(home.resolve(ProductDescriptor.FILE)).version();
@@ -31,19 +31,19 @@ final class ProductHome {
         }
     }
 
-    /** All its files, sorted by path. */
+    /** Returns all files in the directory, sorted by path. */
     static List<PackedFile> members(Path home) throws IOException {
         if (!Files.isDirectory(home)) {
-            throw CliException.notFound("There is no folder " + home, FIX);
+            throw CliException.notFound("Directory not found: " + home, FIX);
         }
-        for (String needed : NEEDED) {
-            if (!Files.isRegularFile(home.resolve(needed))) {
-                throw CliException.unfit(home + " is not the home of an agent: it has no " + needed, FIX);
+        for (String required : REQUIRED_FILES) {
+            if (!Files.isRegularFile(home.resolve(required))) {
+                throw CliException.unfit(home + " is not an installation directory: it has no " + required, FIX);
             }
         }
         for (String state : STATE) {
             if (Files.exists(home.resolve(state))) {
-                throw CliException.unfit("An agent has run in " + home + ": it has a folder " + state, FIX);
+                throw CliException.unfit("An agent has already run in " + home + ": it contains the directory " + state, FIX);
             }
         }
         List<Path> files;
@@ -55,7 +55,7 @@ final class ProductHome {
         List<PackedFile> members = new ArrayList<>();
         for (Path file : files) {
             if (!Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS)) {
-                throw CliException.unfit(file + " is a link, which no release can hold", FIX);
+                throw CliException.unfit(file + " is a link, and releases cannot contain links", FIX);
             }
             try {
                 members.add(PackedFile.of(ReleaseManifest.HOME + home.relativize(file), file));

@@ -15,7 +15,7 @@ import org.bowline.base.release.ReleaseManifest;
 import org.bowline.base.release.ReleaseReader;
 import org.bowline.cli.CliException;
 
-/** A release that is being put together. The same parts make the same bytes. */
+/** Builds a release. The output is reproducible: the same input always produces the same bytes. */
 public final class ReleaseDraft {
     private final FeatureRepository repository;
     private final long sequence;
@@ -26,33 +26,33 @@ public final class ReleaseDraft {
     private final Map<String, PackedFile> members = new TreeMap<>(); // by path
 
     /**
-     * @param name the line of releases
-     * @param version of this one
-     * @param sequence rises within the line
+     * @param name the name shared by a series of releases
+     * @param version the version of this release
+     * @param sequence a number that increases with each release of the series
      */
     public ReleaseDraft(String name, String version, long sequence) throws CliException {
         try {
             repository = new FeatureRepository(
                     Names.name("the release", name), Names.version("the release's version", version));
         } catch (IllegalArgumentException e) {
-            throw CliException.usage(e.getMessage(), "Choose another one");
+            throw CliException.usage(e.getMessage(), "Choose a different name or version");
         }
         this.sequence = sequence;
     }
 
-    /** It may follow a later one. */
+    /** Allows the release to be installed over a newer one. */
     public ReleaseDraft older() {
         older = true;
         return this;
     }
 
-    /** The version before cannot read what this one writes. */
+    /** Marks the release as irreversible, because the previous version cannot read the data that it writes. */
     public ReleaseDraft noWayBack() {
         wayBack = false;
         return this;
     }
 
-    /** Adds a feature of one jar, both named and counted by the jar. */
+    /** Adds a feature that consists of one jar, and takes its name and version from the jar. */
     public ReleaseDraft feature(Path jar) throws IOException {
         return feature("", "", "", List.of(jar));
     }
@@ -60,9 +60,9 @@ public final class ReleaseDraft {
     /**
      * Adds a feature.
      *
-     * @param name empty: as the first jar says
-     * @param version empty: that of the first jar
-     * @param replaces the feature whose place it takes; empty if none
+     * @param name the feature name; if empty, it is derived from the first jar
+     * @param version the feature version; if empty, the version of the first jar
+     * @param replaces the feature that this one replaces; empty if none
      */
     public ReleaseDraft feature(String name, String version, String replaces, List<Path> jars) throws IOException {
         List<BundleJar> bundles = new ArrayList<>();
@@ -72,20 +72,20 @@ public final class ReleaseDraft {
             bundles.add(bundle);
         }
         if (bundles.isEmpty()) {
-            throw CliException.usage("The feature " + name + " has no jar", "Name its jars");
+            throw CliException.usage("The feature " + name + " has no jar", "List its jars after --feature");
         }
         try {
             parts.add(FeatureRepository.Part.of(name, version, replaces, bundles));
         } catch (IllegalArgumentException e) {
-            throw CliException.usage(e.getMessage(), "Choose another one");
+            throw CliException.usage(e.getMessage(), "Choose a different name or version");
         }
         return this;
     }
 
     /**
-     * Makes it a release of the whole agent.
+     * Includes a whole agent in the release.
      *
-     * @param home as it was unpacked
+     * @param home a freshly unpacked installation directory
      */
     public ReleaseDraft home(Path home) throws IOException {
         for (PackedFile member : ProductHome.members(home)) {
@@ -100,33 +100,33 @@ public final class ReleaseDraft {
             return PackedFile.of(bundle.path(), bundle.file());
         } catch (IllegalArgumentException e) {
             throw CliException.unfit(
-                    bundle.file() + " fits into no release: " + e.getMessage(),
-                    "Shorten its name and version, or take something out of it");
+                    bundle.file() + " cannot be included in a release: " + e.getMessage(),
+                    "Shorten its name and version, or reduce its size");
         }
     }
 
-    /** A library may belong to two features; then it is the same in both. */
+    /** Adds a file. Two features may share a library, but only if the files are identical. */
     private void add(PackedFile member) throws CliException {
-        PackedFile there = members.putIfAbsent(member.entry().path(), member);
-        if (there != null && !there.entry().equals(member.entry())) {
+        PackedFile existing = members.putIfAbsent(member.entry().path(), member);
+        if (existing != null && !existing.entry().equals(member.entry())) {
             throw CliException.unfit(
-                    "Two different files would be " + member.entry().path(), "Give one of them another version");
+                    "Two different files would have the path " + member.entry().path(), "Give one of them another version");
         }
     }
 
-    /** Writes it unsigned. */
+    /** Writes the release without a signature. */
     public void write(Path file) throws IOException {
         write(file, new Envelope(manifest().json(), List.of()));
     }
 
-    /** Writes it with that key's signature. */
+    /** Writes the release, signed with the given key. */
     public void write(Path file, SigningKey key) throws IOException {
         write(file, key.sign(new Envelope(manifest().json(), List.of())));
     }
 
     private ReleaseManifest manifest() throws CliException {
         if (parts.isEmpty() && product.isEmpty()) {
-            throw CliException.usage("A release of nothing", "Name jars, or a home");
+            throw CliException.usage("The release would be empty", "Specify at least one jar, or --home");
         }
         try {
             if (!parts.isEmpty()) {
@@ -144,7 +144,7 @@ public final class ReleaseDraft {
                     parts.stream().map(FeatureRepository.Part::signed).toList(),
                     members.values().stream().map(PackedFile::entry).toList());
         } catch (IllegalArgumentException e) {
-            throw CliException.usage("This makes no release: " + e.getMessage(), "Change it");
+            throw CliException.usage("The release would be invalid: " + e.getMessage(), "Correct the arguments");
         }
     }
 
@@ -158,13 +158,13 @@ public final class ReleaseDraft {
         });
     }
 
-    /** The first member, which alone changes when a release is signed. */
+    /** Writes the first archive entry, which is the only one that changes when a release is signed. */
     static void writeEnvelope(Envelope envelope, OutputStream out) throws IOException {
         byte[] json = envelope.json();
         if (json.length > Envelope.LARGEST) {
             throw CliException.unfit(
-                    "The manifest is too large: %d bytes, at most %d".formatted(json.length, Envelope.LARGEST),
-                    "Make several releases of it");
+                    "The manifest is too large: %d bytes, but the limit is %d".formatted(json.length, Envelope.LARGEST),
+                    "Split the contents into several releases");
         }
         out.write(TarHeader.of(ReleaseReader.ENVELOPE, json.length));
         out.write(json);

@@ -14,12 +14,12 @@ import org.bowline.base.release.ReleaseReader;
 import org.bowline.cli.CliException;
 
 /**
- * A release on this disk.
+ * A release file on the local disk.
  *
- * @param manifest what it says of itself
+ * @param manifest the release's manifest, not yet verified
  */
 record ReleaseFile(Path path, Envelope envelope, ReleaseManifest manifest) {
-    /** Reads its envelope alone. */
+    /** Opens a release and reads only its envelope. */
     static ReleaseFile open(Path file) throws IOException {
         return read(file, (reader, in) -> {
             Envelope envelope = reader.envelope();
@@ -27,7 +27,7 @@ record ReleaseFile(Path path, Envelope envelope, ReleaseManifest manifest) {
         });
     }
 
-    /** Reads all files, and refuses whatever is not as the manifest says. */
+    /** Reads all files, and throws if any does not match the manifest. */
     void verify() throws IOException {
         read(path, (reader, in) -> {
             reader.envelope();
@@ -36,7 +36,7 @@ record ReleaseFile(Path path, Envelope envelope, ReleaseManifest manifest) {
         });
     }
 
-    /** Writes it with that key's signature, if all its files are as the manifest says. */
+    /** Verifies the release, and writes it to the target with a signature by the given key. */
     void sign(SigningKey key, Path target) throws IOException {
         verify();
         Envelope signed = key.sign(envelope);
@@ -60,7 +60,7 @@ record ReleaseFile(Path path, Envelope envelope, ReleaseManifest manifest) {
         } catch (ReleaseFormatException e) {
             throw CliException.unfit(
                     file + " " + e.getMessage(),
-                    "Copy it once more, or make it again: bin/bowline bundle, bin/bowline sign");
+                    "Copy the file again, or rebuild it with bowline release and bowline sign");
         }
     }
 }

@@ -14,7 +14,7 @@ import org.bowline.base.release.ReleaseManifest;
 import org.bowline.cli.CliException;
 import org.jspecify.annotations.Nullable;
 
-/** {@code bowline show}. */
+/** {@code bowline show}: prints the contents of a release and verifies it. */
 final class ShowRelease implements OfflineCommand {
     private static final String PEM = ".pem";
     private static final String VALID = ", valid: ";
@@ -41,35 +41,35 @@ final class ShowRelease implements OfflineCommand {
             } else if (named == null) {
                 named = line.input(argument);
             } else {
-                throw line.wrong("one release at a time");
+                throw line.usageError("specify only one release");
             }
         }
-        ReleaseFile file = ReleaseFile.open(line.needed(named, "RELEASE"));
-        head(file.manifest(), out);
+        ReleaseFile file = ReleaseFile.open(line.required(named, "RELEASE"));
+        summary(file.manifest(), out);
         features(file.manifest(), out);
         files(file.manifest(), out);
         boolean trusted = signatures(file.envelope(), publishers, out);
         file.verify();
-        out.println("All digests are right.");
+        out.println("All digests are valid.");
         if (!trusted) {
             throw CliException.unfit(
-                    "None of the publishers in " + publishers + " signed it",
-                    "Sign it with bin/bowline sign, or name the folder with its publisher's key");
+                    "The release is not signed by any publisher in " + publishers,
+                    "Sign it with bowline sign, or specify the directory that contains its publisher's key");
         }
     }
 
-    private static void head(ReleaseManifest release, PrintStream out) {
+    private static void summary(ReleaseManifest release, PrintStream out) {
         out.printf(
                 "Release     %s %s, sequence %d%s%n",
                 release.name(),
                 release.version(),
                 release.sequence(),
-                release.older() ? ", may follow a later one" : "");
+                release.older() ? ", may be installed over a newer release" : "");
         if (release.bringsAgent()) {
-            out.println("Product     " + release.product());
+            out.println("Agent       " + release.product());
         }
         if (!release.wayBack()) {
-            out.println("Way back    none: the version before cannot read what it writes");
+            out.println("Rollback    not possible: the previous version cannot read this version's data");
         }
     }
 
@@ -79,9 +79,9 @@ final class ShowRelease implements OfflineCommand {
                     "Feature     %s %s%s%n",
                     feature.name(),
                     feature.version(),
-                    feature.replaces().isEmpty() ? "" : ", takes the place of " + feature.replaces());
+                    feature.replaces().isEmpty() ? "" : ", replaces " + feature.replaces());
             for (ReleaseManifest.BundleFile bundle : feature.bundles()) {
-                out.printf("  Bundle    %s %s%n", bundle.symbolicName(), bundle.version());
+                out.printf("  Module    %s %s%n", bundle.symbolicName(), bundle.version());
             }
         }
     }
@@ -93,27 +93,27 @@ final class ShowRelease implements OfflineCommand {
         }
     }
 
-    /** Whether a publisher signed it, or nobody asked. */
+    /** Prints the signatures. Returns true if a known publisher signed the release, or if no publishers were given. */
     private static boolean signatures(Envelope envelope, @Nullable Path publishers, PrintStream out)
             throws IOException {
         if (envelope.signatures().isEmpty()) {
             out.println("Signature   none");
         }
         Map<String, String> verdicts = publishers == null ? Map.of() : verdicts(envelope, publishers);
-        String otherwise = publishers == null ? "" : ", no publisher of " + publishers;
+        String fallback = publishers == null ? "" : ", no matching key in " + publishers;
         for (String key : envelope.keys()) {
-            out.println("Signature   " + key + verdicts.getOrDefault(key, otherwise));
+            out.println("Signature   " + key + verdicts.getOrDefault(key, fallback));
         }
         return publishers == null || verdicts.values().stream().anyMatch(verdict -> verdict.startsWith(VALID));
     }
 
-    /** What the keys in that folder say of the signatures, by the keys' ids. */
-    private static Map<String, String> verdicts(Envelope envelope, Path folder) throws IOException {
-        if (!Files.isDirectory(folder)) {
-            throw CliException.notFound("There is no folder " + folder, "Name one with publishers' public keys");
+    /** Checks the signatures against the keys in the directory, and returns the results by key id. */
+    private static Map<String, String> verdicts(Envelope envelope, Path directory) throws IOException {
+        if (!Files.isDirectory(directory)) {
+            throw CliException.notFound("Directory not found: " + directory, "Specify a directory that contains publishers' public keys");
         }
         Map<String, String> verdicts = new HashMap<>();
-        try (DirectoryStream<Path> files = Files.newDirectoryStream(folder, "*" + PEM)) {
+        try (DirectoryStream<Path> files = Files.newDirectoryStream(directory, "*" + PEM)) {
             for (Path file : files) {
                 PublisherKey key = PublisherKey.read(file);
                 String name = String.valueOf(file.getFileName()).replace(PEM, "");

@@ -6,7 +6,7 @@ import java.nio.file.Path;
 import org.bowline.cli.CliException;
 import org.jspecify.annotations.Nullable;
 
-/** {@code bowline sign}. */
+/** {@code bowline sign}: adds a publisher's signature to a release. */
 final class SignRelease implements OfflineCommand {
     @Override
     public String help() {
@@ -32,19 +32,19 @@ final class SignRelease implements OfflineCommand {
                 case "-o", "--output" -> target = line.output(line.value(argument));
                 default -> {
                     if (named != null) {
-                        throw line.wrong("one release at a time");
+                        throw line.usageError("specify only one release");
                     }
                     named = line.input(argument);
                 }
             }
         }
-        SigningKey key = SigningKey.read(line.needed(keyFile, "--key FILE"));
-        Path release = line.needed(named, "RELEASE");
+        SigningKey key = SigningKey.read(line.required(keyFile, "--key FILE"));
+        Path release = line.required(named, "RELEASE");
         Path written = target == null ? release : target;
         try {
             ReleaseFile.open(release).sign(key, written);
         } catch (IllegalArgumentException e) {
-            throw CliException.unfit(release + " would have " + e.getMessage(), "Make it again, and sign it once");
+            throw CliException.unfit(release + " would have " + e.getMessage(), "Rebuild the release, and sign it again");
         }
         out.println(written + " is signed by " + key.publisher().id());
     }

@@ -20,19 +20,19 @@ import org.bowline.base.release.PublisherKey;
 import org.bowline.cli.CliException;
 
 /**
- * A publisher's key, which stays offline.
+ * A publisher's private key, which should be kept offline.
  *
- * @param publisher the half that verifies
+ * @param publisher the matching public key
  */
 public record SigningKey(PrivateKey key, PublisherKey publisher) {
     private static final String LABEL = "PRIVATE KEY";
 
-    /** A new one. */
+    /** Generates a new key. */
     public static SigningKey generate() {
         return of(new SecureRandom());
     }
 
-    /** Reads the file that {@code keygen} or {@code openssl genpkey -algorithm ed25519} wrote. */
+    /** Reads a key file written by {@code keygen} or {@code openssl genpkey -algorithm ed25519}. */
     static SigningKey read(Path file) throws IOException {
         try {
             PKCS8EncodedKeySpec der = new PKCS8EncodedKeySpec(Pem.read(file, LABEL));
@@ -40,19 +40,19 @@ public record SigningKey(PrivateKey key, PublisherKey publisher) {
             return of(new Seed(((EdECPrivateKey) key).getBytes().orElseThrow()));
         } catch (IOException | GeneralSecurityException e) {
             throw CliException.unfit(
-                    file + " is no Ed25519 private key: " + e.getMessage(), "Make one by bin/bowline keygen PUBLISHER");
+                    file + " is not an Ed25519 private key: " + e.getMessage(), "Create one with bowline keygen PUBLISHER");
         }
     }
 
-    /** The text of a file as {@link #read} reads it; a secret. */
+    /** Returns the private key in the PEM format that {@link #read} accepts. Keep the result secret. */
     public String pem() {
         return Pem.text(LABEL, key.getEncoded());
     }
 
     /**
-     * The envelope with a signature by this key; one that it made before gives way.
+     * Returns the envelope with a signature by this key, which replaces any earlier signature by the same key.
      *
-     * @throws IllegalArgumentException if there are too many others
+     * @throws IllegalArgumentException if the envelope already has too many signatures
      */
     public Envelope sign(Envelope envelope) {
         List<Envelope.Signed> all = new ArrayList<>(envelope.signatures());
@@ -68,7 +68,7 @@ public record SigningKey(PrivateKey key, PublisherKey publisher) {
             signer.update(bytes);
             return signer.sign();
         } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("the platform signs with Ed25519", e);
+            throw new IllegalStateException("this Java platform cannot sign with Ed25519", e);
         }
     }
 
@@ -79,11 +79,11 @@ public record SigningKey(PrivateKey key, PublisherKey publisher) {
             KeyPair pair = generator.generateKeyPair();
             return new SigningKey(pair.getPrivate(), new PublisherKey(pair.getPublic()));
         } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("the platform makes Ed25519 keys", e);
+            throw new IllegalStateException("this Java platform cannot generate Ed25519 keys", e);
         }
     }
 
-    /** Gives the generator the bytes of an existing key, since only the generator derives the public half. */
+    /** Feeds an existing private key to the key generator, which is the only way to derive its public key. */
     private static final class Seed extends SecureRandom {
         private static final long serialVersionUID = 1;
         private final byte[] seed;
@@ -95,7 +95,7 @@ public record SigningKey(PrivateKey key, PublisherKey publisher) {
         @Override
         public void nextBytes(byte[] bytes) {
             if (bytes.length != seed.length) {
-                throw new IllegalStateException("an Ed25519 key is made of 32 bytes");
+                throw new IllegalStateException("an Ed25519 key must have 32 bytes");
             }
             System.arraycopy(seed, 0, bytes, 0, bytes.length);
         }

@@ -1,6 +1,4 @@
-/**
- * Releases of the agent's code: made, signed and looked at offline. {@link org.bowline.base.release} has their format.
- */
+/** Builds, signs and inspects releases offline. {@link org.bowline.base.release} defines their format. */
 @NullMarked
 package org.bowline.cli.release;
 

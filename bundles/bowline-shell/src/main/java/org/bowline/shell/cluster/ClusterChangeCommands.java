@@ -26,14 +26,14 @@ import org.bowline.shell.content.ContentLookup;
 import org.bowline.spi.shell.CommandOutput;
 import org.bowline.spi.shell.UsageException;
 
-/** The commands that change the group's cluster: each shows its plan first, and then asks. */
+/** The commands that change the group's cluster. Each shows its plan and then asks for confirmation. */
 public final class ClusterChangeCommands {
     private ClusterChangeCommands() {}
 
-    /** The base of these commands. */
+    /** The base class of the commands that change the cluster. */
     abstract static class ClusterChangeCommand extends WaitingCommand {
-        /** @param begun what is true once the change was ordered */
-        final int order(CommandOutput out, ClusterChange change, String question, String begun) throws Exception {
+        /** @param startedMessage printed once the change has been accepted */
+        final int submit(CommandOutput out, ClusterChange change, String question, String startedMessage) throws Exception {
             Clusters clusters = service(Clusters.class);
             ClusterPlan plan = clusters.plan(change);
             return carryOut(
@@ -42,7 +42,7 @@ public final class ClusterChangeCommands {
                     question,
                     () -> {
                         clusters.change(change, out.actor());
-                        return begun + " It goes on by itself: look at cluster:status.";
+                        return startedMessage + " Follow the progress with cluster:status.";
                     },
                     new ClusterFollower(out, clusters, this::hostNames)::follow);
         }
@@ -50,7 +50,7 @@ public final class ClusterChangeCommands {
         private static List<String> lines(ClusterPlan plan) {
             List<String> lines = new ArrayList<>();
             plan.changes().forEach(change -> lines.add(change.host() + ": " + change.what()));
-            plan.stays().forEach(line -> lines.add("Stays: " + line));
+            plan.stays().forEach(line -> lines.add("Unchanged: " + line));
             plan.warnings().forEach(line -> lines.add("Warning: " + line));
             for (ClusterPlan.Missing missing : plan.missing()) {
                 String host = missing.host().isEmpty() ? "" : missing.host() + ": ";
@@ -60,11 +60,11 @@ public final class ClusterChangeCommands {
         }
     }
 
-    /** The base of the commands that give roles to hosts. */
+    /** The base class of the commands that assign roles to hosts. */
     abstract static class NodesCommand extends ClusterChangeCommand {
         @Option(
                 name = "--control-plane",
-                description = "Hosts that decide and lead, comma-separated or one by one.",
+                description = "The control-plane nodes. Separate hosts with commas, or repeat the option.",
                 multiValued = true,
                 valueToShowInHelp = "")
         @Completion(Completers.FreeHostNames.class)
@@ -72,13 +72,13 @@ public final class ClusterChangeCommands {
 
         @Option(
                 name = "--worker",
-                description = "Hosts that only run what the cluster runs, comma-separated or one by one.",
+                description = "The workers. Separate hosts with commas, or repeat the option.",
                 multiValued = true,
                 valueToShowInHelp = "")
         @Completion(Completers.FreeHostNames.class)
         List<String> workers = List.of();
 
-        /** All hosts that the options name, with their roles. */
+        /** Returns the hosts named in the options, with their roles. */
         final Map<HostId, NodeRole> nodes() throws Exception {
             Map<HostId, NodeRole> nodes = new LinkedHashMap<>();
             addTo(nodes, controlPlane, NodeRole.CONTROL_PLANE);
@@ -88,17 +88,17 @@ public final class ClusterChangeCommands {
 
         private void addTo(Map<HostId, NodeRole> nodes, List<String> names, NodeRole role) throws Exception {
             for (String name : String.join(",", names).split(",")) {
-                boolean named = !name.isBlank(); // a comma too many does no harm
+                boolean named = !name.isBlank(); // ignore extra commas
                 if (named && nodes.put(hosts().named(name.strip()).id(), role) != null) {
-                    throw new UsageException(name.strip() + " is there twice: one role for each host.");
+                    throw new UsageException(name.strip() + " is listed twice. A host can have only one role.");
                 }
             }
         }
     }
 
-    /** The base of the commands that name one node. */
+    /** The base class of the commands that act on one node. */
     abstract static class OneNodeCommand extends ClusterChangeCommand {
-        @Argument(name = "host", description = "Its name, address or id.", multiValued = true)
+        @Argument(name = "host", description = "The node's name, address or id.", multiValued = true)
         @Completion(Completers.NodeName.class)
         List<String> words;
 
@@ -107,22 +107,22 @@ public final class ClusterChangeCommands {
         }
     }
 
-    /** {@code cluster:create}: makes a cluster of linked hosts, or of this one alone. */
+    /** {@code cluster:create}: creates a cluster from linked hosts, or a single-node cluster on this host. */
     @Service
     @Command(
             scope = "cluster",
             name = "create",
-            description = "Creates the group's cluster; without hosts, of this one alone.")
+            description = "Creates the group's cluster. If you name no hosts, this host is the only node.")
     public static class CreateClusterCommand extends NodesCommand {
         @Argument(
                 name = "name",
-                description = "What to call it: lower-case letters, digits and dashes.",
+                description = "The cluster name: lower-case letters, digits and dashes.",
                 multiValued = true)
         List<String> words;
 
         @Option(
                 name = "--provider",
-                description = "What its roles run: the name or digest of a manifest or a provider, or roles-only.",
+                description = "What the cluster runs: the name or digest of a manifest or provider, or roles-only.",
                 valueToShowInHelp = "")
         @Completion(Completers.Provider.class)
         String provider = "";
@@ -131,28 +131,25 @@ public final class ClusterChangeCommands {
         protected final int run(CommandOutput out) throws Exception {
             String name = required(words, "name");
             ClusterView view = service(Clusters.class).view();
-            ClusterView.Choice runs = Providers.find(view, services().find(Catalog.class), provider);
+            ClusterView.Choice choice = Providers.find(view, services().find(Catalog.class), provider);
             Map<HostId, NodeRole> nodes = nodes();
             if (nodes.isEmpty()) {
                 nodes.put(hosts().self().id(), NodeRole.CONTROL_PLANE);
             }
-            return order(
+            return submit(
                     out,
-                    new ClusterChange.Create(name, runs.driver(), runs.content(), nodes),
-                    "Create the cluster %s of %d hosts?".formatted(name, nodes.size()),
-                    name + " is being created.");
+                    new ClusterChange.Create(name, choice.driver(), choice.content(), nodes),
+                    "Create the cluster %s with %d hosts?".formatted(name, nodes.size()),
+                    "Creating the cluster " + name + ".");
         }
     }
 
-    /**
-     * {@code cluster:plan}: what {@code cluster:create} would do. Both take the same options, so that one word turns
-     * the plan into the cluster.
-     */
+    /** {@code cluster:plan}: a dry run of {@code cluster:create}. Both commands take the same options. */
     @Service
     @Command(
             scope = "cluster",
             name = "plan",
-            description = "Shows what cluster:create would do, and what is missing (exit code 5).")
+            description = "Shows what cluster:create would do. Exits with 5 if a requirement is not met.")
     public static final class PlanClusterCommand extends CreateClusterCommand {
         @Override
         protected boolean isDry() {
@@ -160,7 +157,7 @@ public final class ClusterChangeCommands {
         }
     }
 
-    /** {@code cluster:add}: scales up with linked hosts. */
+    /** {@code cluster:add}: adds linked hosts to the cluster. */
     @Service
     @Command(scope = "cluster", name = "add", description = "Adds linked hosts to the cluster.")
     public static final class AddNodesCommand extends NodesCommand {
@@ -168,38 +165,38 @@ public final class ClusterChangeCommands {
         protected int run(CommandOutput out) throws Exception {
             Map<HostId, NodeRole> nodes = nodes();
             if (nodes.isEmpty()) {
-                throw new UsageException("Which hosts? Name them with --control-plane or --worker.");
+                throw new UsageException("Specify the hosts to add with --control-plane or --worker.");
             }
             String all = nodes.keySet().stream().map(hosts()::name).collect(Collectors.joining(", "));
-            String begun = all + (nodes.size() == 1 ? " joins." : " join.");
-            return order(out, new ClusterChange.Add(nodes), "Add " + all + " to the cluster?", begun);
+            String startedMessage = "Adding " + all + " to the cluster.";
+            return submit(out, new ClusterChange.Add(nodes), "Add " + all + " to the cluster?", startedMessage);
         }
     }
 
-    /** {@code cluster:remove}: scales down by one host, also by one that will not return. */
+    /** {@code cluster:remove}: removes one node, even if it is permanently unreachable. */
     @Service
-    @Command(scope = "cluster", name = "remove", description = "Takes a host out of the cluster; it stays linked.")
+    @Command(scope = "cluster", name = "remove", description = "Removes a node from the cluster. The host stays linked.")
     public static final class RemoveNodeCommand extends OneNodeCommand {
         @Override
         protected int run(CommandOutput out) throws Exception {
             HostRow host = node();
-            return order(
+            return submit(
                     out,
                     new ClusterChange.Remove(host.id()),
                     "Remove " + host.name() + " from the cluster?",
-                    host.name() + " goes back to Ready.");
+                    "Removing " + host.name() + " from the cluster.");
         }
     }
 
-    /** {@code cluster:replace}: another host takes the role of one that goes. */
+    /** {@code cluster:replace}: moves the role of a node to another host. */
     @Service
-    @Command(scope = "cluster", name = "replace", description = "Gives the role of one host to another.")
+    @Command(scope = "cluster", name = "replace", description = "Replaces a node with another linked host.")
     public static final class ReplaceNodeCommand extends ClusterChangeCommand {
-        @Argument(name = "host", description = "The one that goes: its name, address or id.", multiValued = true)
+        @Argument(name = "host", description = "The name, address or id of the node to replace.", multiValued = true)
         @Completion(Completers.NodeName.class)
         List<String> words;
 
-        @Option(name = "--by", description = "The one that comes.", valueToShowInHelp = "")
+        @Option(name = "--by", description = "The host that replaces the node.", valueToShowInHelp = "")
         @Completion(Completers.FreeHostNames.class)
         String by = "";
 
@@ -207,23 +204,23 @@ public final class ClusterChangeCommands {
         protected int run(CommandOutput out) throws Exception {
             HostRow old = hosts().named(required(words, "host"));
             if (by.isEmpty()) {
-                throw new UsageException("Replace " + old.name() + " by which host? Say it with --by.");
+                throw new UsageException("Use --by to specify the host that replaces " + old.name() + ".");
             }
             HostRow next = hosts().named(by);
-            return order(
+            return submit(
                     out,
                     new ClusterChange.Replace(old.id(), next.id()),
-                    "Replace " + old.name() + " by " + next.name() + "?",
-                    next.name() + " takes the role of " + old.name() + ".");
+                    "Replace " + old.name() + " with " + next.name() + "?",
+                    "Replacing " + old.name() + " with " + next.name() + ".");
         }
     }
 
-    /** {@code cluster:upgrade}: the nodes change to another version, one after the other. */
+    /** {@code cluster:upgrade}: upgrades the nodes one at a time. */
     @Service
     @Command(
             scope = "cluster",
             name = "upgrade",
-            description = "Brings the cluster to another version, node by node; exit code 9 if it stops at one.")
+            description = "Upgrades the cluster one node at a time. Exits with 9 if a node fails.")
     public static final class UpgradeClusterCommand extends ClusterChangeCommand {
         @Argument(name = "content", description = "The name or digest of a manifest or a provider.", multiValued = true)
         @Completion(Completers.Provider.class)
@@ -235,59 +232,58 @@ public final class ClusterChangeCommands {
         @Override
         protected int run(CommandOutput out) throws Exception {
             CatalogItem item = ContentLookup.find(service(Catalog.class), required(words, "content"));
-            return order(
+            return submit(
                     out,
                     new ClusterChange.Upgrade(item.digest(), workersFirst),
                     "Upgrade the cluster to %s, revision %d?".formatted(item.name(), item.revision()),
-                    "The upgrade has begun.");
+                    "The upgrade has started.");
         }
     }
 
-    /** {@code cluster:rollback}: the nodes go back to the version before the last upgrade. */
+    /** {@code cluster:rollback}: reverts the last upgrade. */
     @Service
     @Command(
             scope = "cluster",
             name = "rollback",
-            description = "Brings the cluster back to the version before the last upgrade.")
+            description = "Rolls the cluster back to the version before the last upgrade.")
     public static final class RollbackClusterCommand extends ClusterChangeCommand {
         @Override
         protected int run(CommandOutput out) throws Exception {
-            return order(out, new ClusterChange.Rollback(), "Roll the cluster back?", "The rollback has begun.");
+            return submit(out, new ClusterChange.Rollback(), "Roll the cluster back?", "The rollback has started.");
         }
     }
 
-    /** {@code cluster:restart}: one node ends what it runs and starts it again. */
+    /** {@code cluster:restart}: restarts the workload of one node. */
     @Service
-    @Command(scope = "cluster", name = "restart", description = "Restarts what one node runs; its data stays.")
+    @Command(scope = "cluster", name = "restart", description = "Restarts the workload of a node. Its data is kept.")
     public static final class RestartNodeCommand extends OneNodeCommand {
         @Override
         protected int run(CommandOutput out) throws Exception {
             HostRow host = node();
-            return order(
+            return submit(
                     out,
                     new ClusterChange.Restart(host.id()),
-                    "Restart what " + host.name() + " runs?",
-                    "The workload of " + host.name() + " restarts.");
+                    "Restart the workload on " + host.name() + "?",
+                    "Restarting the workload on " + host.name() + ".");
         }
     }
 
-    /** {@code cluster:delete}: all hosts go back to Ready, and this one alone leads them. */
+    /** {@code cluster:delete}: all hosts return to Ready, and this host becomes the only leader. */
     @Service
     @Command(
             scope = "cluster",
             name = "delete",
-            description = "Deletes the cluster; all hosts stay linked, and only this one leads.")
+            description = "Deletes the cluster. All hosts stay linked, and this host becomes the only leader.")
     public static final class DeleteClusterCommand extends ClusterChangeCommand {
         @Override
         protected int run(CommandOutput out) throws Exception {
             Optional<ClusterView.Running> cluster =
                     service(Clusters.class).view().cluster();
-            return order(
+            return submit(
                     out,
                     new ClusterChange.Delete(),
-                    "Delete the cluster "
-                            + cluster.map(ClusterView.Running::name).orElse("there is") + "?",
-                    "All hosts go back to Ready; only this one leads them.");
+                    "Delete the cluster" + cluster.map(running -> " " + running.name()).orElse("") + "?",
+                    "Deleting the cluster. All hosts return to Ready, with this host as the only leader.");
         }
     }
 }

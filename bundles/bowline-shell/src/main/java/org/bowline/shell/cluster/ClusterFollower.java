@@ -15,22 +15,22 @@ import org.bowline.spi.shell.CommandOutput;
 import org.bowline.spi.shell.LinkedHosts;
 
 /**
- * Follows the cluster until its nodes have settled, and prints each new state of a node.
+ * Waits until the cluster's nodes have settled, and prints each change in a node's state.
  *
- * @param hosts tells which hosts have not left the cluster yet
+ * @param hosts used to find the hosts that have not left the cluster yet
  */
 record ClusterFollower(CommandOutput out, Clusters clusters, Supplier<LinkedHosts> hosts) {
     static final String STOPPED =
-            "The upgrade has stopped at the node that failed. Look at its cluster:logs, or go back with cluster:rollback.";
+            "The upgrade stopped because a node failed. Check the node with cluster:logs, or run cluster:rollback.";
 
     /**
-     * Waits for the end.
+     * Waits until the change has finished or the limit has passed.
      *
      * @return the exit code
      */
     int follow(Duration limit) throws InterruptedException {
-        if (!ConditionWait.until(clusters::watch, this::isOver, limit)) {
-            out.warn("It still goes on: look at cluster:status.");
+        if (!ConditionWait.until(clusters::watch, this::isSettled, limit)) {
+            out.warn("The change is still in progress. Check cluster:status.");
             return BowlineCommand.TIMEOUT;
         }
         ClusterView view = clusters.view();
@@ -46,24 +46,24 @@ record ClusterFollower(CommandOutput out, Clusters clusters, Supplier<LinkedHost
         return exitCode(view);
     }
 
-    /** Does not wait for hosts that are away. */
+    /** Reports that the cluster was deleted, without waiting for unreachable hosts. */
     private int deleted() {
-        String away = hosts.get().rows().stream()
+        String unreachable = hosts.get().rows().stream()
                 .filter(host -> host.status() == HostRow.Status.DELETING)
                 .map(HostRow::name)
                 .collect(Collectors.joining(", "));
-        if (away.isEmpty()) {
-            out.progress("There is no cluster; its hosts are Ready.");
+        if (unreachable.isEmpty()) {
+            out.progress("The cluster was deleted, and its hosts are Ready.");
             return BowlineCommand.OK;
         }
         out.progress(
-                "There is no cluster. Not Ready yet, for they cannot be reached: %s. Each ends its"
-                        + " part when it returns.",
-                away);
+                "The cluster was deleted, but these hosts are unreachable and not Ready yet: %s."
+                        + " They will leave the cluster when they reconnect.",
+                unreachable);
         return BowlineCommand.PARTLY;
     }
 
-    private boolean isOver() {
+    private boolean isSettled() {
         ClusterView view = clusters.view();
         view.cluster().stream()
                 .flatMap(cluster -> cluster.nodes().stream())
@@ -76,12 +76,12 @@ record ClusterFollower(CommandOutput out, Clusters clusters, Supplier<LinkedHost
         return view.rests();
     }
 
-    /** The exit code for this view: 9 if a node is away or does not run. */
+    /** Returns the exit code for this view: 9 if a node is unreachable or has failed. */
     static int exitCode(ClusterView view) {
-        boolean whole = view.cluster().stream()
+        boolean healthy = view.cluster().stream()
                 .flatMap(cluster -> cluster.nodes().stream())
                 .allMatch(node -> node.state() == NodeState.RUNNING || isChanging(node));
-        return whole ? BowlineCommand.OK : BowlineCommand.PARTLY;
+        return healthy ? BowlineCommand.OK : BowlineCommand.PARTLY;
     }
 
     static ColouredText state(Node node) {

@@ -20,13 +20,13 @@ import org.bowline.spi.shell.ListingCommand;
 import org.bowline.spi.shell.Table;
 import org.bowline.spi.shell.UsageException;
 
-/** {@code cluster:status}: the group's cluster node by node, and the hosts that are free. */
+/** {@code cluster:status}: shows the nodes of the group's cluster, and the hosts that are not in it. */
 @Service
 @Command(
         scope = "cluster",
         name = "status",
-        description = "Shows the cluster node by node, and the free hosts; exit code 9 if a node is away"
-                + " or does not run.")
+        description = "Shows the cluster's nodes and the free hosts. Exits with 9 if a node is unreachable"
+                + " or has failed.")
 public final class ClusterStatusCommand extends ListingCommand {
     /** A node of the cluster, or a host that could become one. */
     private record Row(
@@ -47,7 +47,7 @@ public final class ClusterStatusCommand extends ListingCommand {
 
     @Option(
             name = "--wait",
-            description = "Seconds to wait until the nodes have settled; exit code 8 if the time runs out.")
+            description = "Seconds to wait for the nodes to settle. Exits with 8 on timeout.")
     String wait = "0";
 
     @Override
@@ -57,32 +57,32 @@ public final class ClusterStatusCommand extends ListingCommand {
         int waited = limit.isZero() ? OK : new ClusterFollower(out, clusters, this::hostNames).follow(limit);
         ClusterView view = clusters.view();
         if (isForPeople()) {
-            head(out, view);
+            printSummary(out, view);
         }
         table(out, view);
         return waited == OK ? ClusterFollower.exitCode(view) : waited;
     }
 
-    private static void head(CommandOutput out, ClusterView view) {
-        view.cluster().ifPresent(cluster -> head(out, cluster));
+    private static void printSummary(CommandOutput out, ClusterView view) {
+        view.cluster().ifPresent(cluster -> printSummary(out, cluster));
         if (view.cluster().isEmpty()) {
-            out.line("There is no cluster. One could run: %s.", Providers.all(view));
+            out.line("There is no cluster. Available providers: %s.", Providers.all(view));
             view.cannotCreate().ifPresent(reason -> out.line("%s", reason));
         }
     }
 
-    private static void head(CommandOutput out, ClusterView.Running cluster) {
-        boolean runs = cluster.state() == ClusterView.State.RUNNING;
+    private static void printSummary(CommandOutput out, ClusterView.Running cluster) {
+        boolean running = cluster.state() == ClusterView.State.RUNNING;
         out.line(
                 "%s: %s, %s, since %s",
-                cluster.name(), ColouredText.state(cluster.state(), runs, true), cluster.provider(), cluster.since());
+                cluster.name(), ColouredText.state(cluster.state(), running, true), cluster.provider(), cluster.since());
         String leaders = cluster.nodes().stream()
                 .filter(node -> node.role() == NodeRole.CONTROL_PLANE)
                 .filter(node -> node.state() != ClusterView.NodeState.LEAVING)
                 .map(Node::name)
                 .collect(Collectors.joining(", "));
         if (cluster.state() != ClusterView.State.DELETING) {
-            out.line("Any control-plane node is leader now: %s", leaders);
+            out.line("Leaders (all control-plane nodes): %s", leaders);
         }
         if (cluster.state() == ClusterView.State.UPGRADE_STOPPED) {
             out.line(ClusterFollower.STOPPED);
@@ -92,7 +92,7 @@ public final class ClusterStatusCommand extends ListingCommand {
         }
     }
 
-    /** Nodes in the order in which they joined, and after them the free hosts. */
+    /** Prints the nodes in the order in which they joined, followed by the free hosts. */
     private void table(CommandOutput out, ClusterView view) throws UsageException {
         List<Row> rows = new ArrayList<>();
         view.cluster().ifPresent(cluster -> cluster.nodes().forEach(node -> rows.add(Row.of(node))));
@@ -106,6 +106,6 @@ public final class ClusterStatusCommand extends ListingCommand {
                 .wide("facts", row -> row.node().map(Node::facts))
                 .wide("remove", row -> row.node().map(node -> CommandOutput.allowed(node.cannotRemove())))
                 .wide("id", Row::id);
-        print(out, view, table, rows, "There is no host.");
+        print(out, view, table, rows, "No hosts found.");
     }
 }

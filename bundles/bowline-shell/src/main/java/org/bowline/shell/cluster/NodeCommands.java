@@ -17,38 +17,38 @@ import org.bowline.spi.shell.CommandOutput;
 import org.bowline.spi.shell.LogCommand;
 import org.bowline.spi.shell.UsageException;
 
-/** The commands that look into one node of the cluster. */
+/** The commands that inspect one node of the cluster. */
 public final class NodeCommands {
     private NodeCommands() {}
 
-    /** {@code cluster:logs}: what the programs of a node have written. */
+    /** {@code cluster:logs}: prints the output of a node's programs. */
     @Service
-    @Command(scope = "cluster", name = "logs", description = "Prints what the programs of a node have written.")
+    @Command(scope = "cluster", name = "logs", description = "Prints the output of a node's programs.")
     public static final class LogsCommand extends LogCommand {
-        @Argument(name = "host", description = "Its name, address or id; this host if left out.", multiValued = true)
+        @Argument(name = "host", description = "The node's name, address or id. Defaults to this host.", multiValued = true)
         @Completion(Completers.NodeName.class)
         List<String> words;
 
         @Override
         protected int run(CommandOutput out) throws Exception {
             HostId node = host(words).id();
-            print(out, (most, after) -> service(Clusters.class).logs(node, most, after));
+            print(out, (lines, after) -> service(Clusters.class).logs(node, lines, after));
             return OK;
         }
     }
 
-    /** {@code cluster:credentials}: the secrets by which a deployer reaches what a node runs. */
+    /** {@code cluster:credentials}: prints the credentials that a deployer needs to access a node's workload. */
     @Service
     @Command(
             scope = "cluster",
             name = "credentials",
-            description = "Prints a secret of a node, such as its kubeconfig.")
+            description = "Prints a node's credentials, such as its kubeconfig.")
     public static final class CredentialsCommand extends BowlineCommand {
-        @Argument(name = "host", description = "Its name, address or id; this host if left out.", multiValued = true)
+        @Argument(name = "host", description = "The node's name, address or id. Defaults to this host.", multiValued = true)
         @Completion(Completers.NodeName.class)
         List<String> words;
 
-        @Option(name = "--name", description = "Which one, if the node has several.", valueToShowInHelp = "")
+        @Option(name = "--name", description = "The credential to print, if the node has several.", valueToShowInHelp = "")
         String name = "";
 
         @Override
@@ -61,7 +61,7 @@ public final class NodeCommands {
             }
             String text = all.get(name.isEmpty() && all.size() == 1 ? all.firstKey() : name);
             if (text == null) {
-                throw new UsageException("Say with --name which one: " + String.join(", ", all.keySet()) + ".");
+                throw new UsageException("Choose a credential with --name: " + String.join(", ", all.keySet()) + ".");
             }
             text.lines().forEach(line -> out.line("%s", line));
             return OK;

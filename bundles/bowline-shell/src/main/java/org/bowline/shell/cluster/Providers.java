@@ -11,39 +11,39 @@ import org.bowline.api.content.Digest;
 import org.bowline.shell.content.ContentLookup;
 import org.bowline.spi.shell.UsageException;
 
-/** Finds what a cluster can run by what people call it. */
+/** Resolves the value of the option {@code --provider}. */
 final class Providers {
     private Providers() {}
 
     /**
-     * A driver that needs no content, or a content bundle by its name, its digest or the beginning of that.
+     * Finds a driver that needs no content, or a content item by its name, digest or digest prefix.
      *
-     * @param catalog knows the names; empty while it is away
+     * @param catalog resolves names; empty while the content module is unavailable
      */
-    static Choice find(ClusterView view, Optional<Catalog> catalog, String wanted)
+    static Choice find(ClusterView view, Optional<Catalog> catalog, String query)
             throws RefusedException, UsageException {
-        if (wanted.isEmpty()) {
-            throw new UsageException("Run what? Say it with --provider: " + all(view) + ".");
+        if (query.isEmpty()) {
+            throw new UsageException("Specify what the cluster runs with --provider: " + all(view) + ".");
         }
         for (Choice choice : view.providers()) {
-            if (choice.content().isEmpty() && choice.driver().equals(wanted)) {
+            if (choice.content().isEmpty() && choice.driver().equals(query)) {
                 return choice;
             }
         }
         if (catalog.isEmpty()) {
-            throw new RefusedException(Refusal.STARTING, "The content that " + wanted + " may be is not there.");
+            throw new RefusedException(Refusal.STARTING, "Cannot look up " + query + " because the catalog is unavailable.");
         }
-        Digest digest = ContentLookup.find(catalog.get(), wanted).digest();
+        Digest digest = ContentLookup.find(catalog.get(), query).digest();
         return view.providers().stream()
                 .filter(choice -> choice.content().filter(digest::equals).isPresent())
                 .findFirst()
                 .orElseThrow(() -> new RefusedException(
                         Refusal.PROVIDER_UNKNOWN,
-                        "%s is none of %s. A cluster runs a Kubernetes manifest, or an uncompressed tar whose first member is provider.yaml."
-                                .formatted(wanted, all(view))));
+                        "%s is not one of the available providers: %s. Use a Kubernetes manifest, or an uncompressed tar archive whose first entry is provider.yaml."
+                                .formatted(query, all(view))));
     }
 
-    /** All that can be run, with what {@code --provider} takes. */
+    /** Lists the usable providers, each with a value that {@code --provider} accepts. */
     static String all(ClusterView view) {
         return view.providers().stream()
                 .filter(choice -> choice.unfit().isEmpty())

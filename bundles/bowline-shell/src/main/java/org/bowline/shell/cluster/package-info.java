@@ -1,4 +1,4 @@
-/** The commands {@code cluster:}: the group's cluster, its nodes, and the orders that change them. */
+/** The {@code cluster:} commands, which show and change the group's cluster and its nodes. */
 @Header(name = "Karaf-Commands", value = "${@package}")
 @NullMarked
 package org.bowline.shell.cluster;

@@ -24,11 +24,11 @@ import org.bowline.api.update.ReleaseView;
 import org.bowline.api.update.Updates;
 import org.bowline.spi.shell.WordCompleter;
 
-/** What the Tab key offers: names and ids that the modules know now, and nothing while a module is away. */
+/** Tab completion for names and ids. A completer offers nothing while its module is unavailable. */
 public final class Completers {
     private Completers() {}
 
-    /** Names of hosts that could get a role in the cluster, one after the other behind commas. */
+    /** Completes a comma-separated list of hosts that can join the cluster. */
     @Service
     public static final class FreeHostNames extends WordCompleter {
         @Override
@@ -42,7 +42,7 @@ public final class Completers {
         }
     }
 
-    /** Names of users. */
+    /** Completes user names. */
     @Service
     public static final class UserName extends WordCompleter {
         @Override
@@ -51,7 +51,7 @@ public final class Completers {
         }
     }
 
-    /** Ids of the sessions of the Local UI. */
+    /** Completes the ids of Local UI sessions. */
     @Service
     public static final class SessionId extends WordCompleter {
         @Override
@@ -60,7 +60,7 @@ public final class Completers {
         }
     }
 
-    /** Ids of API tokens. */
+    /** Completes the ids of API tokens. */
     @Service
     public static final class TokenId extends WordCompleter {
         @Override
@@ -69,7 +69,7 @@ public final class Completers {
         }
     }
 
-    /** Names of the cluster's nodes. */
+    /** Completes the names of the cluster's nodes. */
     @Service
     public static final class NodeName extends WordCompleter {
         @Override
@@ -82,36 +82,31 @@ public final class Completers {
         }
     }
 
-    /** What a cluster can run: drivers that need no content, names and digests of content. */
+    /** Completes providers: drivers that need no content, and the names or digests of content items. */
     @Service
     public static final class Provider extends WordCompleter {
         @Override
         protected Stream<String> words(CommandLine line) {
-            return ask(Clusters.class, clusters -> clusters.view().providers())
-                    .flatMap(choice -> choice.content().map(this::names).orElse(Stream.of(choice.driver())));
-        }
-
-        private Stream<String> names(Digest digest) {
-            return Stream.concat(
-                    ask(Catalog.class, catalog -> catalog.item(digest).stream().toList())
-                            .map(CatalogItem::name),
-                    Stream.of(digest.value()));
-        }
+            List<ClusterView.Choice> choices = ask(Clusters.class, clusters -> clusters.view().providers()).toList();
+            return namesOrDigests(line, choices.stream().flatMap(choice -> choice.content().map(this::names).orElse(Stream.of(choice.driver()))), choices.stream().flatMap(choice -> choice.content().stream()));
+            }
+            
+            private Stream<String> names(Digest digest) {
+            return ask(Catalog.class, catalog -> catalog.item(digest).stream().toList()).map(CatalogItem::name);
+            }
     }
 
-    /** Names and digests of content. */
+    /** Completes the names or digests of content items. */
     @Service
     public static final class Content extends WordCompleter {
         @Override
         protected Stream<String> words(CommandLine line) {
-            return ask(Catalog.class, Catalog::items)
-                    .flatMap(item -> Stream.concat(
-                            item.named().stream().map(CatalogItem::name),
-                            Stream.of(item.digest().value())));
+            List<CatalogItem> items = ask(Catalog.class, Catalog::items).toList();
+            return namesOrDigests(line, items.stream().flatMap(item -> item.named().stream()).map(CatalogItem::name), items.stream().map(CatalogItem::digest));
         }
     }
 
-    /** Ids of changes that were set aside. */
+    /** Completes the ids of set-aside changes. */
     @Service
     public static final class SetAsideId extends WordCompleter {
         @Override
@@ -120,7 +115,7 @@ public final class Completers {
         }
     }
 
-    /** Transports that this host offers. */
+    /** Completes the transports that this host offers. */
     @Service
     public static final class Transport extends WordCompleter {
         @Override
@@ -129,7 +124,7 @@ public final class Completers {
         }
     }
 
-    /** Ids of operations. */
+    /** Completes operation ids. */
     @Service
     public static final class OperationId extends WordCompleter {
         @Override
@@ -138,7 +133,7 @@ public final class Completers {
         }
     }
 
-    /** Ids of changes of settings that can be taken back. */
+    /** Completes the ids of setting changes that can be reverted. */
     @Service
     public static final class ChangeId extends WordCompleter {
         @Override
@@ -149,7 +144,7 @@ public final class Completers {
         }
     }
 
-    /** PIDs of settings, and behind one its fields. */
+    /** Completes the PID of a setting, and then the fields of that setting. */
     @Service
     public static final class SettingOrField extends WordCompleter {
         @Override
@@ -166,7 +161,7 @@ public final class Completers {
         }
     }
 
-    /** Names and digests of releases, and behind a name its versions. */
+    /** Completes the name or digest of a release, and then the versions of that release. */
     @Service
     public static final class Release extends WordCompleter {
         @Override
@@ -180,9 +175,7 @@ public final class Completers {
                     .map(ReleaseView::version)
                     .toList();
             return versions.isEmpty()
-                    ? releases.stream()
-                            .flatMap(release ->
-                                    Stream.of(release.name(), release.digest().value()))
+                    ? namesOrDigests(line, releases.stream().map(ReleaseView::name), releases.stream().map(ReleaseView::digest))
                     : versions.stream();
         }
     }

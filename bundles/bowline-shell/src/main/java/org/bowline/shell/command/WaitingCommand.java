@@ -10,7 +10,7 @@ import org.bowline.spi.shell.ConfirmedCommand;
 public abstract class WaitingCommand extends ConfirmedCommand {
     @Option(
             name = "--wait",
-            description = "Seconds to wait for the hosts; exit code 8 if the time runs out, 9 if a host has failed.")
+            description = "Seconds to wait for the hosts. Exits with 8 on timeout, or 9 if a host fails.")
     String wait = "0";
 
     /** Waits for the result, and returns the exit code. */
@@ -18,7 +18,7 @@ public abstract class WaitingCommand extends ConfirmedCommand {
         int follow(Duration limit) throws Exception;
     }
 
-    /** Shows the plan, asks, starts the change, and follows it for as long as {@code --wait} says. */
+    /** Shows the plan, asks for confirmation, starts the change, and waits for up to {@code --wait} seconds. */
     protected final int carryOut(
             CommandOutput out, Plan plan, String question, Callable<String> action, Follower follower)
             throws Exception {

@@ -1,4 +1,4 @@
-/** What the commands of this module share, in addition to {@code org.bowline.spi.shell}. */
+/** Base classes and completers that this module's commands share, in addition to {@code org.bowline.spi.shell}. */
 @Header(name = "Karaf-Commands", value = "${@package}")
 @NullMarked
 package org.bowline.shell.command;

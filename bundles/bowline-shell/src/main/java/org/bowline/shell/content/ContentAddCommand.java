@@ -28,28 +28,28 @@ import org.bowline.spi.shell.UsageException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * {@code content:add}: uploads a file of this machine, or all files of a folder. The agent itself reads them, so no
- * byte goes through the shell. The client sends a file only if the agent cannot read it.
+ * {@code content:add}: uploads a file, or all files in a directory. The agent reads the files directly, so the data
+ * does not pass through the shell. The client sends a file only if the agent cannot read it.
  */
 @Service
 @Command(
         scope = "content",
         name = "add",
-        description = "Adds a file of this machine, or all files of a folder, to the group's content.")
+        description = "Uploads a file, or all files in a directory, to the group.")
 public final class ContentAddCommand extends DetailCommand {
-    @Argument(name = "file", description = "A file or a folder on the agent's machine.", multiValued = true)
+    @Argument(name = "file", description = "The file or directory to upload. With --host, only a file is accepted.", multiValued = true)
     @Completion(FileCompleter.class)
     List<String> words;
 
-    @Option(name = "--name", description = "What people call it; the name of the file or folder if left out.")
+    @Option(name = "--name", description = "The name in the catalog. Defaults to the name of the file or directory.")
     @Nullable
     String name;
 
-    @Option(name = "--digest", description = "What it must be: sha256: and 64 hex digits.")
+    @Option(name = "--digest", description = "The expected digest: sha256: followed by 64 hex digits.")
     @Nullable
     String digest;
 
-    @Option(name = "--dry-run", description = "Only says what would happen.")
+    @Option(name = "--dry-run", description = "Shows what would be added, without adding it.")
     boolean dry;
 
     @Override
@@ -69,35 +69,35 @@ public final class ContentAddCommand extends DetailCommand {
         throw FolderArchive.unreadable(path);
     }
 
-    /** Each file becomes an item, named by the folder and its path in it. */
+    /** Adds each file as a content item, named after the folder and the file's relative path. */
     private int addFolder(CommandOutput out, Path path) throws Exception {
         if (digest != null) {
-            throw new UsageException("A folder has no digest: leave --digest out.");
+            throw new UsageException("--digest cannot be used with a directory.");
         }
-        String called = name == null ? Objects.toString(path.getFileName(), "") : name;
-        FolderArchive folder = FolderArchive.of(path, called);
+        String itemName = name == null ? Objects.toString(path.getFileName(), "") : name;
+        FolderArchive folder = FolderArchive.of(path, itemName);
         int count = folder.members().size();
-        String what = "%d %s, %s".formatted(count, count == 1 ? "file" : "files", CommandOutput.size(folder.size()));
+        String summary = "%d %s, %s".formatted(count, count == 1 ? "file" : "files", CommandOutput.size(folder.size()));
         if (dry) {
-            return dryRun(out, called, folder.size(), what + ", would be added below " + called + "/.");
+            return dryRun(out, itemName, folder.size(), summary + ", would be added to the folder " + itemName + "/.");
         }
         Uploads.Unpacked unpacked;
-        try (InputStream bytes = new ProgressInput(folder.open(), called, folder.size(), out)) {
+        try (InputStream bytes = new ProgressInput(folder.open(), itemName, folder.size(), out)) {
             unpacked = service(Uploads.class).unpack(bytes, out.actor());
         }
         unpacked.items().forEach(item -> warnOfNote(out, item));
-        warn(out, unpacked.added());
+        warnOfShortages(out, unpacked.added());
         List<ContentItem> items = unpacked.items().stream().map(ContentItem::of).toList();
-        print(out, Map.of("items", items), () -> out.line("Added %s, below %s/.", what, called));
+        print(out, Map.of("items", items), () -> out.line("Added %s, to the folder %s/.", summary, itemName));
         return OK;
     }
 
-    /** Only an upload tells whether it would be refused. */
-    private int dryRun(CommandOutput out, String called, long size, String plan) throws IOException {
+    /** Creates and cancels an upload, which is the only way to find out whether it would be refused. */
+    private int dryRun(CommandOutput out, String itemName, long size, String plan) throws IOException {
         Uploads uploads = service(Uploads.class);
         uploads.cancel(
-                uploads.create(called, OptionalLong.of(size), out.actor()).id());
-        warn(out, size);
+                uploads.create(itemName, OptionalLong.of(size), out.actor()).id());
+        warnOfShortages(out, size);
         if (isForPeople()) {
             out.line(plan);
         }
@@ -105,22 +105,22 @@ public final class ContentAddCommand extends DetailCommand {
     }
 
     private int addFile(CommandOutput out, Path path, long size, Callable<InputStream> open) throws Exception {
-        String called = name == null ? path.getFileName().toString() : name;
-        Uploads.Announced file = new Uploads.Announced(called, OptionalLong.of(size), expected());
+        String itemName = name == null ? path.getFileName().toString() : name;
+        Uploads.Announced file = new Uploads.Announced(itemName, OptionalLong.of(size), expected());
         if (dry) {
-            return dryRun(out, called, size, CommandOutput.size(size) + " would be added as " + called + ".");
+            return dryRun(out, itemName, size, CommandOutput.size(size) + " would be added as " + itemName + ".");
         }
         Uploads uploads = service(Uploads.class);
         Uploads.Taken taken;
-        try (InputStream bytes = new ProgressInput(open.call(), called, size, out)) {
+        try (InputStream bytes = new ProgressInput(open.call(), itemName, size, out)) {
             taken = uploads.take(file, 0, bytes, out.actor());
         }
         CatalogItem item = taken.item();
         if (!item.images().isEmpty() && item.size() != size) {
-            out.warn(called + " has images, so it is kept decompressed, with another digest.");
+            out.warn(itemName + " contains images, so it is stored decompressed and has a different digest.");
         }
         warnOfNote(out, item);
-        warn(out, taken.added());
+        warnOfShortages(out, taken.added());
         print(
                 out,
                 ContentItem.of(item),
@@ -134,7 +134,7 @@ public final class ContentAddCommand extends DetailCommand {
         try {
             return Optional.ofNullable(digest).map(Digest::new);
         } catch (IllegalArgumentException e) {
-            throw new UsageException(e.getMessage() + ": use sha256: and 64 hex digits.");
+            throw new UsageException(e.getMessage() + ": use sha256: followed by 64 hex digits.");
         }
     }
 
@@ -144,9 +144,9 @@ public final class ContentAddCommand extends DetailCommand {
         }
     }
 
-    private void warn(CommandOutput out, long bytes) throws RefusedException {
+    private void warnOfShortages(CommandOutput out, long bytes) throws RefusedException {
         for (Catalog.Shortage host : service(Catalog.class).shortages(bytes)) {
-            out.warn("%s has no space for it: it needs %s, has %s. Free some there."
+            out.warn("%s does not have enough disk space: %s needed, %s free. Free up space on that host."
                     .formatted(host.name(), CommandOutput.size(host.needed()), CommandOutput.size(host.free())));
         }
     }

@@ -32,37 +32,37 @@ import org.bowline.spi.shell.CommandOutput;
 import org.bowline.spi.shell.UsageException;
 import org.jspecify.annotations.Nullable;
 
-/** {@code content:get}: copies content out of this host's store. The agent itself writes the files. */
+/** {@code content:get}: copies content out of this host's store. The agent writes the files directly. */
 @Service
-@Command(scope = "content", name = "get", description = "Writes content to a file, a folder or standard output.")
+@Command(scope = "content", name = "get", description = "Downloads content to a file, a directory or standard output.")
 public final class ContentGetCommand extends BowlineCommand {
-    /** What other commands take after {@code -o}. */
+    /** The values that {@code -o} takes in other commands, where it selects the output format. */
     private static final Set<String> FORMATS = Set.of("table", "json", "yaml", "csv");
 
-    @Argument(name = "content", description = "Its name or digest; a folder ends with a slash.", multiValued = true)
+    @Argument(name = "content", description = "The name or digest of a content item, or a folder name ending in a slash.", multiValued = true)
     @Completion(Completers.Content.class)
     List<String> words;
 
-    @Option(name = "-o", aliases = "--output", description = "A file or a folder on the agent's machine.")
+    @Option(name = "-o", aliases = "--output", description = "The file or directory to write on the agent's machine.")
     @Completion(FileCompleter.class)
     @Nullable
     String output;
 
-    @Option(name = "-y", aliases = "--yes", description = "Replaces files without asking.")
+    @Option(name = "-y", aliases = "--yes", description = "Overwrites existing files without asking.")
     boolean yes;
 
     @Override
     protected int run(CommandOutput out) throws Exception {
-        String content = required(words, "content bundle");
+        String content = required(words, "content item");
         Catalog catalog = service(Catalog.class);
         if (output == null || output.equals("-")) {
             if (content.endsWith("/")) {
-                throw new UsageException("Say with -o into which folder its files go.");
+                throw new UsageException("To download a folder, specify the target directory with -o.");
             }
             return print(out, ContentLookup.find(catalog, content));
         }
         if (FORMATS.contains(output)) {
-            throw new UsageException("Here -o names a file. For one of that name say -o ./" + output + ".");
+            throw new UsageException("For this command, -o is a file name, not a format. To write a file with that name, use -o ./" + output + ".");
         }
         Path path = file(output);
         if (content.endsWith("/")) {
@@ -70,17 +70,17 @@ public final class ContentGetCommand extends BowlineCommand {
         }
         CatalogItem item = ContentLookup.find(catalog, content);
         boolean into = output.endsWith("/") || Files.isDirectory(path);
-        Path file = into ? below(path, item.name().substring(item.name().lastIndexOf('/') + 1)) : path;
+        Path file = into ? resolveWithin(path, item.name().substring(item.name().lastIndexOf('/') + 1)) : path;
         return save(out, Map.of(file, item), file);
     }
 
     private int print(CommandOutput out, CatalogItem item) throws IOException, UsageException {
         OutputStream bytes = out.binary();
-        requireHere(item);
+        requireSynced(item);
         try {
             copy(out, item, bytes);
         } catch (IOException e) {
-            out.warn("The output is not " + item.name() + ": " + e.getMessage());
+            out.warn("The output is not a valid copy of " + item.name() + ": " + e.getMessage());
             return REFUSED;
         } finally {
             bytes.flush();
@@ -88,76 +88,76 @@ public final class ContentGetCommand extends BowlineCommand {
         return OK;
     }
 
-    /** The newest revision of each name. */
+    /** Maps each target file to the newest revision of its content item. */
     private static Map<Path, CatalogItem> inFolder(Catalog catalog, String folder, Path target)
             throws RefusedException {
         Map<Path, CatalogItem> files = new TreeMap<>();
         for (CatalogItem item : ContentLookup.folder(catalog, folder).stream()
                 .sorted(Comparator.comparing(CatalogItem::revision))
                 .toList()) {
-            files.put(below(target, item.name().substring(folder.length())), item);
+            files.put(resolveWithin(target, item.name().substring(folder.length())), item);
         }
         return files;
     }
 
-    /** An honest leader lists no name that leads out of a folder. */
-    private static Path below(Path folder, String name) throws RefusedException {
+    /** Resolves a name within the directory. Only a malicious leader would list a name that escapes it. */
+    private static Path resolveWithin(Path folder, String name) throws RefusedException {
         Path file = folder.resolve(name).normalize();
         if (!file.startsWith(folder)) {
-            throw new RefusedException(Refusal.CONTENT_NAME_INVALID, name + " leads out of the folder");
+            throw new RefusedException(Refusal.CONTENT_NAME_INVALID, name + " is outside the target directory");
         }
         return file;
     }
 
     private int save(CommandOutput out, Map<Path, CatalogItem> files, Path target) throws IOException, UsageException {
         for (CatalogItem item : files.values()) {
-            requireHere(item);
+            requireSynced(item);
         }
-        List<Path> there = files.keySet().stream()
+        List<Path> existing = files.keySet().stream()
                 .filter(file -> Files.exists(file, LinkOption.NOFOLLOW_LINKS))
                 .toList();
-        confirmReplacement(out, there);
+        confirmReplacement(out, existing);
         int written = 0;
         for (Map.Entry<Path, CatalogItem> file : files.entrySet()) {
             try {
-                write(out, file.getValue(), file.getKey(), there.contains(file.getKey()));
+                write(out, file.getValue(), file.getKey(), existing.contains(file.getKey()));
                 written++;
             } catch (IOException e) {
-                out.warn(file.getKey() + " was not written: " + reason(e));
+                out.warn("Cannot write " + file.getKey() + ": " + reason(e));
                 return written == 0 ? REFUSED : PARTLY;
             }
         }
         String size = CommandOutput.size(
                 files.values().stream().mapToLong(CatalogItem::size).sum());
-        out.line("Wrote %s, %s.", files.containsKey(target) ? target : written + " files below " + target, size);
+        out.line("Wrote %s, %s.", files.containsKey(target) ? target : written + " files to " + target, size);
         return OK;
     }
 
-    /** What Java says of a file is often its path alone. */
+    /** Describes the failure, because the message of a file system exception is often only the path. */
     private static String reason(IOException e) {
         if (e instanceof AccessDeniedException) {
-            return "the agent's user may not write there";
+            return "the agent's user has no write permission";
         }
         boolean bare = e instanceof FileSystemException file && file.getReason() == null;
-        return bare ? "its folder cannot be made or used" : String.valueOf(e.getMessage());
+        return bare ? "its directory cannot be created or accessed" : String.valueOf(e.getMessage());
     }
 
     /** A device such as {@code /dev/null} must never be replaced. */
-    private void confirmReplacement(CommandOutput out, List<Path> there) throws IOException, UsageException {
-        for (Path file : there) {
+    private void confirmReplacement(CommandOutput out, List<Path> existing) throws IOException, UsageException {
+        for (Path file : existing) {
             if (!Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS)) {
-                throw new UsageException(file + " is a link, a folder or a device. Only plain files are replaced.");
+                throw new UsageException(file + " is a link, a directory or a device. Only regular files can be overwritten.");
             }
         }
-        String more = there.size() > 1 ? " and " + (there.size() - 1) + " more" : "";
-        if (!there.isEmpty()) {
-            out.confirm(yes, "Replace " + there.get(0) + more + "?");
+        String more = existing.size() > 1 ? " and " + (existing.size() - 1) + " more" : "";
+        if (!existing.isEmpty()) {
+            out.confirm(yes, "Replace " + existing.get(0) + more + "?");
         }
     }
 
-    private void requireHere(CatalogItem item) throws RefusedException {
+    private void requireSynced(CatalogItem item) throws RefusedException {
         if (service(ContentStore.class).size(item.digest()).isEmpty()) {
-            throw new RefusedException(Refusal.CONTENT_NOT_HERE, item.name() + " is not whole on this host");
+            throw new RefusedException(Refusal.CONTENT_NOT_HERE, item.name() + " is not fully synced to this host");
         }
     }
 
@@ -173,7 +173,7 @@ public final class ContentGetCommand extends BowlineCommand {
             }
             AtomicFiles.force(temporary);
             if (!replace && Files.exists(file, LinkOption.NOFOLLOW_LINKS)) {
-                throw new IOException("somebody else has written it meanwhile");
+                throw new IOException("another process created the file during the download");
             }
             AtomicFiles.move(temporary, file);
         } finally {
@@ -185,7 +185,7 @@ public final class ContentGetCommand extends BowlineCommand {
         InputStream stored = service(ContentStore.class).open(item.digest(), 0);
         try (InputStream in = new ProgressInput(stored, item.name(), item.size(), out)) {
             if (!Sha256.copy(in, Long.MAX_VALUE, to).equals(item.digest().hex())) {
-                throw new IOException("the bytes on this host are not those of " + item.digest());
+                throw new IOException("the data on this host does not match the digest " + item.digest());
             }
         }
     }

@@ -21,18 +21,18 @@ import org.bowline.spi.shell.CommandOutput;
 import org.bowline.spi.shell.DetailCommand;
 import org.bowline.spi.shell.LinkedHosts;
 
-/** {@code content:info}: one content bundle and where it is. */
+/** {@code content:info}: shows a content item and its sync state on each host. */
 @Service
-@Command(scope = "content", name = "info", description = "Shows one content bundle and which hosts hold it.")
+@Command(scope = "content", name = "info", description = "Shows a content item and its sync state on each host.")
 public final class ContentInfoCommand extends DetailCommand {
-    @Argument(name = "content", description = "Its name or digest.", multiValued = true)
+    @Argument(name = "content", description = "The name or digest of the content item.", multiValued = true)
     @Completion(Completers.Content.class)
     List<String> words;
 
     @Override
     protected int run(CommandOutput out) throws Exception {
         Catalog catalog = service(Catalog.class);
-        CatalogItem item = ContentLookup.find(catalog, required(words, "content bundle"));
+        CatalogItem item = ContentLookup.find(catalog, required(words, "content item"));
         List<SyncRow> hosts = SyncRow.of(catalog, Optional.of(item.digest()));
         Map<String, Object> all = new LinkedHashMap<>();
         all.put("item", ContentItem.of(item));
@@ -49,7 +49,7 @@ public final class ContentInfoCommand extends DetailCommand {
         return OK;
     }
 
-    /** Nothing while the archive is not here. */
+    /** Returns what the item's images share with other images; empty until this host has the archive. */
     private List<Images.ImageSharing> sharing(CatalogItem item) throws IOException {
         boolean known = !item.images().isEmpty()
                 && service(ContentStore.class).size(item.digest()).isPresent();
@@ -62,8 +62,8 @@ public final class ContentInfoCommand extends DetailCommand {
                 .map(one -> ", " + CommandOutput.size(one.shared()) + " shared with other images")
                 .collect(Collectors.joining());
         String platforms = image.platforms().isEmpty() ? "artifact" : String.join(", ", image.platforms());
-        out.line("Image     %s", image.names().isEmpty() ? "without a name" : String.join(", ", image.names()));
-        out.line("  %s%s", image.digest(), image.converted() ? ", not the digest in the original registry" : "");
+        out.line("Image     %s", image.names().isEmpty() ? "(unnamed)" : String.join(", ", image.names()));
+        out.line("  %s%s", image.digest(), image.converted() ? ", differs from the digest in the original registry" : "");
         out.line("  %s, %s%s", platforms, CommandOutput.size(image.size()), shared);
     }
 

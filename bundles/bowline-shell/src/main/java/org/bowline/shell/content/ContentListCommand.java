@@ -11,9 +11,9 @@ import org.bowline.spi.shell.LinkedHosts;
 import org.bowline.spi.shell.ListingCommand;
 import org.bowline.spi.shell.Table;
 
-/** {@code content:list}: the content bundles of the group. */
+/** {@code content:list}: lists the content items in the catalog. */
 @Service
-@Command(scope = "content", name = "list", description = "Lists the group's content bundles.")
+@Command(scope = "content", name = "list", description = "Lists the group's content items.")
 public final class ContentListCommand extends ListingCommand {
     @Override
     protected int run(CommandOutput out) throws Exception {
@@ -41,7 +41,7 @@ public final class ContentListCommand extends ListingCommand {
         return OK;
     }
 
-    /** The first name, and how many others there are; {@code content:info} has all. */
+    /** Returns the first image name and the number of other names. {@code content:info} shows all of them. */
     private static String images(ContentItem item) {
         List<String> names =
                 item.images().stream().flatMap(image -> image.names().stream()).toList();

@@ -9,34 +9,34 @@ import org.bowline.api.content.CatalogItem;
 import org.bowline.api.content.Digest;
 import org.bowline.spi.shell.UsageException;
 
-/** Finds the content bundle that somebody means. */
+/** Finds a content item by the name or digest that the user typed. */
 public final class ContentLookup {
-    private static final int SHORTEST = 6; // hex digits of a shortened digest
+    private static final int MIN_DIGEST_PREFIX = 6; // hex digits
 
     private ContentLookup() {}
 
     /**
-     * The item of that digest, of a digest that begins so, or the newest of that name.
+     * Returns the item with the given digest or digest prefix, or else the newest item with the given name.
      *
-     * @throws UsageException if several are meant
+     * @throws UsageException if the digest prefix is ambiguous
      */
-    public static CatalogItem find(Catalog catalog, String wanted) throws RefusedException, UsageException {
+    public static CatalogItem find(Catalog catalog, String query) throws RefusedException, UsageException {
         List<CatalogItem> items = catalog.items();
         List<CatalogItem> byDigest =
-                items.stream().filter(item -> isDigest(item.digest(), wanted)).toList();
+                items.stream().filter(item -> isDigest(item.digest(), query)).toList();
         if (byDigest.size() > 1) {
-            throw new UsageException(byDigest.size() + " content bundles begin with " + wanted + ": use more digits.");
+            throw new UsageException(byDigest.size() + " digests begin with " + query + ". Type more digits.");
         }
         return byDigest.stream()
                 .findFirst()
                 .or(() -> items.stream()
                         .flatMap(item -> item.named().stream())
-                        .filter(item -> item.name().equals(wanted))
+                        .filter(item -> item.name().equals(query))
                         .max(Comparator.comparing(CatalogItem::revision)))
-                .orElseThrow(() -> unknown(catalog, wanted));
+                .orElseThrow(() -> unknown(catalog, query));
     }
 
-    /** What is in that folder, once for each name and revision. The folder ends with a slash. */
+    /** Returns the items in a folder, one for each name and revision. The folder name must end with a slash. */
     static List<CatalogItem> folder(Catalog catalog, String folder) throws RefusedException {
         List<CatalogItem> files = inside(catalog, folder);
         if (files.isEmpty()) {
@@ -52,14 +52,14 @@ public final class ContentLookup {
                 .toList();
     }
 
-    private static RefusedException unknown(Catalog catalog, String wanted) {
-        String hint = inside(catalog, wanted + "/").isEmpty() ? "" : ", but a folder " + wanted + "/";
-        return new RefusedException(Refusal.CONTENT_UNKNOWN, "There is no " + wanted + " in content:list" + hint + ".");
+    private static RefusedException unknown(Catalog catalog, String query) {
+        String hint = inside(catalog, query + "/").isEmpty() ? "" : " Did you mean the folder " + query + "/?";
+        return new RefusedException(Refusal.CONTENT_UNKNOWN, query + " is not in the catalog." + hint);
     }
 
-    /** Whether somebody typed that digest, or enough of its beginning. */
-    public static boolean isDigest(Digest digest, String wanted) {
-        String digits = wanted.startsWith(Digest.PREFIX) ? wanted.substring(Digest.PREFIX.length()) : wanted;
-        return digits.length() >= SHORTEST && digest.hex().startsWith(digits);
+    /** Whether the query is the given digest or a long enough prefix of it. */
+    public static boolean isDigest(Digest digest, String query) {
+        String digits = query.startsWith(Digest.PREFIX) ? query.substring(Digest.PREFIX.length()) : query;
+        return digits.length() >= MIN_DIGEST_PREFIX && digest.hex().startsWith(digits);
     }
 }

@@ -17,25 +17,25 @@ import org.bowline.spi.shell.CommandOutput;
 import org.bowline.spi.shell.UsageException;
 import org.jspecify.annotations.Nullable;
 
-/** {@code content:remove}: retires a content bundle or a folder on every host. */
+/** {@code content:remove}: removes a content item or a folder from all hosts. */
 @Service
 @Command(
         scope = "content",
         name = "remove",
-        description = "Retires a content bundle or a folder; its bytes come free on every host.")
+        description = "Removes a content item or a folder from all hosts.")
 public final class ContentRemoveCommand extends BowlineCommand {
-    @Argument(name = "content", description = "Its name or digest; a folder ends with a slash.", multiValued = true)
+    @Argument(name = "content", description = "The name or digest of a content item, or a folder name ending in a slash.", multiValued = true)
     @Completion(Completers.Content.class)
     List<String> words;
 
-    @Option(name = "--name", description = "Which of its names goes, where a digest has several.")
+    @Option(name = "--name", description = "The name to remove, if the digest has several names.")
     @Nullable
     String name;
 
-    @Option(name = "-y", aliases = "--yes", description = "Does not ask.")
+    @Option(name = "-y", aliases = "--yes", description = "Skips the confirmation prompt.")
     boolean yes;
 
-    @Option(name = "--dry-run", description = "Only says what would happen.")
+    @Option(name = "--dry-run", description = "Shows what would be removed, without removing it.")
     boolean dry;
 
     private interface Removal {
@@ -45,7 +45,7 @@ public final class ContentRemoveCommand extends BowlineCommand {
     @Override
     protected int run(CommandOutput out) throws Exception {
         Catalog catalog = service(Catalog.class);
-        String content = required(words, "content bundle");
+        String content = required(words, "content item");
         return content.endsWith("/")
                 ? removeFolder(out, catalog, content)
                 : remove(out, catalog, one(catalog, content));
@@ -53,11 +53,11 @@ public final class ContentRemoveCommand extends BowlineCommand {
 
     private int removeFolder(CommandOutput out, Catalog catalog, String folder) throws Exception {
         if (name != null) {
-            throw new UsageException("--name does not go with a folder.");
+            throw new UsageException("--name cannot be used with a folder.");
         }
         List<CatalogItem> files = ContentLookup.folder(catalog, folder);
         out.line(
-                "%s, %d %s, %s: it goes from %d hosts.",
+                "%s (%d %s, %s) will be removed from %d hosts.",
                 folder,
                 files.size(),
                 files.size() == 1 ? "file" : "files",
@@ -69,13 +69,13 @@ public final class ContentRemoveCommand extends BowlineCommand {
     private int remove(CommandOutput out, Catalog catalog, CatalogItem item) throws Exception {
         int names = catalog.item(item.digest()).map(all -> all.named().size()).orElse(1);
         out.line(
-                "%s, revision %d, %s, %s: it goes from %d hosts%s.",
+                "%s (revision %d, %s, %s) will be removed from %d hosts%s.",
                 item.name(),
                 item.revision(),
                 CommandOutput.size(item.size()),
                 item.digest(),
                 catalog.holdings().size(),
-                names > 1 ? ", and stays there under its other names" : "");
+                names > 1 ? ", but its data is kept under its other names" : "");
         return confirmed(out, item.name(), () -> catalog.retire(item.digest(), Optional.of(item.name()), out.actor()));
     }
 
@@ -85,11 +85,11 @@ public final class ContentRemoveCommand extends BowlineCommand {
         }
         out.confirm(yes, "Remove " + what + "?");
         removal.run();
-        out.line("%s is removed.", what);
+        out.line("Removed %s.", what);
         return OK;
     }
 
-    /** A name that stands for several revisions does not say which one is to be removed. */
+    /** Finds the item to remove. A name with several revisions is ambiguous and is rejected. */
     private CatalogItem one(Catalog catalog, String content) throws Exception {
         CatalogItem item = ContentLookup.find(catalog, content);
         long same = catalog.items().stream()
@@ -97,13 +97,13 @@ public final class ContentRemoveCommand extends BowlineCommand {
                 .filter(other -> other.name().equals(content))
                 .count();
         if (same > 1) {
-            throw new UsageException(content + " has " + same + " revisions: use the digest (content:list).");
+            throw new UsageException(content + " has " + same + " revisions. Specify one by its digest; see content:list.");
         }
-        List<CatalogItem> named = item.named(); // several only if it was found by its digest
+        List<CatalogItem> named = item.named(); // more than one only if the item was found by its digest
         return named.stream()
                 .filter(one -> name == null ? named.size() == 1 : one.name().equals(name))
                 .findFirst()
-                .orElseThrow(() -> new UsageException("Say by --name which one goes: "
+                .orElseThrow(() -> new UsageException("This digest has several names. Choose one with --name: "
                         + named.stream().map(CatalogItem::name).collect(Collectors.joining(", "))));
     }
 }

@@ -18,27 +18,27 @@ import org.bowline.spi.shell.LinkedHosts;
 import org.bowline.spi.shell.ListingCommand;
 import org.bowline.spi.shell.Table;
 
-/** {@code content:sync}: which content bundles each host holds. */
+/** {@code content:sync}: shows the sync state of each content item on each host. */
 @Service
-@Command(scope = "content", name = "sync", description = "Shows which content bundles each host holds.")
+@Command(scope = "content", name = "sync", description = "Shows the sync state of the content on each host.")
 public final class ContentSyncCommand extends ListingCommand {
-    @Argument(name = "content", description = "Only this one: its name or digest.", multiValued = true)
+    @Argument(name = "content", description = "The name or digest of a content item. Defaults to all content.", multiValued = true)
     @Completion(Completers.Content.class)
     List<String> words;
 
     @Option(name = "--retry", description = "Retries failed transfers and quarantined content on this host.")
     boolean retry;
 
-    @Option(name = "--wait", description = "Seconds to wait until every host holds it; then exit code 8.")
+    @Option(name = "--wait", description = "Seconds to wait until all hosts are Synced. Exits with 8 on timeout.")
     String wait = "0";
 
     @Override
     protected int run(CommandOutput out) throws Exception {
         Catalog catalog = service(Catalog.class);
-        String wanted = argument(words, "content bundle");
-        Optional<Digest> only = wanted == null
+        String query = argument(words, "content item");
+        Optional<Digest> only = query == null
                 ? Optional.empty()
-                : Optional.of(ContentLookup.find(catalog, wanted).digest());
+                : Optional.of(ContentLookup.find(catalog, query).digest());
         Duration limit = waitTime(wait);
         if (retry) {
             catalog.retryNow();
@@ -59,7 +59,7 @@ public final class ContentSyncCommand extends ListingCommand {
         var holdings = catalog.holdings();
         hosts.rows().stream()
                 .filter(host -> !holdings.containsKey(host.id()))
-                .forEach(host -> out.warn(host.name() + " has not told yet what it holds."));
+                .forEach(host -> out.warn(host.name() + " has not reported its content yet."));
         return done ? OK : TIMEOUT;
     }
 

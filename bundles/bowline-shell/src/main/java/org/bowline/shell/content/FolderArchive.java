@@ -20,15 +20,15 @@ import org.bowline.base.io.BulkInputStream;
 import org.bowline.spi.shell.UsageException;
 import org.jspecify.annotations.Nullable;
 
-/** The files in and below a folder as a tar archive, which is made while it is read. Follows links. */
+/** Streams a directory tree as a tar archive, which is generated as it is read. Follows symbolic links. */
 record FolderArchive(List<Member> members) {
-    /** @param name its path in the archive */
+    /** @param name the file's path in the archive */
     record Member(Path file, String name, long size) {}
 
     /**
-     * Looks at all files, and reads none yet.
+     * Lists the files in a directory without reading them.
      *
-     * @param name with which all paths in the archive begin
+     * @param name the prefix of all paths in the archive
      */
     static FolderArchive of(Path folder, String name) throws IOException, UsageException {
         List<Member> members = new ArrayList<>();
@@ -41,10 +41,10 @@ record FolderArchive(List<Member> members) {
         return new FolderArchive(members);
     }
 
-    /** Says whose rights count: they are not those of who typed the command. */
+    /** Names the agent's user in the message, because its permissions apply rather than the caller's. */
     static UsageException unreadable(Path file) {
-        return new UsageException("The agent cannot read a file " + file + ". If it exists, put it where the user "
-                + System.getProperty("user.name") + " may read it.");
+        return new UsageException("The agent cannot read " + file + ". Check that it exists and that the user "
+                + System.getProperty("user.name") + " can read it.");
     }
 
     private static List<Path> files(Path folder) throws IOException, UsageException {
@@ -58,7 +58,7 @@ record FolderArchive(List<Member> members) {
             throw new UsageException("The agent cannot read all of " + folder + ": " + e.getCause());
         }
         if (files.isEmpty()) {
-            throw new UsageException("There is no file in " + folder + ".");
+            throw new UsageException("The directory " + folder + " contains no files.");
         }
         if (files.size() > Uploads.MAX_FILES) {
             throw new RefusedException(
@@ -67,12 +67,12 @@ record FolderArchive(List<Member> members) {
         return files;
     }
 
-    /** Bytes of all files. */
+    /** Returns the total size of the files in bytes. */
     long size() {
         return members.stream().mapToLong(Member::size).sum();
     }
 
-    /** The caller closes it. */
+    /** Opens the archive. The caller closes the stream. */
     InputStream open() {
         List<InputStream> parts = new ArrayList<>();
         for (Member member : members) {
@@ -84,7 +84,7 @@ record FolderArchive(List<Member> members) {
         return new SequenceInputStream(Collections.enumeration(parts));
     }
 
-    /** Opens its file at the first read, so that only one is open at a time. */
+    /** Opens the file on the first read, so that only one file is open at a time. */
     private static final class Content extends BulkInputStream {
         private final Member member;
         private @Nullable InputStream in;
@@ -102,7 +102,7 @@ record FolderArchive(List<Member> members) {
             int read = in.read(into, offset, length);
             count += Math.max(0, read);
             if (count > member.size() || read < 0 && count < member.size()) {
-                throw new IOException(member.file() + " has changed while it was read; add the folder again");
+                throw new IOException(member.file() + " changed while it was being read; add the directory again");
             }
             return read;
         }

@@ -11,37 +11,37 @@ import org.bowline.spi.shell.CommandOutput;
 import org.bowline.spi.shell.TerminalSanitizer;
 
 /**
- * Shows how much of a stream was read: as a bar in a terminal, and as a line every 5 s elsewhere. Reading fails after
- * Ctrl-C. For one thread.
+ * Reports the progress of reading a stream: as a bar in a terminal, and otherwise as a line every 5 s. Reads fail after
+ * Ctrl-C. Not thread-safe.
  */
 final class ProgressInput extends FilterInputStream {
     private static final int BAR = 30; // columns
     private static final Duration REDRAW = Duration.ofMillis(250);
     private static final Duration LINE = Duration.ofSeconds(5);
 
-    private final String what;
+    private final String label;
     private final long total;
     private final PrintStream to;
     private final boolean terminal;
     private final LongSupplier nanos;
     private final long start;
-    private long shown;
+    private long lastShown;
     private long count;
 
-    /** Prints to standard error, so that standard output stays the command's result. */
-    ProgressInput(InputStream in, String what, long total, CommandOutput out) {
-        this(in, what, total, System.err, out.terminal(), System::nanoTime);
+    /** Prints to standard error, so that standard output contains only the command's result. */
+    ProgressInput(InputStream in, String label, long total, CommandOutput out) {
+        this(in, label, total, System.err, out.terminal(), System::nanoTime);
     }
 
-    ProgressInput(InputStream in, String what, long total, PrintStream to, boolean terminal, LongSupplier nanos) {
+    ProgressInput(InputStream in, String label, long total, PrintStream to, boolean terminal, LongSupplier nanos) {
         super(in);
-        this.what = what;
+        this.label = label;
         this.total = total;
         this.to = to;
         this.terminal = terminal;
         this.nanos = nanos;
         start = nanos.getAsLong();
-        shown = start;
+        lastShown = start;
     }
 
     @Override
@@ -56,10 +56,10 @@ final class ProgressInput extends FilterInputStream {
             throw new InterruptedIOException("interrupted");
         }
         int part = super.read(into, offset, length);
-        count = Math.min(total, count + Math.max(part, 0)); // an archive has headers besides the files
+        count = Math.min(total, count + Math.max(part, 0)); // an archive is larger than its files because of the headers
         long now = nanos.getAsLong();
-        if (now - shown >= (terminal ? REDRAW : LINE).toNanos()) {
-            shown = now;
+        if (now - lastShown >= (terminal ? REDRAW : LINE).toNanos()) {
+            lastShown = now;
             show();
         }
         return part;
@@ -67,22 +67,22 @@ final class ProgressInput extends FilterInputStream {
 
     private void show() {
         int percent = total == 0 ? 100 : (int) (count * 100.0 / total);
-        long rate = (long) (count * 1e9 / (shown - start));
+        long rate = (long) (count * 1e9 / (lastShown - start));
         String text = "%3d %% of %s, %s/s".formatted(percent, CommandOutput.size(total), CommandOutput.size(rate));
         if (terminal) {
             int filled = percent * BAR / 100;
             to.print("\r[" + "#".repeat(filled) + " ".repeat(BAR - filled) + "] " + text + "\u001B[K");
         } else {
-            to.println(TerminalSanitizer.text(what) + ": " + text.strip());
+            to.println(TerminalSanitizer.text(label) + ": " + text.strip());
         }
         to.flush();
     }
 
-    /** Also clears the bar for the next text. */
+    /** Closes the stream and clears the progress bar. */
     @Override
     public void close() throws IOException {
         super.close();
-        if (terminal && shown != start) {
+        if (terminal && lastShown != start) {
             to.print("\r\u001B[K");
             to.flush();
         }

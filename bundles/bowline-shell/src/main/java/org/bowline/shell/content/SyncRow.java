@@ -12,9 +12,9 @@ import org.bowline.api.content.HostContentStatus;
 import org.bowline.api.identity.HostId;
 import org.bowline.spi.shell.ColouredText;
 
-/** How much of one content bundle one host holds, in the same form as in REST. */
+/** The sync state of one content item on one host, in the same form as in the REST API. */
 record SyncRow(HostId host, Digest digest, @JsonUnwrapped HostContentStatus status) {
-    /** Rows of all hosts: of all content in the catalog's order, or of one bundle. */
+    /** Returns the rows of all hosts in catalog order, for all content or for one item. */
     static List<SyncRow> of(Catalog catalog, Optional<Digest> only) {
         Map<HostId, Map<Digest, HostContentStatus>> holdings = new TreeMap<>(catalog.holdings());
         return catalog.items().stream()

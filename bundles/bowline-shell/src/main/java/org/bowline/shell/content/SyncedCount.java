@@ -9,13 +9,13 @@ import org.bowline.api.pairing.HostRow;
 import org.bowline.spi.shell.LinkedHosts;
 
 /**
- * How many hosts hold a content bundle.
+ * The number of hosts that have a content item.
  *
- * @param done hosts that are Synced in it
- * @param all linked hosts, also those that were not heard of since this agent started
+ * @param done the hosts on which the item is Synced
+ * @param all all linked hosts, including those that have not been seen since this agent started
  */
 record SyncedCount(int done, int all) {
-    /** @param hosts the linked ones; while none is known, those that were heard of count */
+    /** @param hosts the linked hosts; if none are known yet, the hosts that have reported their content are counted */
     static SyncedCount of(Map<HostId, Map<Digest, HostContentStatus>> holdings, Digest digest, LinkedHosts hosts) {
         Collection<HostId> members = hosts.rows().isEmpty()
                 ? holdings.keySet()

@@ -16,15 +16,15 @@ import org.bowline.spi.shell.ListingCommand;
 import org.bowline.spi.shell.Table;
 import org.jspecify.annotations.Nullable;
 
-/** {@code content:uploads}: uploads that have not ended on this host; drops one on request. */
+/** {@code content:uploads}: lists the unfinished uploads on this host, or cancels one. */
 @Service
-@Command(scope = "content", name = "uploads", description = "Lists uploads that have not ended yet, and drops one.")
+@Command(scope = "content", name = "uploads", description = "Lists unfinished uploads, or cancels one.")
 public final class UploadsCommand extends ListingCommand {
-    @Option(name = "--drop", description = "Drops the upload whose id begins so.")
+    @Option(name = "--drop", description = "Cancels the upload with this id or id prefix.")
     @Nullable
     String drop;
 
-    /** One upload, in the same form as in REST. */
+    /** An upload, in the same form as in the REST API. */
     private record Row(String id, String name, long offset, OptionalLong length, String by, OptionalLong sending) {
         static Row of(Upload upload) {
             return new Row(
@@ -45,7 +45,7 @@ public final class UploadsCommand extends ListingCommand {
             uploads.cancel(upload.id());
             services().record(AuditEvent.done(out.actor(), "content.cancel", "", upload.name()));
             if (isForPeople()) {
-                out.line("The upload of %s is dropped.", upload.name());
+                out.line("Cancelled the upload of %s.", upload.name());
             }
             return OK;
         }
@@ -66,7 +66,7 @@ public final class UploadsCommand extends ListingCommand {
                                 ? CommandOutput.size(row.length().getAsLong())
                                 : "")
                 .column("state", row -> row.sending().isPresent() ? "sending" : "stopped");
-        print(out, table, rows, "No upload is under way.");
+        print(out, table, rows, "No uploads are in progress.");
         return OK;
     }
 
@@ -76,7 +76,7 @@ public final class UploadsCommand extends ListingCommand {
                 .toList();
         if (found.size() != 1 || id.isEmpty()) {
             throw new RefusedException(
-                    Refusal.UPLOAD_UNKNOWN, found.size() + " uploads begin with " + id + ", see content:uploads.");
+                    Refusal.UPLOAD_UNKNOWN, found.size() + " upload ids begin with " + id + ". See content:uploads.");
         }
         return found.get(0);
     }

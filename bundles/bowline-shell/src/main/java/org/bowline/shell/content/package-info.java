@@ -1,4 +1,4 @@
-/** The commands {@code content:}: what the group holds, adding and removing it, and its sync. */
+/** The {@code content:} commands, which list, upload, download and remove content and show its sync state. */
 @Header(name = "Karaf-Commands", value = "${@package}")
 @NullMarked
 package org.bowline.shell.content;

@@ -20,46 +20,46 @@ import org.bowline.spi.shell.Table;
 import org.bowline.spi.shell.UsageException;
 import org.jspecify.annotations.Nullable;
 
-/** {@code diag:audit}: what was done and refused, on this host or on all of its group. */
+/** {@code diag:audit}: shows the audit log of this host or of the whole group. */
 @Service
 @Command(
         scope = "diag",
         name = "audit",
-        description = "Lists what was done and refused on this host, the newest first.")
+        description = "Shows the audit log, newest entries first.")
 public final class AuditCommand extends ListingCommand {
-    @Option(name = "--all", description = "Of all hosts of the group that can be reached.")
+    @Option(name = "--all", description = "Includes all reachable hosts of the group.")
     boolean all;
 
-    @Option(name = "--most", description = "Lines, 1 to 1000.")
-    String most = "50";
+    @Option(name = "--most", description = "The maximum number of entries, from 1 to 1000.")
+    String maxEntries = "50";
 
-    @Option(name = "--before", description = "Only older lines, such as 2026-11-24T10:00:00Z.")
+    @Option(name = "--before", description = "Shows only entries before this time, such as 2026-11-24T10:00:00Z.")
     @Nullable
     String before;
 
-    @Option(name = "--action", description = "Only this, such as link.join, or link for all of it.")
+    @Option(name = "--action", description = "Shows only this action, such as link.join, or a category, such as link.")
     @Nullable
     String action;
 
-    @Option(name = "--actor", description = "Only what this user asked for.")
+    @Option(name = "--actor", description = "Shows only the actions of this user.")
     @Nullable
     String actor;
 
     @Override
     protected int run(CommandOutput out) throws Exception {
-        int lines = number("--most", most, 1, AuditSearch.PAGE);
+        int lines = number("--most", maxEntries, 1, AuditSearch.PAGE);
         Optional<Instant> limit = time(before);
         AuditSearch search = new AuditSearch(
                 all, Optional.empty(), Optional.ofNullable(action), Optional.ofNullable(actor), Optional.empty());
         AuditSearch.Result page = search.find(service(Audit.class), lines, limit);
         LinkedHosts names = hostNames();
-        String none = page.next().isEmpty() ? "There is no such line." : "None was found yet.";
+        String none = page.next().isEmpty() ? "No entries match." : "No matching entries found so far.";
         print(out, page, table(names), page.items(), none);
         if (page.items().size() < lines && page.next().isPresent()) {
-            out.warn("There may be older ones: go on with --before "
+            out.warn("There may be older entries. Continue with --before "
                     + page.next().get());
         }
-        page.missing().forEach((host, cause) -> out.warn(names.name(host) + " is missing: " + cause));
+        page.missing().forEach((host, cause) -> out.warn("Cannot read the audit log of " + names.name(host) + ": " + cause));
         return page.missing().isEmpty() ? OK : PARTLY;
     }
 

@@ -14,37 +14,37 @@ import org.bowline.spi.shell.Table;
 import org.bowline.spi.shell.UsageException;
 import org.bowline.spi.shell.WordCompleter;
 
-/** {@code diag:audit-verify}: reads audit logs from end to end and says whether they are whole. */
+/** {@code diag:audit-verify}: reads complete audit logs and checks their integrity. */
 @Service
 @Command(
         scope = "diag",
         name = "audit-verify",
-        description = "Says whether a host's audit log is whole: not cut, not rewritten.")
+        description = "Verifies that an audit log has not been truncated or altered.")
 public final class AuditVerifyCommand extends ListingCommand {
-    @Argument(name = "host", description = "Its name, address or id; without it, this host.", multiValued = true)
+    @Argument(name = "host", description = "The host's name, address or id. Defaults to this host.", multiValued = true)
     @Completion(WordCompleter.HostName.class)
     List<String> words;
 
-    @Option(name = "--all", description = "Of all hosts of the group.")
+    @Option(name = "--all", description = "Verifies the audit logs of all hosts in the group.")
     boolean all;
 
     @Override
     protected int run(CommandOutput out) throws Exception {
         if (all && !words.isEmpty()) {
-            throw new UsageException("Either " + words.get(0) + " or --all, not both.");
+            throw new UsageException("Specify either " + words.get(0) + " or --all, not both.");
         }
-        List<HostRow> wanted = all ? hosts().rows() : List.of(host(words));
+        List<HostRow> selected = all ? hosts().rows() : List.of(host(words));
         Audit audit = service(Audit.class);
-        List<AuditVerifyResult> proofs =
-                wanted.stream().map(row -> AuditVerifyResult.of(audit, row)).toList();
+        List<AuditVerifyResult> results =
+                selected.stream().map(row -> AuditVerifyResult.of(audit, row)).toList();
         Table<AuditVerifyResult> table = new Table<AuditVerifyResult>()
                 .column("host", AuditVerifyResult::name)
-                .column("lines", proof -> proof.last() == 0 ? "" : proof.first() + "-" + proof.last())
+                .column("lines", result -> result.last() == 0 ? "" : result.first() + "-" + result.last())
                 .column("state", AuditVerifyResult::state)
                 .column("problem", AuditVerifyResult::problem)
                 .wide("head", AuditVerifyResult::head)
                 .wide("host-id", AuditVerifyResult::host);
-        print(out, table, proofs, "There is no host.");
-        return proofs.stream().allMatch(AuditVerifyResult::whole) ? OK : PARTLY;
+        print(out, table, results, "No hosts found.");
+        return results.stream().allMatch(AuditVerifyResult::intact) ? OK : PARTLY;
     }
 }

@@ -12,13 +12,13 @@ import org.bowline.spi.shell.ColouredText;
 /**
  * The result of verifying one host's audit log.
  *
- * @param host whose log
- * @param name what people call it
- * @param first number of the oldest line that is kept
- * @param last number of the newest line; 0 if there is none
- * @param head hash of the newest line, as hex
- * @param faults what is wrong with it, a sentence each
- * @param unread why it could not be read; empty if it was
+ * @param host the host id
+ * @param name the host name
+ * @param first the number of the oldest retained entry
+ * @param last the number of the newest entry; 0 if the log is empty
+ * @param head the hash of the newest entry, in hex
+ * @param faults the problems found, one sentence each
+ * @param unread the reason why the log could not be read; empty if it was read
  */
 record AuditVerifyResult(
         HostId host, String name, long first, long last, String head, List<String> faults, String unread) {
@@ -38,16 +38,16 @@ record AuditVerifyResult(
                 : thrown.toString();
     }
 
-    /** Whether the log was read and nothing is wrong with it. */
-    boolean whole() {
+    /** Whether the log could be read and has no faults. */
+    boolean intact() {
         return unread.isEmpty() && faults.isEmpty();
     }
 
     ColouredText state() {
-        return ColouredText.state(whole() ? "whole" : unread.isEmpty() ? "faulty" : "unread", whole(), false);
+        return ColouredText.state(intact() ? "intact" : unread.isEmpty() ? "damaged" : "unreadable", intact(), false);
     }
 
-    /** All that is wrong. */
+    /** Returns all problems as one text. */
     String problem() {
         return unread.isEmpty() ? String.join(" ", faults) : unread;
     }

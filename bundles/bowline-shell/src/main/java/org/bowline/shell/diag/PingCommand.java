@@ -16,14 +16,14 @@ import org.bowline.spi.shell.ListingCommand;
 import org.bowline.spi.shell.Table;
 import org.bowline.spi.shell.WordCompleter;
 
-/** {@code diag:ping}: dials a linked host on each of its addresses, now. */
+/** {@code diag:ping}: tries to connect to each address of a linked host. */
 @Service
 @Command(
         scope = "diag",
         name = "ping",
-        description = "Looks from here whether a linked host answers, on each of its addresses.")
+        description = "Checks whether a linked host is reachable at each of its addresses.")
 public final class PingCommand extends ListingCommand {
-    @Argument(name = "host", description = "Its name, address or id.", multiValued = true)
+    @Argument(name = "host", description = "The host's name, address or id.", multiValued = true)
     @Completion(WordCompleter.HostName.class)
     List<String> words;
 
@@ -36,24 +36,24 @@ public final class PingCommand extends ListingCommand {
                 .column("answer", PingCommand::answer)
                 .column("ms", ReachabilityCheck.Try::millis)
                 .column("problem", ReachabilityCheck.Try::failed);
-        print(out, check, table, check.tries(), "No address is known.");
+        print(out, check, table, check.tries(), "The host has no known address.");
         if (isForPeople() && !check.standing().isEmpty()) {
             out.line(check.standing());
         }
-        if (check.tries().stream().noneMatch(PingCommand::answered)) {
+        if (check.tries().stream().noneMatch(PingCommand::responded)) {
             throw new RefusedException(
                     Refusal.PEER_UNREACHABLE,
-                    "%s answers on none of %d addresses."
+                    "%s did not respond at any of its %d addresses."
                             .formatted(row.name(), check.tries().size()));
         }
         return OK;
     }
 
-    private static boolean answered(ReachabilityCheck.Try attempt) {
+    private static boolean responded(ReachabilityCheck.Try attempt) {
         return attempt.failed().isEmpty();
     }
 
     private static ColouredText answer(ReachabilityCheck.Try attempt) {
-        return ColouredText.state(answered(attempt), answered(attempt), false);
+        return ColouredText.state(responded(attempt), responded(attempt), false);
     }
 }

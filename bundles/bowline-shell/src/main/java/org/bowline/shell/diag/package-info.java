@@ -1,4 +1,4 @@
-/** The commands {@code diag:}: whether a host answers, its bundles, and what was done and refused. */
+/** The {@code diag:} commands, which check whether a host is reachable and show its modules and audit log. */
 @Header(name = "Karaf-Commands", value = "${@package}")
 @NullMarked
 package org.bowline.shell.diag;

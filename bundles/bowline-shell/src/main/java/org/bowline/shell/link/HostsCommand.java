@@ -13,7 +13,7 @@ import org.bowline.spi.shell.CommandOutput;
 import org.bowline.spi.shell.ListingCommand;
 import org.bowline.spi.shell.Table;
 
-/** {@code link:hosts}: the table of linked hosts, the same on every host. */
+/** {@code link:hosts}: lists the linked hosts. Every host shows the same table. */
 @Service
 @Command(scope = "link", name = "hosts", description = "Lists the linked hosts.")
 public final class HostsCommand extends ListingCommand {
@@ -40,20 +40,20 @@ public final class HostsCommand extends ListingCommand {
                 .wide("clock", row -> row.clock().map(ClockDifference::text))
                 .wide("contact", HostRow::lastContact)
                 .wide("id", HostRow::id);
-        print(out, table, rows, "No host is linked.");
+        print(out, table, rows, "No hosts are linked.");
         return OK;
     }
 
-    /** Of a host whose address changed: the old ones, and those of now. */
+    /** Returns the host's addresses, preceded by the old ones if they have changed. */
     private static String addresses(HostRow row) {
-        String now = String.join(" ", row.addresses());
+        String current = String.join(" ", row.addresses());
         return row.moved()
-                .map(moved -> String.join(" ", moved.from()) + " -> " + now)
-                .orElse(now);
+                .map(moved -> String.join(" ", moved.from()) + " -> " + current)
+                .orElse(current);
     }
 
-    private static String role(HostRow row, boolean alone) {
-        String group = row.leader() ? "leader" : alone ? "standalone" : "follower";
+    private static String role(HostRow row, boolean standalone) {
+        String group = row.leader() ? "leader" : standalone ? "standalone" : "follower";
         return row.role().map(role -> group + ", " + role).orElse(group);
     }
 
@@ -65,7 +65,7 @@ public final class HostsCommand extends ListingCommand {
         };
     }
 
-    /** The state of content or health as the Local UI shows it. */
+    /** Returns the content or health state with the label that the Local UI uses. */
     private static ColouredText state(HostRow row, HostRow.Cell cell) {
         String text = switch (cell.state()) {
             case "synced" -> "Synced";

@@ -21,16 +21,16 @@ import org.bowline.spi.shell.ColouredText;
 import org.bowline.spi.shell.CommandOutput;
 import org.bowline.spi.shell.UsageException;
 
-/** {@code link:join}: Link this device to another, with the token that the other shows. */
+/** {@code link:join}: the shell's equivalent of "Link this device to another". Takes the leader's pairing token. */
 @Service
-@Command(scope = "link", name = "join", description = "Links this host to the leader whose token is pasted.")
+@Command(scope = "link", name = "join", description = "Links this host to a leader, using the leader's pairing token.")
 public final class JoinCommand extends BowlineCommand {
-    /** How a token is refused of which only the first lines were read. */
+    /** The refusals that occur when only the first lines of a token have been read. */
     private static final Set<Refusal> INCOMPLETE = Set.of(Refusal.TOKEN_NOT_BASE64, Refusal.TOKEN_NOT_JSON);
 
-    private static final String MORE = "This is not a whole token yet. Paste the rest, or Enter: ";
+    private static final String MORE = "The token is incomplete. Paste the rest, or press Enter to cancel: ";
 
-    /** A token and what its leader said of it. */
+    /** A token and the leader's preview of the link. */
     private record Checked(String token, LinkPreview preview) {
         @Override
         public String toString() {
@@ -41,26 +41,26 @@ public final class JoinCommand extends BowlineCommand {
     @Argument(
             name = "token",
             description =
-                    "What the leader shows. Better leave it out: it is asked for, or read from standard input, and stays out of process lists.",
+                    "The pairing token. Omit it to keep it out of the process list; you are then prompted for it, or it is read from standard input.",
             censor = true,
             multiValued = true)
     List<String> words;
 
-    @Option(name = "-y", aliases = "--yes", description = "Does not ask.")
+    @Option(name = "-y", aliases = "--yes", description = "Skips the confirmation prompt.")
     boolean yes;
 
-    @Option(name = "--dry-run", description = "Only runs the checks; nothing is used up.")
+    @Option(name = "--dry-run", description = "Runs the checks without linking or using up the token.")
     boolean dry;
 
-    @Option(name = "--wait", description = "Seconds to wait for the end; 0 leaves it to link:status.")
+    @Option(name = "--wait", description = "Seconds to wait for the link to complete. With 0, check link:status later.")
     String wait = "60";
 
     @Override
     protected int run(CommandOutput out) throws Exception {
-        String token = String.join(" ", words); // one token, also if it was broken into words
+        String token = String.join(" ", words); // the shell may have split the token into several words
         Duration limit = waitTime(wait);
         if (!yes && !dry && !out.answers()) {
-            throw new UsageException("Nobody can confirm here: say it with -y.");
+            throw new UsageException("Cannot ask for confirmation without a terminal. Add -y to confirm.");
         }
         Pairing pairing = service(Pairing.class);
         Checked checked = token.isEmpty() ? ask(out, pairing) : new Checked(token, pairing.preview(token));
@@ -72,18 +72,18 @@ public final class JoinCommand extends BowlineCommand {
         if (dry) {
             return OK;
         }
-        // A follower takes no token but its own leader's, which only tells where that one is now.
+        // A follower accepts only its own leader's token, and uses it to learn the leader's new address.
         boolean linked = pairing.link().follower();
-        String question = linked ? "Go on with %s at that address?" : "Link this host to %s?";
+        String question = linked ? "Reconnect to %s at this address?" : "Link this host to %s?";
         out.confirm(yes, question.formatted(preview.leaderName()));
-        LinkView.Operation begun = pairing.link(checked.token(), out.actor());
+        LinkView.Operation started = pairing.link(checked.token(), out.actor());
         String done = linked
-                ? preview.leaderName() + " is found. This host stays linked to it."
-                : "Linked. The group is in link:hosts.";
-        return limit.isZero() ? OK : follow(out, pairing, begun, limit, done);
+                ? "Reconnected to " + preview.leaderName() + ". This host is still linked to it."
+                : "Linked. Run link:hosts to see the group.";
+        return limit.isZero() ? OK : follow(out, pairing, started, limit, done);
     }
 
-    /** Asks for the token, and for more while what was pasted is not a whole one. */
+    /** Prompts for the token, and keeps prompting while the pasted text is incomplete. */
     private static Checked ask(CommandOutput out, Pairing pairing) throws Exception {
         String pasted = out.ask("Token: ");
         while (true) {
@@ -99,7 +99,10 @@ public final class JoinCommand extends BowlineCommand {
         }
     }
 
-    /** A person ends with an empty line. In a pipe one comes before the token, as {@code link:token} prints it. */
+    /**
+     * Reads the next line. In a terminal an empty line cancels. In a pipe one empty line is skipped, because {@code
+     * link:token} prints one before the token.
+     */
     private static String more(CommandOutput out) throws IOException {
         String line = out.ask(MORE);
         return line.isEmpty() && !out.answers() ? out.ask(MORE) : line;
@@ -107,7 +110,7 @@ public final class JoinCommand extends BowlineCommand {
 
     private static void describe(CommandOutput out, LinkPreview preview) {
         out.line(
-                "Leader %s at %s, group %s of %d, %d s left.",
+                "Leader %s at %s, group %s, hosts: %d. The token expires in %d s.",
                 preview.leaderName(),
                 preview.leaderAddress(),
                 preview.groupId(),
@@ -116,23 +119,23 @@ public final class JoinCommand extends BowlineCommand {
         for (LinkPreview.Check check : preview.checks()) {
             out.line("  %s %s: %s", mark(check.failed().isEmpty()), check.title(), check.detail());
         }
-        preview.brings().forEach(line -> out.line("  It brings: %s", line));
-        preview.givesWay().forEach(line -> out.line("  Gives way: %s", line));
+        preview.brings().forEach(line -> out.line("  Added to the group: %s", line));
+        preview.givesWay().forEach(line -> out.line("  Overridden: %s", line));
     }
 
     private static ColouredText mark(boolean good) {
         return ColouredText.state(good ? "ok  " : "no  ", good, false);
     }
 
-    private static int follow(CommandOutput out, Pairing pairing, LinkView.Operation begun, Duration limit, String done)
+    private static int follow(CommandOutput out, Pairing pairing, LinkView.Operation started, Duration limit, String done)
             throws Exception {
-        Set<String> told = new HashSet<>();
-        boolean ended = ConditionWait.until(pairing::watch, () -> ended(out, now(pairing, begun), told), limit);
+        Set<String> printed = new HashSet<>();
+        boolean ended = ConditionWait.until(pairing::watch, () -> ended(out, current(pairing, started), printed), limit);
         if (!ended) {
-            out.line("It still goes on: look at link:status.");
+            out.line("Linking is still in progress. Check link:status.");
             return TIMEOUT;
         }
-        LinkView.Operation last = now(pairing, begun);
+        LinkView.Operation last = current(pairing, started);
         if (last.status() == Status.COMPLETED) {
             out.line(done);
             return OK;
@@ -141,20 +144,20 @@ public final class JoinCommand extends BowlineCommand {
         return CANCELLED;
     }
 
-    private static LinkView.Operation now(Pairing pairing, LinkView.Operation begun) {
+    private static LinkView.Operation current(Pairing pairing, LinkView.Operation started) {
         return pairing.link()
                 .last()
-                .filter(last -> last.id().equals(begun.id()))
-                .orElse(begun);
+                .filter(last -> last.id().equals(started.id()))
+                .orElse(started);
     }
 
-    /** Tells each step once, when it has ended. */
-    private static boolean ended(CommandOutput out, LinkView.Operation now, Set<String> told) {
-        for (LinkView.Step step : now.steps()) {
-            if (step.status().over() && told.add(step.title())) {
+    /** Prints each finished step once, and returns whether the operation has finished. */
+    private static boolean ended(CommandOutput out, LinkView.Operation current, Set<String> printed) {
+        for (LinkView.Step step : current.steps()) {
+            if (step.status().over() && printed.add(step.title())) {
                 out.line("  %s %s", mark(step.status() == Status.COMPLETED), step.title());
             }
         }
-        return now.status().over();
+        return current.status().over();
     }
 }

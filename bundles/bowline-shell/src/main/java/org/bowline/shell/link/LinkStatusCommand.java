@@ -18,12 +18,12 @@ import org.bowline.spi.rest.ApiJson;
 import org.bowline.spi.shell.CommandOutput;
 import org.bowline.spi.shell.DetailCommand;
 
-/** {@code link:status}: whether this host leads or follows, and the links in progress. */
+/** {@code link:status}: shows whether this host is a leader or a follower, and the links in progress. */
 @Service
 @Command(
         scope = "link",
         name = "status",
-        description = "Shows whether this host leads or follows, and the links under way.")
+        description = "Shows this host's role in its group, and the links in progress.")
 public final class LinkStatusCommand extends DetailCommand {
     @Override
     protected int run(CommandOutput out) throws Exception {
@@ -33,7 +33,7 @@ public final class LinkStatusCommand extends DetailCommand {
         return OK;
     }
 
-    /** Without the token: a status is copied into tickets. */
+    /** Omits the pairing token, because viewers can run this command and its output gets pasted into tickets. */
     private static JsonNode tree(LeaderView leader, LinkView link) {
         Map<String, Object> both = new LinkedHashMap<>();
         both.put("leader", leader);
@@ -48,7 +48,7 @@ public final class LinkStatusCommand extends DetailCommand {
         out.line(role(leader, link));
         link.leaderLostSeconds().ifPresent(seconds -> out.line(lost(link.follower(), seconds)));
         if (link.follower() && lost) {
-            out.line("If its address has changed, paste its token with link:join.");
+            out.line("If the leader's address has changed, run link:join with a new token from the leader.");
         }
         leader.challenge()
                 .ifPresent(challenge ->
@@ -72,8 +72,8 @@ public final class LinkStatusCommand extends DetailCommand {
         Optional<Reason> cannotLead = leader.cannotStart();
         if (leader.leading()) {
             return cannotLead.isPresent()
-                    ? "Leader that generates no tokens. " + CommandOutput.text(cannotLead)
-                    : "Leader: it generates tokens. Show the one of now with link:token.";
+                    ? "Leader, but not generating tokens. " + CommandOutput.text(cannotLead)
+                    : "Leader, generating tokens. Run link:token to show the current token.";
         }
         return cannotLead.isPresent() && cannotLead.equals(link.cannotLink())
                 ? "Standalone. " + CommandOutput.text(cannotLead)
@@ -87,13 +87,13 @@ public final class LinkStatusCommand extends DetailCommand {
 
     private static String lost(boolean follower, long seconds) {
         Instant since = Instant.now().minusSeconds(seconds).truncatedTo(ChronoUnit.SECONDS);
-        String lost = follower ? "Its leader is lost" : "No majority of its leaders answers";
-        return "%s since %s, for %d s.".formatted(lost, since, seconds);
+        String lost = follower ? "The leader has been unreachable" : "The group has had no quorum";
+        return "%s since %s (%d s).".formatted(lost, since, seconds);
     }
 
     private static void challenged(CommandOutput out, LeaderView.Challenge challenge, boolean leads) {
         out.line(
-                "Challenged: %s (%s) took over in generation %d; %d of %d members follow it.",
+                "Challenged: %s (%s) took over in generation %d, and %d of %d hosts follow it.",
                 challenge.name(),
                 challenge.address(),
                 challenge.generation(),
@@ -101,13 +101,13 @@ public final class LinkStatusCommand extends DetailCommand {
                 challenge.members());
         out.line(
                 leads
-                        ? "This host leads on. Follow it (link:follow), take over (link:takeover) or unlink it."
-                        : "No changes are accepted until this host follows it (link:follow) or takes over (link:takeover).");
+                        ? "This host is still a leader. Follow the other host (link:follow), take over again (link:takeover), or unlink it."
+                        : "Changes are refused until this host follows the other host (link:follow) or takes over (link:takeover).");
         out.line("Follow only if you know who took over. Otherwise unlink that host and revoke your join tokens.");
     }
 
     private static String state(Status status, Optional<Reason> reason) {
         return CommandOutput.title(status)
-                + reason.map(why -> ". " + CommandOutput.text(why)).orElse("");
+                + reason.map(cause -> ". " + CommandOutput.text(cause)).orElse("");
     }
 }

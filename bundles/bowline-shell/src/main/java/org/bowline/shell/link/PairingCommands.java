@@ -19,11 +19,11 @@ import org.bowline.spi.shell.UsageException;
 import org.bowline.spi.shell.WordCompleter;
 import org.jspecify.annotations.Nullable;
 
-/** The commands that change this host's place in its group: each shows its plan first, and then asks. */
+/** The commands that change this host's role in its group. Each shows its plan and then asks for confirmation. */
 public final class PairingCommands {
     private PairingCommands() {}
 
-    /** The base of these commands; pairing makes their plans. */
+    /** The base class of these commands. The pairing module computes the plans. */
     abstract static class PairingCommand extends ConfirmedCommand {
         final int carryOut(
                 CommandOutput out,
@@ -35,96 +35,96 @@ public final class PairingCommands {
             ActionPlan plan = service(Pairing.class).plan(action, host);
             List<String> lines = new ArrayList<>();
             plan.changes().forEach(change -> lines.add(change.host() + ": " + change.what()));
-            plan.stays().forEach(line -> lines.add("Stays: " + line));
+            plan.stays().forEach(line -> lines.add("Unchanged: " + line));
             return carryOut(out, new Plan(plan, lines, plan.refused()), question, work);
         }
     }
 
     /** {@code link:stop}: Stop token generation. */
     @Service
-    @Command(scope = "link", name = "stop", description = "Stops token generation: this host leads no more.")
+    @Command(scope = "link", name = "stop", description = "Stops token generation, which makes this host standalone.")
     public static final class StopLeadingCommand extends PairingCommand {
         @Override
         protected int run(CommandOutput out) throws Exception {
             return carryOut(out, ActionPlan.Action.STOP_LEADING, Optional.empty(), "Stop token generation?", () -> {
                 service(Pairing.class).stopLeading(out.actor());
-                return "This host stands alone now.";
+                return "This host is now standalone.";
             });
         }
     }
 
-    /** {@code link:takeover}: a follower that lost its leader leads the group, or a challenged leader leads on. */
+    /** {@code link:takeover}: makes this host the leader after its leader was lost, or after another host took over. */
     @Service
     @Command(
             scope = "link",
             name = "takeover",
-            description = "Makes this host the leader of its group: its leader was lost, or another took over.")
+            description = "Makes this host the leader. Use it if the leader is lost, or to reverse a takeover.")
     public static final class TakeoverCommand extends PairingCommand {
         @Override
         protected int run(CommandOutput out) throws Exception {
             return carryOut(
                     out, ActionPlan.Action.TAKE_OVER, Optional.empty(), "Take over the group on this host?", () -> {
                         service(Pairing.class).takeOver(out.actor());
-                        return "This host leads the group now. Who follows is in link:hosts.";
+                        return "This host is now the leader. Run link:hosts to see its followers.";
                     });
         }
     }
 
     /** {@code link:follow}: a challenged leader follows the host that has taken over its group. */
     @Service
-    @Command(scope = "link", name = "follow", description = "Follows the host that has taken over this leader's group.")
+    @Command(scope = "link", name = "follow", description = "Makes this former leader follow the host that took over.")
     public static final class FollowCommand extends PairingCommand {
         @Override
         protected int run(CommandOutput out) throws Exception {
             return carryOut(out, ActionPlan.Action.YIELD, Optional.empty(), "Follow the host that took over?", () -> {
                 service(Pairing.class).yield(out.actor());
-                return "This host follows now. What it alone held is in link:aside.";
+                return "This host is now a follower. Run link:aside to see any changes that were set aside.";
             });
         }
     }
 
-    /** {@code link:new-identity}: makes a separate host of a machine whose disk was copied. */
+    /** {@code link:new-identity}: turns a machine with a cloned disk into a separate host. */
     @Service
     @Command(
             scope = "link",
             name = "new-identity",
-            description = "Gives this host, a copy of another, a key of its own.")
+            description = "Generates a new key for a host that was cloned from another.")
     public static final class NewIdentityCommand extends PairingCommand {
         @Override
         protected int run(CommandOutput out) throws Exception {
             return carryOut(
                     out, ActionPlan.Action.NEW_IDENTITY, Optional.empty(), "Give this host a new identity?", () -> {
                         service(Pairing.class).newIdentity(out.actor());
-                        return "Its services start again now; then it is a host of its own.";
+                        return "The agent's services are restarting with the new identity.";
                     });
         }
     }
 
     /**
-     * {@code link:unlink}: unlinks this host from its leader, or on the leader one of its followers. There it also
-     * forgets a host that will never return.
+     * {@code link:unlink}: unlinks this host from its leader. On a leader, unlinks a follower, or forgets a host that
+     * is permanently unreachable.
      */
     @Service
     @Command(
             scope = "link",
             name = "unlink",
-            description = "Unlinks this host from its leader; on the leader, a follower.")
+            description = "Unlinks this host from its leader, or a follower from this leader.")
     public static final class UnlinkCommand extends PairingCommand {
-        @Argument(name = "host", description = "Its name, address or id; without it, this host.", multiValued = true)
+        @Argument(name = "host", description = "The host's name, address or id. Defaults to this host.", multiValued = true)
         @Completion(WordCompleter.HostName.class)
         List<String> words;
 
-        @Option(name = "--forget", description = "Forgets an unreachable host that will never return.")
+        @Option(name = "--forget", description = "Removes a host that is permanently unreachable.")
         boolean forget;
 
         @Override
         protected int run(CommandOutput out) throws Exception {
-            @Nullable String wanted = argument(words, "host");
-            if (forget && wanted == null) {
-                throw new UsageException("Forget which host? Name it.");
+            @Nullable String query = argument(words, "host");
+            if (forget && query == null) {
+                throw new UsageException("Specify the host to forget.");
             }
             Pairing pairing = service(Pairing.class);
-            HostRow row = wanted == null ? null : hosts().named(wanted);
+            HostRow row = query == null ? null : hosts().named(query);
             if (row == null || row.self() && !forget) {
                 return carryOut(out, ActionPlan.Action.UNLINK, Optional.empty(), "Unlink this host?", () -> {
                     pairing.unlink(out.actor());
@@ -135,7 +135,7 @@ public final class PairingCommands {
             if (forget) {
                 return carryOut(out, ActionPlan.Action.FORGET, host, "Forget " + row.name() + "?", () -> {
                     pairing.forget(row.id(), out.actor());
-                    return row.name() + " is forgotten; if it returns it learns that it is out.";
+                    return row.name() + " was removed from the group. If it reconnects, it will unlink itself.";
                 });
             }
             return carryOut(out, ActionPlan.Action.UNLINK, host, "Unlink " + row.name() + "?", () -> {

@@ -28,14 +28,14 @@ import org.bowline.spi.shell.ListingCommand;
 import org.bowline.spi.shell.Table;
 import org.jspecify.annotations.Nullable;
 
-/** {@code link:aside}: what this host alone held when it followed a takeover; deletes it on request. */
+/** {@code link:aside}: lists or deletes the changes that this host set aside after a takeover. */
 @Service
-@Command(scope = "link", name = "aside", description = "Lists what this host alone held when it followed a takeover.")
+@Command(scope = "link", name = "aside", description = "Lists the changes that this host set aside after a takeover.")
 public final class SetAsideCommand extends ListingCommand {
     private static final SetAsideChanges.Item NOTHING =
             new SetAsideChanges.Item(SetAsideChanges.What.PUT, "", "", null, 0, null, null, null);
 
-    /** One change that was set aside; {@link #NOTHING} if there is none. */
+    /** A set-aside change. The item is {@link #NOTHING} if the record contains no changes. */
     private record Row(SetAsideChanges aside, SetAsideChanges.Item item) {
         static Stream<Row> of(SetAsideChanges aside) {
             return aside.items().isEmpty()
@@ -53,15 +53,15 @@ public final class SetAsideCommand extends ListingCommand {
         }
     }
 
-    @Option(name = "--drop", description = "Deletes what was set aside under this id.")
+    @Option(name = "--drop", description = "Deletes the set-aside changes with this id.")
     @Completion(Completers.SetAsideId.class)
     @Nullable
     String drop;
 
-    @Option(name = "-y", aliases = "--yes", description = "Does not ask before it drops.")
+    @Option(name = "-y", aliases = "--yes", description = "Skips the confirmation prompt of --drop.")
     boolean yes;
 
-    @Option(name = "--dry-run", description = "Only shows what would be dropped.")
+    @Option(name = "--dry-run", description = "Shows what --drop would delete, without deleting it.")
     boolean dry;
 
     @Override
@@ -75,12 +75,12 @@ public final class SetAsideCommand extends ListingCommand {
                 .filter(aside -> aside.id().equals(drop))
                 .findFirst()
                 .orElseThrow(() -> new RefusedException(
-                        Refusal.NOT_FOUND, "Nothing is set aside as " + drop + ", see link:aside."));
+                        Refusal.NOT_FOUND, "No set-aside changes have the id " + drop + ". See link:aside."));
         list(out, List.of(dropped));
         if (dry) {
             return OK;
         }
-        out.confirm(yes, "Delete what was set aside as " + dropped.id() + "?");
+        out.confirm(yes, "Delete the set-aside changes " + dropped.id() + "?");
         service(Group.class).dropAside(dropped.id());
         String what = dropped.items().size() + " changes of group " + dropped.group();
         services().record(AuditEvent.done(out.actor(), "group.drop-aside", dropped.id(), what));
@@ -108,10 +108,10 @@ public final class SetAsideCommand extends ListingCommand {
                 tree(asides),
                 table,
                 asides.stream().flatMap(Row::of).toList(),
-                "Nothing is set aside on this host.");
+                "This host has no set-aside changes.");
     }
 
-    /** The same tree as in REST: a value is the JSON that its module wrote. */
+    /** Builds the same JSON as the REST API, in which each value is the JSON that its module wrote. */
     private static JsonNode tree(List<SetAsideChanges> asides) {
         JsonNode tree = ApiJson.MAPPER.valueToTree(Map.of("items", asides));
         for (int at = 0; at < asides.size(); at++) {
@@ -130,7 +130,7 @@ public final class SetAsideCommand extends ListingCommand {
     private static JsonNode json(byte[] value) {
         try {
             return ApiJson.MAPPER.readTree(value);
-        } catch (IOException e) { // a module may write anything
+        } catch (IOException e) { // a module's values do not have to be JSON
             return TextNode.valueOf(new String(value, StandardCharsets.UTF_8));
         }
     }

@@ -11,16 +11,16 @@ import org.bowline.spi.shell.CommandOutput;
 import org.bowline.spi.shell.DetailCommand;
 
 /**
- * {@code link:token}: shows the token that links another host to this one. On a host that does not lead yet this is
- * what Generate token is in the Local UI: it leads from then on.
+ * {@code link:token}: shows the pairing token that links another host to this one. Like "Generate token" in the Local
+ * UI, it makes a standalone host a leader.
  */
 @Service
 @Command(
         scope = "link",
         name = "token",
-        description = "Shows the token that links another host to this one; leads from then on.")
+        description = "Shows a pairing token for linking another host. Makes this host a leader.")
 public final class TokenCommand extends DetailCommand {
-    @Option(name = "--no-format", description = "Only the token.")
+    @Option(name = "--no-format", description = "Prints only the token.")
     boolean bare;
 
     @Override
@@ -39,12 +39,12 @@ public final class TokenCommand extends DetailCommand {
         return OK;
     }
 
-    private static void show(CommandOutput out, TokenView token, boolean began) {
-        if (began) {
-            out.line("This host leads from now on. Take that back with link:stop.");
+    private static void show(CommandOutput out, TokenView token, boolean becameLeader) {
+        if (becameLeader) {
+            out.line("This host is now a leader. To undo this, run link:stop.");
         }
-        out.line("Token, works once, %d s left, addresses %s:", token.left().toSeconds(), token.addresses());
+        out.line("Pairing token (links one host, expires in %d s, addresses %s):", token.left().toSeconds(), token.addresses());
         out.line("\n%s\n", ColouredText.strong(token.text()));
-        out.line("On the other host: run  bin/bowline link:join  and paste it there.");
+        out.line("On the other host, run \"bowline link:join\" and paste the token.");
     }
 }

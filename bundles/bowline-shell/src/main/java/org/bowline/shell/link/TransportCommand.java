@@ -17,18 +17,18 @@ import org.bowline.spi.shell.LinkedHosts;
 import org.bowline.spi.shell.ListingCommand;
 import org.bowline.spi.shell.Table;
 
-/** {@code link:transport}: over which transports this host talks with others; prefers another one when it is named. */
+/** {@code link:transport}: shows the transports that connect this host to others, or sets the preferred one. */
 @Service
 @Command(
         scope = "link",
         name = "transport",
-        description = "Shows over which transports this host talks with others, or prefers one.")
+        description = "Shows the transports in use, or sets the preferred transport.")
 public final class TransportCommand extends ListingCommand {
     private static final String ACTION = "transport.prefer";
 
     @Argument(
             name = "transport",
-            description = "The one to prefer from now on, such as tls or ssh.",
+            description = "The transport to prefer, such as tls or ssh.",
             multiValued = true)
     @Completion(Completers.Transport.class)
     List<String> words;
@@ -42,14 +42,14 @@ public final class TransportCommand extends ListingCommand {
         }
         Transports.View view = transports.view();
         if (isForPeople()) {
-            out.line("This host prefers %s; it offers %s.", view.preferred(), String.join(" and ", view.offered()));
+            out.line("This host prefers %s and offers %s.", view.preferred(), String.join(" and ", view.offered()));
         }
         LinkedHosts names = hostNames();
         Table<InUse> table = new Table<InUse>()
                 .column("name", row -> names.name(row.host()))
                 .column("over", InUse::transports)
                 .wide("id", InUse::host);
-        print(out, view, table, view.hosts(), "It is connected with no other host now.");
+        print(out, view, table, view.hosts(), "This host is not connected to any other host.");
         return OK;
     }
 
@@ -62,7 +62,7 @@ public final class TransportCommand extends ListingCommand {
             throw e;
         }
         if (!preferred.equals(before)) {
-            services().record(AuditEvent.done(actor, ACTION, "", preferred + ", before it " + before));
+            services().record(AuditEvent.done(actor, ACTION, "", preferred + ", previously " + before));
         }
     }
 }

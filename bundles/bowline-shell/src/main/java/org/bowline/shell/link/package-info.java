@@ -1,4 +1,4 @@
-/** The commands {@code link:}: tokens, join, the table of linked hosts, unlink, takeover. */
+/** The {@code link:} commands, which generate tokens, link, list and unlink hosts, and handle takeovers. */
 @Header(name = "Karaf-Commands", value = "${@package}")
 @NullMarked
 package org.bowline.shell.link;

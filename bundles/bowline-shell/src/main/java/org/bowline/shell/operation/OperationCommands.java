@@ -23,13 +23,13 @@ import org.bowline.spi.shell.DetailCommand;
 import org.bowline.spi.shell.ListingCommand;
 import org.bowline.spi.shell.Table;
 
-/** The commands for operations: work that goes on after its order was answered. */
+/** The commands for operations, which are actions that continue in the background after the request has returned. */
 public final class OperationCommands {
     private OperationCommands() {}
 
-    /** {@code op:list}: what goes on, and what ended last. */
+    /** {@code op:list}: lists running and recently finished operations. */
     @Service
-    @Command(scope = "op", name = "list", description = "Lists links, rollouts and orders to the cluster, as they go.")
+    @Command(scope = "op", name = "list", description = "Lists running and recent operations: links, rollouts and cluster changes.")
     public static final class ListOperationsCommand extends ListingCommand {
         @Override
         protected int run(CommandOutput out) throws Exception {
@@ -47,7 +47,7 @@ public final class OperationCommands {
                     .column("problem", OperationCommands::problem)
                     .wide("kind", Operation::kind)
                     .wide("ended", operation -> operation.ended().map(OperationCommands::time));
-            print(out, table, all, "Nothing goes on.");
+            print(out, table, all, "There are no operations.");
             return OK;
         }
 
@@ -59,11 +59,11 @@ public final class OperationCommands {
         }
     }
 
-    /** {@code op:show}: one operation, step by step. */
+    /** {@code op:show}: shows an operation and its steps. */
     @Service
-    @Command(scope = "op", name = "show", description = "Shows one operation step by step.")
+    @Command(scope = "op", name = "show", description = "Shows an operation and its steps.")
     public static final class ShowOperationCommand extends DetailCommand {
-        @Argument(name = "operation", description = "Its id, as op:list shows it.", multiValued = true)
+        @Argument(name = "operation", description = "The operation id from op:list.", multiValued = true)
         @Completion(Completers.OperationId.class)
         List<String> words;
 
@@ -87,15 +87,15 @@ public final class OperationCommands {
         }
     }
 
-    /** {@code op:cancel}: ends an operation before its time. */
+    /** {@code op:cancel}: cancels a running operation. */
     @Service
-    @Command(scope = "op", name = "cancel", description = "Cancels an operation, after telling what that does.")
+    @Command(scope = "op", name = "cancel", description = "Cancels an operation. Shows the consequences and asks for confirmation first.")
     public static final class CancelOperationCommand extends BowlineCommand {
-        @Argument(name = "operation", description = "Its id, as op:list shows it.", multiValued = true)
+        @Argument(name = "operation", description = "The operation id from op:list.", multiValued = true)
         @Completion(Completers.OperationId.class)
         List<String> words;
 
-        @Option(name = "-y", aliases = "--yes", description = "Does not ask.")
+        @Option(name = "-y", aliases = "--yes", description = "Skips the confirmation prompt.")
         boolean yes;
 
         @Override
@@ -106,28 +106,28 @@ public final class OperationCommands {
             effect.ifPresent(out::line);
             out.confirm(yes || effect.isEmpty(), "Cancel " + found.operation().title() + "?");
             found.module().cancel(id, out.actor());
-            out.line("Cancelled. What undoes it goes on by itself: look at op:list.");
+            out.line("Cancelled. Any cleanup continues in the background; see op:list.");
             return OK;
         }
     }
 
-    /** {@code op:watch}: follows one operation until it has ended, or somebody has to decide. */
+    /** {@code op:watch}: follows an operation until it finishes or needs a decision from the user. */
     @Service
     @Command(
             scope = "op",
             name = "watch",
-            description = "Follows one operation; exit code 4 if it is gone, 5 if it failed, 8 if it goes on,"
-                    + " 9 if it stands still.")
+            description = "Follows the progress of an operation. Exits with 4 if it no longer exists,"
+                    + " 5 if it fails, 8 on timeout, or 9 if it is paused.")
     public static final class WatchOperationCommand extends BowlineCommand {
-        @Argument(name = "operation", description = "Its id, as op:list shows it.", multiValued = true)
+        @Argument(name = "operation", description = "The operation id from op:list.", multiValued = true)
         @Completion(Completers.OperationId.class)
         List<String> words;
 
-        @Option(name = "--wait", description = "Seconds to wait at most; then exit code 8.")
+        @Option(name = "--wait", description = "Seconds to wait. Exits with 8 on timeout.")
         String wait = "3600";
 
-        /** What a step is of: hosts may share a name. */
-        private record Part(Optional<HostId> host, String title) {}
+        /** Identifies a step. The title is not enough, because two hosts can have the same name. */
+        private record StepKey(Optional<HostId> host, String title) {}
 
         @Override
         protected int run(CommandOutput out) throws Exception {
@@ -135,15 +135,15 @@ public final class OperationCommands {
             Duration limit = waitTime(wait);
             OperationLookup lookup = new OperationLookup(services());
             OperationFollower follower = new OperationFollower(lookup, id, System::nanoTime);
-            boolean rests = ConditionWait.until(
+            boolean settled = ConditionWait.until(
                     lookup::watch,
                     () -> {
-                        follower.look().steps().forEach(step -> tell(out, step));
-                        return follower.rests();
+                        follower.refresh().steps().forEach(step -> printStep(out, step));
+                        return follower.isSettled();
                     },
                     limit);
-            if (!rests) {
-                out.warn("It still goes on: look at op:show " + id + ".");
+            if (!settled) {
+                out.warn("The operation is still in progress. Check op:show " + id + ".");
                 return TIMEOUT;
             }
             Operation last = follower.last();
@@ -156,9 +156,9 @@ public final class OperationCommands {
             };
         }
 
-        private static void tell(CommandOutput out, Operation.Step step) {
-            Part part = new Part(step.host(), step.title());
-            out.progressOf(part, "  %s %s %s", step.title(), state(step.status()), step.message());
+        private static void printStep(CommandOutput out, Operation.Step step) {
+            StepKey key = new StepKey(step.host(), step.title());
+            out.progressOf(key, "  %s %s %s", step.title(), state(step.status()), step.message());
         }
     }
 
@@ -166,16 +166,16 @@ public final class OperationCommands {
         return ColouredText.state(CommandOutput.title(status), status == Status.COMPLETED, status != Status.FAILED);
     }
 
-    /** To the second, as people read it. */
+    /** Formats a time without fractions of a second. */
     private static String time(Instant at) {
         return at.truncatedTo(ChronoUnit.SECONDS).toString();
     }
 
-    /** What went wrong, in one line; empty if nothing did. */
+    /** Returns the problem and its fix on one line; empty if there is no problem. */
     private static String problem(Operation operation) {
         return operation
                 .reason()
-                .map(why -> CommandOutput.sentence(why.detail(), why.fix()).strip())
+                .map(reason -> CommandOutput.sentence(reason.detail(), reason.fix()).strip())
                 .orElse("");
     }
 }

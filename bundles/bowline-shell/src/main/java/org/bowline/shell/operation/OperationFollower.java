@@ -9,46 +9,46 @@ import org.bowline.api.operation.Operation.Status;
 
 /** Follows one operation. While its module is being replaced, the operation keeps its last known state. */
 final class OperationFollower {
-    private static final Duration REPLACED = Duration.ofMinutes(1); // far more than a module takes
+    private static final Duration MISSING_TIMEOUT = Duration.ofMinutes(1); // far longer than replacing a module takes
 
     private final OperationLookup lookup;
     private final String id;
     private final LongSupplier nanoTime;
-    private Operation now;
-    private long known; // nanoTime
+    private Operation current;
+    private long lastSeen; // nanoTime
 
     OperationFollower(OperationLookup lookup, String id, LongSupplier nanoTime) throws RefusedException {
         this.lookup = lookup;
         this.id = id;
         this.nanoTime = nanoTime;
-        this.now = lookup.find(id).operation();
-        this.known = nanoTime.getAsLong();
+        this.current = lookup.find(id).operation();
+        this.lastSeen = nanoTime.getAsLong();
     }
 
-    /** Looks at the operation again. */
-    Operation look() {
+    /** Reads the current state of the operation. */
+    Operation refresh() {
         lookup.known(id).ifPresent(found -> {
-            now = found.operation();
-            known = nanoTime.getAsLong();
+            current = found.operation();
+            lastSeen = nanoTime.getAsLong();
         });
-        return now;
+        return current;
     }
 
-    /** Whether waiting on is of no use: it has ended, somebody has to decide, or it is gone. */
-    boolean rests() {
-        return now.over() || now.status() == Status.PAUSED || gone();
+    /** Whether to stop waiting: the operation has finished, needs a decision, or no longer exists. */
+    boolean isSettled() {
+        return current.over() || current.status() == Status.PAUSED || isMissing();
     }
 
-    private boolean gone() {
-        return nanoTime.getAsLong() - known > REPLACED.toNanos();
+    private boolean isMissing() {
+        return nanoTime.getAsLong() - lastSeen > MISSING_TIMEOUT.toNanos();
     }
 
-    /** The last known state; refused if no module has known the operation for so long. */
+    /** Returns the last known state. Throws if no module has reported the operation within the timeout. */
     Operation last() throws RefusedException {
-        if (gone()) {
+        if (isMissing()) {
             throw new RefusedException(
-                    Refusal.NOT_FOUND, "Nobody here knows the operation " + id + " any more; see op:list");
+                    Refusal.NOT_FOUND, "The operation " + id + " no longer exists on this host; see op:list");
         }
-        return now;
+        return current;
     }
 }

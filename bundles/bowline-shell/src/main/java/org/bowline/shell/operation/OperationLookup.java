@@ -12,7 +12,7 @@ import org.bowline.spi.shell.ServiceLookup;
 
 /** Finds the operations of all modules. */
 record OperationLookup(ServiceLookup services) {
-    /** One operation and the module that does it. */
+    /** An operation and the module that runs it. */
     record Found(Operations module, Operation operation) {}
 
     Stream<Found> all() {
@@ -34,7 +34,7 @@ record OperationLookup(ServiceLookup services) {
                         new RefusedException(Refusal.NOT_FOUND, "No operation has the id " + id + "; see op:list"));
     }
 
-    /** Calls back as long as the modules of now are there; after that the caller has to look by itself. */
+    /** Subscribes to the modules that are running now. After one is replaced, the caller has to poll. */
     Subscription watch(Runnable changed) {
         List<Subscription> watches = services.all(Operations.class).stream()
                 .map(module -> module.watch(changed))

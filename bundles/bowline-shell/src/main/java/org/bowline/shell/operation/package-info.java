@@ -1,4 +1,4 @@
-/** The commands {@code op:}: work that goes on after its order was answered, whatever it is. */
+/** The {@code op:} commands, which list, follow and cancel the long-running operations of all modules. */
 @Header(name = "Karaf-Commands", value = "${@package}")
 @NullMarked
 package org.bowline.shell.operation;

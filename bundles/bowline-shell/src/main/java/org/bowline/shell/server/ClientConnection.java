@@ -15,16 +15,16 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The connection of one client. One thread reads its socket, one writes it, and one runs what it wants. */
+/** The connection to one client. One thread reads the socket, one writes to it, and one runs the session. */
 final class ClientConnection implements Closeable {
     private static final Logger LOG = LoggerFactory.getLogger(ClientConnection.class);
 
-    private static final String FAREWELL = """
-            The agent stops, or its shell is being replaced. What was ordered goes on.
-            Follow it once the agent answers again: update:status --wait 300, or op:list.
+    private static final String SHUTDOWN_NOTICE = """
+            The agent is stopping, or its shell is being replaced. Operations in progress continue.
+            When the agent is back, follow them with update:status --wait 300 or op:list.
             """;
 
-    /** Makes the session that a client asks for. */
+    /** Creates the session that a client requests. */
     interface Sessions {
         ClientSession create(ClientHello hello, FrameWriter writer) throws IOException;
     }
@@ -33,7 +33,7 @@ final class ClientConnection implements Closeable {
     private final Sessions sessions;
     private final FrameWriter writer;
     private volatile @Nullable ClientSession session;
-    private final List<Thread> threads = new CopyOnWriteArrayList<>(); // the ones that write and run
+    private final List<Thread> threads = new CopyOnWriteArrayList<>(); // the writer thread and the session thread
 
     ClientConnection(ByteChannel socket, Sessions sessions) {
         this.socket = socket;
@@ -41,7 +41,7 @@ final class ClientConnection implements Closeable {
         writer = new FrameWriter(socket);
     }
 
-    /** Starts its threads; they call back once, at the end of the connection. */
+    /** Starts the connection's threads. The callback runs once, when the connection closes. */
     void start(Runnable ended) {
         threads.add(NamedThreads.start("bowline-shell-write", writer));
         NamedThreads.start("bowline-shell-read", () -> {
@@ -53,85 +53,88 @@ final class ClientConnection implements Closeable {
         });
     }
 
-    /** The same with the calling thread as the one that reads; returns at the end of the connection. */
+    /** Like {@link #start}, but reads on the calling thread, and returns when the connection closes. */
     void serve() {
         threads.add(NamedThreads.start("bowline-shell-write", writer));
         read();
     }
 
-    /** Reads the socket until either side ends. */
+    /** Reads the socket until either side closes it. */
     private void read() {
         try (socket) {
             Optional<ShellFrame> first = ShellFrame.read(socket);
             if (first.isPresent()) {
                 ClientHello hello = ClientHello.of(first.get());
-                ClientSession begun = ShellUser.asAdmin(() -> begin(hello));
+                ClientSession started = ShellUser.asAdmin(() -> begin(hello));
                 Optional<ShellFrame> next = ShellFrame.read(socket);
                 while (next.isPresent()) {
-                    pass(next.get(), begun);
+                    dispatch(next.get(), started);
                     next = ShellFrame.read(socket);
                 }
             }
         } catch (IOException e) {
-            LOG.debug("A shell client ended: {}", e.toString());
+            LOG.debug("A shell client disconnected: {}", e.toString());
         } finally {
             close();
         }
     }
 
     private ClientSession begin(ClientHello hello) throws IOException {
-        ClientSession begun = sessions.create(hello, writer);
-        session = begun;
+        ClientSession started = sessions.create(hello, writer);
+        session = started;
         threads.add(NamedThreads.start("bowline-shell-run", () -> {
             int code = 1;
             try {
-                code = begun.run();
+                code = started.run();
             } finally {
                 writer.end("", code);
             }
         }));
-        return begun;
+        return started;
     }
 
-    private static void pass(ShellFrame frame, ClientSession to) throws IOException {
+    private static void dispatch(ShellFrame frame, ClientSession to) throws IOException {
         switch (frame.type()) {
             case ShellFrame.DATA -> to.data(frame.bytes());
             case ShellFrame.WINDOW -> {
                 ByteBuffer size = ByteBuffer.wrap(frame.bytes());
                 to.window(size.getShort() & 0xffff, size.getShort() & 0xffff);
             }
-            default -> throw new IOException("a client sent " + frame.type());
+            default -> throw new IOException("unexpected frame type from the client: " + frame.type());
         }
     }
 
-    /** Tells the client that the shell stops, while what it wanted is not over. Never waits. */
+    /** Notifies a client with a running session that the shell is stopping. Never blocks. */
     void stop() {
-        ClientSession begun = session;
-        if (begun != null) {
-            boolean raw = begun instanceof InteractiveSession; // there a line begins below the last
-            writer.end(raw ? "\r\n" + FAREWELL.replace("\n", "\r\n") : FAREWELL, BowlineCommand.TIMEOUT);
+        ClientSession started = session;
+        if (started != null) {
+            boolean raw = started instanceof InteractiveSession; // a raw terminal needs explicit carriage returns
+            writer.end(raw ? "\r\n" + SHUTDOWN_NOTICE.replace("\n", "\r\n") : SHUTDOWN_NOTICE, BowlineCommand.TIMEOUT);
         }
     }
 
-    /** Waits until the client has been sent all and the audit has the session's end, at most until that nanoTime. */
+    /**
+     * Waits until all output has been sent and the end of the session has been audited, or until the deadline (a {@code
+     * nanoTime}).
+     */
     void awaitEnd(long deadline) throws InterruptedException {
         for (Thread thread : session == null ? List.<Thread>of() : threads) {
             TimeUnit.NANOSECONDS.timedJoin(thread, deadline - System.nanoTime());
         }
     }
 
-    /** Ends what the client wanted and closes the socket; it may have ended already. */
+    /** Ends the session and closes the socket. Safe to call more than once. */
     @Override
     public void close() {
         writer.hangUp();
-        ClientSession begun = session;
-        if (begun != null) {
-            begun.hangUp();
+        ClientSession started = session;
+        if (started != null) {
+            started.hangUp();
         }
         try {
             socket.close();
         } catch (IOException e) {
-            LOG.debug("A shell socket did not close: {}", e.toString());
+            LOG.debug("Could not close a shell socket: {}", e.toString());
         }
     }
 }

@@ -4,13 +4,13 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 
 /**
- * Nobody hears any more what a command says. Unchecked, because the print streams in between swallow an
- * {@link IOException} and would let the command run on for ever.
+ * Thrown when a command writes output after its client has disconnected. Unchecked, because print streams swallow an
+ * {@link IOException}, which would let the command run forever.
  */
 final class ClientGoneException extends UncheckedIOException {
     private static final long serialVersionUID = 1;
 
     ClientGoneException() {
-        super(new IOException("the client is gone"));
+        super(new IOException("the client has disconnected"));
     }
 }

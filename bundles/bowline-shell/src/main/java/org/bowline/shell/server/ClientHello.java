@@ -16,17 +16,18 @@ import org.bowline.base.json.Json;
 import org.bowline.base.shell.ShellFrame;
 
 /**
- * The first message of a client.
+ * The first message from a client.
  *
- * @param term type of its terminal, such as {@code xterm-256color}
- * @param columns of its terminal
- * @param rows of its terminal
- * @param input whether its standard input is a terminal
- * @param output whether its standard output is a terminal
- * @param cwd its working directory: relative file names are meant from there
- * @param env the few variables that matter to output
+ * @param term the terminal type, such as {@code xterm-256color}
+ * @param columns the terminal width
+ * @param rows the terminal height
+ * @param input whether the client's standard input is a terminal
+ * @param output whether the client's standard output is a terminal
+ * @param cwd the client's working directory, against which relative file names are resolved
+ * @param env the environment variables that affect output
  * @param files the size of each file that the command names and the client can send
- * @param command one command with its arguments, or one element that is a whole line; empty to open a session
+ * @param command a command and its arguments, or a single element with a whole command line; empty for an interactive
+ *     session
  */
 record ClientHello(
         String term,
@@ -39,7 +40,7 @@ record ClientHello(
         Map<String, Long> files,
         List<String> command) {
 
-    /** Fills in what the JSON lacks. */
+    /** Applies defaults for fields that are missing from the JSON. */
     ClientHello {
         term = term == null || !term.matches("[A-Za-z0-9+._-]{1,64}") ? "dumb" : term;
         columns = within(columns, 80);
@@ -52,17 +53,17 @@ record ClientHello(
 
     static ClientHello of(ShellFrame frame) throws IOException {
         if (frame.type() != ShellFrame.HELLO) {
-            throw new IOException("a client began with " + frame.type() + " instead of a hello");
+            throw new IOException("expected a hello frame from the client, but got " + frame.type());
         }
         return Json.MAPPER.readValue(frame.bytes(), ClientHello.class);
     }
 
-    /** Whether a session is wanted, not one command. */
+    /** Whether the client requests an interactive session rather than a single command. */
     boolean interactive() {
         return command.isEmpty();
     }
 
-    /** Where relative file names are meant from; the root if the agent's locale cannot name it. */
+    /** Returns the client's working directory, or the root directory if the agent's locale cannot encode its name. */
     Path directory() {
         try {
             return Path.of(cwd).toAbsolutePath().normalize();
@@ -72,8 +73,8 @@ record ClientHello(
     }
 
     /**
-     * The text of the shell command. One word alone is a whole line and taken as it is, with its pipes. Of several
-     * words each is taken literally, since the client's own shell has parsed them already.
+     * Returns the command line. A single word is used unchanged as a whole line, including pipes. Multiple words are
+     * quoted, because the client's own shell has already parsed them.
      */
     String line() {
         return command.size() == 1
@@ -83,11 +84,11 @@ record ClientHello(
     }
 
     private static String literal(String word) {
-        boolean plain = word.matches("[A-Za-z0-9_@+:,./-]+") && !word.contains("//"); // that begins a comment
+        boolean plain = word.matches("[A-Za-z0-9_@+:,./-]+") && !word.contains("//"); // two slashes start a comment
         return plain ? word : "'" + word.replace("'", "'\\''") + "'";
     }
 
-    /** The commands in the line that the shell knows, and nothing else of it: an argument may be a secret. */
+    /** Returns the known commands in the line. Arguments are never included, because they may be secrets. */
     List<String> commandNames(Registry registry) {
         Set<String> known = new HashSet<>();
         for (Command one : registry.getCommands()) {
@@ -101,14 +102,14 @@ record ClientHello(
                 .toList();
     }
 
-    /** Whether colours are welcome. */
+    /** Whether the output may be coloured. */
     boolean colours() {
         return output
                 && !"dumb".equals(term)
                 && env.getOrDefault("NO_COLOR", "").isEmpty();
     }
 
-    private static int within(int size, int otherwise) {
-        return size < 1 || size > 10_000 ? otherwise : size;
+    private static int within(int size, int fallback) {
+        return size < 1 || size > 10_000 ? fallback : size;
     }
 }

@@ -4,25 +4,25 @@ import java.io.IOException;
 import org.apache.karaf.shell.api.console.Session;
 import org.bowline.spi.shell.ShellClient;
 
-/** What a client is connected to. The calls come from the thread that reads the socket. */
+/** The session of a connected client. Unless noted, methods are called on the thread that reads the socket. */
 interface ClientSession extends ShellClient {
-    /** What the client has sent first. */
+    /** Returns the client's first message. */
     ClientHello hello();
 
     /**
-     * Runs until it is over, on a thread of its own.
+     * Runs the session to completion, on its own thread.
      *
      * @return the exit code
      */
     int run();
 
-    /** Bytes typed or piped in; none of them means the end of input. Never waits for a command. */
+    /** Receives typed or piped input. An empty array marks the end of input. Never waits for a command. */
     void data(byte[] bytes) throws IOException;
 
-    /** The terminal has another size now; only a session that draws needs to know. */
+    /** Called when the terminal is resized. Only interactive sessions need this. */
     default void window(int columns, int rows) {}
 
-    /** The client is gone, or the agent stops: ends {@link #run}. */
+    /** Makes {@link #run} return. Called when the client disconnects or the agent stops. */
     void hangUp();
 
     @Override
@@ -40,9 +40,9 @@ interface ClientSession extends ShellClient {
         return hello().input();
     }
 
-    /** Prepares a new session of Karaf for this client. */
-    default void introduce(Session session, ModuleCommands commands) {
-        // Also if the agent may not enter it: a relative name must never mean a file in the agent's own folder.
+    /** Configures a new Karaf session for this client. */
+    default void configure(Session session, ModuleCommands commands) {
+        // Set it even if the agent cannot access it: a relative name must never resolve to the agent's own directory.
         session.currentDir(hello().directory());
         session.put(VARIABLE, this);
         commands.explainMissing(session);

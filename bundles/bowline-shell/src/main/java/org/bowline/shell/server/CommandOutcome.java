@@ -11,26 +11,26 @@ import org.bowline.spi.shell.TerminalSanitizer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How one command ended.
+ * The result of a command.
  *
  * @param code the exit code
- * @param message what to say of it on standard error, a line or a few; empty if all was said
+ * @param message the text to print on standard error; empty if there is nothing more to report
  */
 record CommandOutcome(int code, String message) {
     static final int USAGE = 2;
-    static final int NOT_FOUND = 127; // as POSIX shells say it
+    static final int NOT_FOUND = 127; // the same code as in POSIX shells
     static final int INTERRUPTED = 130;
 
-    /** Of a command that returned; an integer is its exit code. */
+    /** Returns the outcome of a command that completed. An integer result is the exit code. */
     static CommandOutcome of(Object result) {
         return new CommandOutcome(result instanceof Integer code ? code & 0xff : 0, "");
     }
 
     static CommandOutcome notFound(String message) {
-        return new CommandOutcome(NOT_FOUND, message + "\nList the commands with: bin/bowline help");
+        return new CommandOutcome(NOT_FOUND, message + "\nRun \"bowline help\" to list the commands.");
     }
 
-    /** Of a command that failed. */
+    /** Returns the outcome of a command that threw an exception. */
     static CommandOutcome of(Throwable thrown) {
         if (thrown instanceof RefusedException refused) {
             return new CommandOutcome(
@@ -51,23 +51,23 @@ record CommandOutcome(int code, String message) {
         }
         if (thrown instanceof IllegalArgumentException
                 && String.valueOf(thrown.getMessage()).startsWith("Cannot coerce ")) {
-            // how gogo says that a command which is a plain method got the wrong arguments
+            // gogo reports wrong arguments to a method-based command this way
             return new CommandOutcome(
-                    USAGE, TerminalSanitizer.text("The command takes other arguments: " + thrown.getMessage()));
+                    USAGE, TerminalSanitizer.text("Invalid arguments: " + thrown.getMessage()));
         }
         Throwable cause = thrown.getCause();
         if (cause != null && (thrown instanceof InvocationTargetException || thrown instanceof EOFException)) {
-            return of(cause); // as gogo wraps what its built-in commands and its parser throw
+            return of(cause); // gogo wraps the exceptions of its built-in commands and its parser
         }
         if (isLoopControl(thrown)) {
             return new CommandOutcome(USAGE, "break and continue work only inside a loop.");
         }
-        // gogo does not export its exceptions.
+        // gogo does not export its exception classes, so compare their names.
         return switch (thrown.getClass().getSimpleName()) {
             case "CommandNotFoundException" -> notFound(thrown.getMessage());
             case "SyntaxError", "EOFError" ->
-                new CommandOutcome(USAGE, "The command cannot be read: " + thrown.getMessage());
-            case "Exception" -> // what the command throw makes
+                new CommandOutcome(USAGE, "Syntax error: " + thrown.getMessage());
+            case "Exception" -> // thrown by gogo's "throw" command
                 new CommandOutcome(1, TerminalSanitizer.text(Objects.toString(thrown.getMessage(), "")));
             default ->
                 new CommandOutcome(
@@ -77,7 +77,7 @@ record CommandOutcome(int code, String message) {
         };
     }
 
-    /** Whether it is what {@code break} and {@code continue} throw. */
+    /** Whether the exception was thrown by {@code break} or {@code continue}. */
     static boolean isLoopControl(@Nullable Throwable thrown) {
         return thrown != null && thrown.getClass().getSimpleName().matches("(Break|Continue)Exception");
     }

@@ -3,9 +3,9 @@ package org.bowline.shell.server;
 import java.io.ByteArrayOutputStream;
 import org.bowline.base.shell.ShellFrame;
 
-/** Collects bytes and sends them as frames of one type. Safe for use by any thread. */
+/** Buffers bytes and sends them as frames of one type. Thread-safe. */
 final class FrameOutput extends ByteArrayOutputStream {
-    private static final int FULL = 16 << 10; // bytes
+    private static final int MAX_FRAME = 16 << 10; // bytes
 
     private final FrameWriter writer;
     private final char type;
@@ -23,14 +23,14 @@ final class FrameOutput extends ByteArrayOutputStream {
 
     @Override
     public synchronized void write(byte[] bytes, int offset, int length) {
-        for (int done = 0; done < length; done += FULL) { // a client limits the length of a frame
-            super.write(bytes, offset + done, Math.min(FULL, length - done));
+        for (int done = 0; done < length; done += MAX_FRAME) { // clients limit the frame length
+            super.write(bytes, offset + done, Math.min(MAX_FRAME, length - done));
             flushIfFull();
         }
     }
 
     private void flushIfFull() {
-        if (size() >= FULL) {
+        if (size() >= MAX_FRAME) {
             flush();
         }
     }
@@ -39,12 +39,12 @@ final class FrameOutput extends ByteArrayOutputStream {
     public synchronized void flush() {
         if (size() > 0) {
             byte[] bytes = toByteArray();
-            reset(); // first: what cannot be sent is not tried again
+            reset(); // reset first, so that a failed write is not retried
             writer.put(new ShellFrame(type, bytes));
         }
     }
 
-    /** Only flushes: the connection ends with the session. */
+    /** Only flushes. The connection stays open until the session ends. */
     @Override
     public void close() {
         flush();

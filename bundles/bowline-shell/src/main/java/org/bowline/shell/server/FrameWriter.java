@@ -10,72 +10,72 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Writes all that goes to one client. Its one thread alone writes to the socket: an interrupt of a thread that writes
- * to a channel closes the channel, and the shell interrupts its threads at Ctrl-C.
+ * Writes all frames for one client on a dedicated thread. The shell interrupts its own threads on Ctrl-C, and
+ * interrupting a thread that writes to a channel would close the channel.
  */
 final class FrameWriter implements Runnable {
     private static final Logger LOG = LoggerFactory.getLogger(FrameWriter.class);
-    private static final int MOST = 64; // frames
+    private static final int MAX_QUEUED = 64; // frames
 
-    private static final ShellFrame HANG_UP = ShellFrame.exit(-1); // ends the thread, and is not sent
+    private static final ShellFrame HANG_UP = ShellFrame.exit(-1); // stops the writer thread; never sent
 
     private final ByteChannel socket;
-    private final BlockingQueue<ShellFrame> waiting = new LinkedBlockingQueue<>();
-    private final Semaphore space = new Semaphore(MOST);
+    private final BlockingQueue<ShellFrame> queue = new LinkedBlockingQueue<>();
+    private final Semaphore space = new Semaphore(MAX_QUEUED);
     // guarded by this
     private boolean ended;
-    private boolean gone;
+    private boolean disconnected;
 
     FrameWriter(ByteChannel socket) {
         this.socket = socket;
     }
 
     /**
-     * Queues a frame; waits while the queue is full, also when interrupted. After {@link #end} it does nothing.
+     * Queues a frame. Blocks uninterruptibly while the queue is full. Does nothing after {@link #end}.
      *
-     * @throws ClientGoneException if the client is gone
+     * @throws ClientGoneException if the client has disconnected
      */
     void put(ShellFrame frame) {
         space.acquireUninterruptibly();
         synchronized (this) {
-            if (!ended && !gone) {
-                waiting.add(frame);
+            if (!ended && !disconnected) {
+                queue.add(frame);
                 return;
             }
-            space.release(); // wakes the next thread that waits
-            if (gone) {
+            space.release(); // wake the next waiting thread
+            if (disconnected) {
                 throw new ClientGoneException();
             }
         }
     }
 
     /**
-     * Sends a last text and the exit code after all that was queued, then closes the socket. Only the first call
-     * counts. Never waits.
+     * Sends a final message and the exit code after all queued frames, then closes the socket. Only the first call has
+     * an effect. Never blocks.
      *
-     * @param text for standard error; may be empty
+     * @param text the message for standard error; may be empty
      */
     synchronized void end(String text, int code) {
-        if (!ended && !gone) {
+        if (!ended && !disconnected) {
             ended = true;
-            waiting.add(ShellFrame.of(ShellFrame.ERROR, text));
-            waiting.add(ShellFrame.exit(code));
+            queue.add(ShellFrame.of(ShellFrame.ERROR, text));
+            queue.add(ShellFrame.exit(code));
             space.release();
         }
     }
 
-    /** Drops what was queued and fails whoever still writes. */
+    /** Discards the queued frames and makes further writes fail. */
     synchronized void hangUp() {
-        gone = true;
-        waiting.clear();
-        waiting.add(HANG_UP);
+        disconnected = true;
+        queue.clear();
+        queue.add(HANG_UP);
         space.release();
     }
 
     @Override
     public void run() {
         try (socket) {
-            for (ShellFrame next = waiting.take(); next != HANG_UP; next = waiting.take()) {
+            for (ShellFrame next = queue.take(); next != HANG_UP; next = queue.take()) {
                 space.release();
                 next.write(socket);
                 if (next.type() == ShellFrame.EXIT) {
@@ -83,7 +83,7 @@ final class FrameWriter implements Runnable {
                 }
             }
         } catch (IOException | InterruptedException e) {
-            LOG.debug("A shell client went away: {}", e.toString());
+            LOG.debug("A shell client disconnected: {}", e.toString());
         } finally {
             hangUp();
         }

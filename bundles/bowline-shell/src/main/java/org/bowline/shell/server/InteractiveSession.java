@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** A terminal in a session of Karaf's shell, until Ctrl-D, {@code logout}, or the client is gone. */
+/** An interactive session of Karaf's shell. It ends on Ctrl-D or {@code logout}, or when the client disconnects. */
 final class InteractiveSession implements ClientSession {
     private static final Logger LOG = LoggerFactory.getLogger(InteractiveSession.class);
 
@@ -44,25 +44,25 @@ final class InteractiveSession implements ClientSession {
         PrintStream out = new PrintStream(terminal.output(), true, StandardCharsets.UTF_8);
         session = factory.create(terminal.input(), out, out, terminal, "UTF-8", () -> writer.end("", 0));
         SessionStreams.install(session, terminal.input(), terminal.output());
-        introduce(session, commands);
+        configure(session, commands);
         prepare(host.name().replaceAll("[^A-Za-z0-9._-]", "_"));
         banner = (notice.isEmpty() ? "" : notice + "\n")
-                + "Bowline %s on %s. Tab completes, help lists, Ctrl-D leaves; the agent goes on."
+                + "Bowline %s on %s. Type help for commands, Tab to complete, Ctrl-D to leave the shell."
                         .formatted(host.version(), host.name().replaceAll("\\p{Cntrl}", "_"));
         NamedThreads.start("bowline-shell-input", keyboard);
     }
 
     private void prepare(String host) {
         session.put("exit", (Function) this::exit);
-        session.put(Session.IS_LOCAL, true); // with the property below: not Karaf's banner
+        session.put(Session.IS_LOCAL, true); // together with karaf.shell.suppress.welcome, this hides Karaf's banner
         session.put("PROMPT", "\u001B[1mbowline\u001B[0m@" + host + "(${SUBSHELL})> ");
         if (session.get(".jline.reader") instanceof LineReader reader) {
-            // Tokens are secrets, and settings may be.
+            // Keep tokens and settings out of the history, because they can be secrets.
             reader.setVariable(LineReader.HISTORY_IGNORE, "*join *:*config-set *");
         }
     }
 
-    /** Karaf's own exit only leaves a sub-shell; at the top it does nothing. */
+    /** Replaces Karaf's exit command, which only leaves a sub-shell and does nothing at the top level. */
     private @Nullable Object exit(CommandSession shell, List<Object> arguments) throws Exception {
         if (String.valueOf(session.get(Session.SUBSHELL)).isEmpty()) {
             session.close();
@@ -78,20 +78,20 @@ final class InteractiveSession implements ClientSession {
 
     @Override
     public int run() {
-        LOG.info("A shell session begins");
-        client.record("shell.open", "", "opens a shell session");
+        LOG.info("Shell session opened");
+        client.record("shell.open", "", "opened a shell session");
         try {
             terminal.writer().println(banner);
             terminal.flush();
             session.run();
         } catch (ClientGoneException e) {
-            LOG.debug("A shell client went away: {}", e.toString());
+            LOG.debug("A shell client disconnected: {}", e.toString());
         } catch (Exception e) {
-            throw new IllegalStateException("the shell session broke", e);
+            throw new IllegalStateException("the shell session failed", e);
         } finally {
             hangUp();
-            client.record("shell.close", "", "has ended a shell session");
-            LOG.info("A shell session ended");
+            client.record("shell.close", "", "closed a shell session");
+            LOG.info("Shell session closed");
         }
         return 0;
     }
@@ -116,7 +116,7 @@ final class InteractiveSession implements ClientSession {
         try {
             session.close();
         } catch (ClientGoneException e) {
-            LOG.debug("The end of a session could not be sent: {}", e.toString());
+            LOG.debug("Could not notify the client that its session ended: {}", e.toString());
         }
     }
 }

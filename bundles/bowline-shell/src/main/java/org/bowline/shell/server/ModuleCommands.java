@@ -20,19 +20,19 @@ import org.osgi.framework.Bundle;
 /**
  * The commands that modules and plug-ins have registered with Karaf.
  *
- * @param started until when commands are waited for after the socket has opened, in nanoTime
+ * @param startupDeadline the {@code nanoTime} until which a missing command is waited for
  */
-record ModuleCommands(Registry registry, ServiceLookup services, long started) {
+record ModuleCommands(Registry registry, ServiceLookup services, long startupDeadline) {
     private static final Pattern SCOPED = Pattern.compile("[\\w-]+:[\\w-]+");
 
-    /** Whether the word has the form {@code scope:name}, but no command has that name now. */
+    /** Whether the word has the form {@code scope:name} but no such command is registered. */
     boolean isMissing(String word) {
         return SCOPED.matcher(word).matches() && named(word).isEmpty();
     }
 
-    /** Waits for a missing command while the agent starts: Karaf registers some after the socket has opened. */
+    /** Waits for a missing command during startup, because Karaf registers some commands after the socket opens. */
     void await(String word) throws InterruptedException {
-        ConditionWait.until(changed -> () -> {}, () -> !isMissing(word), Duration.ofNanos(started - System.nanoTime()));
+        ConditionWait.until(changed -> () -> {}, () -> !isMissing(word), Duration.ofNanos(startupDeadline - System.nanoTime()));
     }
 
     /**
@@ -56,7 +56,7 @@ record ModuleCommands(Registry registry, ServiceLookup services, long started) {
             return command.getClass().getMethod("getActionClass").invoke(command) instanceof Class<?> action
                     && BowlineCommand.class.isAssignableFrom(action);
         } catch (ReflectiveOperationException e) {
-            return false; // not an action, such as the commands of gogo
+            return false; // not an action, for example a gogo command
         }
     }
 
@@ -68,10 +68,10 @@ record ModuleCommands(Registry registry, ServiceLookup services, long started) {
         return stopped || StartupProblem.isUpdate(services.installer());
     }
 
-    /** Makes the session report an unknown command as unavailable while that may be the reason. */
+    /** Makes the session report an unknown command as unavailable while its module may be stopped or being replaced. */
     void explainMissing(Session session) {
-        // gogo calls the function "default" for an unknown command, and computes a variable that starts with # at each
-        // use.
+        // gogo calls the function "default" for an unknown command, and evaluates a variable that starts with # on
+        // every use.
         session.put("#default", (Function) (shell, none) -> isIncomplete() ? (Function) this::refuse : null);
     }
 
@@ -82,7 +82,7 @@ record ModuleCommands(Registry registry, ServiceLookup services, long started) {
         return null;
     }
 
-    /** The answer to a command that is missing. */
+    /** Returns the outcome for a command that is not registered. */
     CommandOutcome missing(String name) {
         return isIncomplete()
                 ? CommandOutcome.of(StartupProblem.refusal(services.installer(), "The module of the command " + name))

@@ -5,33 +5,33 @@ import org.bowline.base.io.BulkInputStream;
 import org.bowline.base.shell.ShellFrame;
 import org.jspecify.annotations.Nullable;
 
-/** Standard input of a client with one command, fetched when a command reads it. */
+/** The standard input of a client that runs a single command. Data is requested only when the command reads it. */
 final class RemoteInput extends BulkInputStream {
     private static final byte[] END = {};
 
     private final FrameWriter writer;
     // guarded by this
-    private byte @Nullable [] arrived;
-    private boolean asked;
+    private byte @Nullable [] received;
+    private boolean requested;
     private int position;
 
     RemoteInput(FrameWriter writer) {
         this.writer = writer;
     }
 
-    /** Takes what the client sent; none means the end. */
-    synchronized void arrive(byte[] bytes) {
-        if (arrived != END) {
-            arrived = bytes.length == 0 ? END : bytes;
+    /** Accepts data from the client. An empty array marks the end of input. */
+    synchronized void receive(byte[] bytes) {
+        if (received != END) {
+            received = bytes.length == 0 ? END : bytes;
             position = 0;
-            asked = false;
+            requested = false;
             notifyAll();
         }
     }
 
-    /** Ends it, also for who waits. */
+    /** Ends the input and wakes any blocked reader. */
     void end() {
-        arrive(END);
+        receive(END);
     }
 
     @Override
@@ -47,15 +47,15 @@ final class RemoteInput extends BulkInputStream {
         System.arraycopy(bytes, position, into, offset, count);
         position += count;
         if (position == bytes.length) {
-            arrived = null;
+            received = null;
         }
         return count;
     }
 
     private byte[] await() throws InterruptedIOException {
-        while (arrived == null) {
-            if (!asked) {
-                asked = true;
+        while (received == null) {
+            if (!requested) {
+                requested = true;
                 writer.put(new ShellFrame(ShellFrame.READ, END));
             }
             try {
@@ -65,6 +65,6 @@ final class RemoteInput extends BulkInputStream {
                 throw new InterruptedIOException("interrupted while reading standard input");
             }
         }
-        return arrived;
+        return received;
     }
 }

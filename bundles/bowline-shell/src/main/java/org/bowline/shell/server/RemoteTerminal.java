@@ -13,7 +13,7 @@ import org.jline.terminal.Size;
 import org.jline.terminal.Terminal.Signal;
 import org.jline.terminal.impl.LineDisciplineTerminal;
 
-/** The client's terminal as JLine and Karaf see it. Karaf's shell asks for one object that is both. */
+/** The client's terminal. Karaf's shell needs one object that implements both JLine's and Karaf's interface. */
 final class RemoteTerminal extends LineDisciplineTerminal implements Terminal {
     private final SignalSupport signals = new SignalSupport();
 
@@ -22,14 +22,14 @@ final class RemoteTerminal extends LineDisciplineTerminal implements Terminal {
         setSize(new Size(columns, rows));
     }
 
-    /** Whether this byte, typed now, is Ctrl-C and not text. */
+    /** Whether the byte is Ctrl-C and should raise an interrupt in the current terminal mode. */
     boolean interrupts(byte typed) {
         return attributes.getLocalFlag(LocalFlag.ISIG) && typed == attributes.getControlChar(ControlChar.VINTR);
     }
 
     /**
-     * Drops what was typed and not read yet. It reads instead of asking what is there: JLine counts only one of its two
-     * buffers as available, and a read frees the other.
+     * Discards unread input. This reads instead of checking {@code available()}, because JLine counts only one of its
+     * two buffers there, and only a read drains the other.
      */
     void dropInput() throws IOException {
         int dropped;
@@ -38,7 +38,7 @@ final class RemoteTerminal extends LineDisciplineTerminal implements Terminal {
         } while (dropped >= 0);
     }
 
-    /** Takes another size and tells whoever draws. */
+    /** Sets the size and notifies the signal listeners. */
     void resize(int columns, int rows) {
         setSize(new Size(columns, rows));
         raise(Signal.WINCH);
@@ -76,13 +76,13 @@ final class RemoteTerminal extends LineDisciplineTerminal implements Terminal {
     }
 
     @Override
-    public void addSignalListener(SignalListener listener, org.apache.karaf.shell.api.console.Signal... wanted) {
-        signals.addSignalListener(listener, wanted);
+    public void addSignalListener(SignalListener listener, org.apache.karaf.shell.api.console.Signal... types) {
+        signals.addSignalListener(listener, types);
     }
 
     @Override
-    public void addSignalListener(SignalListener listener, EnumSet<org.apache.karaf.shell.api.console.Signal> wanted) {
-        signals.addSignalListener(listener, wanted);
+    public void addSignalListener(SignalListener listener, EnumSet<org.apache.karaf.shell.api.console.Signal> types) {
+        signals.addSignalListener(listener, types);
     }
 
     @Override

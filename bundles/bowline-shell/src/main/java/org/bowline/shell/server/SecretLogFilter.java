@@ -4,7 +4,7 @@ import java.util.regex.Pattern;
 import org.apache.karaf.shell.api.console.CommandLoggingFilter;
 import org.osgi.service.component.annotations.Component;
 
-/** Keeps secrets out of the log, where Karaf writes every command line at level debug. */
+/** Redacts secrets from the command lines that Karaf logs at debug level. */
 @Component
 public final class SecretLogFilter implements CommandLoggingFilter {
     private static final Pattern TOKEN = Pattern.compile("(\\b(?:join|config-set)\\s+)[^|;]*");

@@ -6,12 +6,12 @@ import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Modified;
 
 /**
- * What everybody reads who opens a session: the group's setting {@code bowline.banner}. Sessions that are open go on
- * when it changes. Safe for use by any thread.
+ * The text shown at the start of every session, from the group's setting {@code bowline.banner}. Changing it does not
+ * affect open sessions. Thread-safe.
  */
 @Component(service = SessionBanner.class, configurationPid = "bowline.banner")
 public final class SessionBanner {
-    /** The setting's field. */
+    /** The configuration of the banner. */
     @interface Config {
         String text() default "";
     }
@@ -24,7 +24,7 @@ public final class SessionBanner {
         text = TerminalSanitizer.text(config.text());
     }
 
-    /** Empty if there is none. */
+    /** Returns the banner text; empty if none is set. */
     String text() {
         return text;
     }

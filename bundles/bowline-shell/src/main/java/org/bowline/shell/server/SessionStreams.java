@@ -12,8 +12,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Takes the place of the channels that gogo wraps around a session's streams. Those are closed by an interrupt, so one
- * Ctrl-C at the wrong moment would mute the session or end it. gogo has no setter: its field is replaced.
+ * Replaces the channels that gogo wraps around a session's streams. An interrupt closes those channels, so a badly
+ * timed Ctrl-C would silence or end the session. gogo has no setter, so this uses reflection.
  */
 final class SessionStreams {
     private static final Logger LOG = LoggerFactory.getLogger(SessionStreams.class);
@@ -28,7 +28,7 @@ final class SessionStreams {
             field.setAccessible(true);
             field.set(shell, new Channel[] {channel, channel, channel});
         } catch (ReflectiveOperationException e) {
-            LOG.warn("This shell keeps its own channels: Ctrl-C may end a session", e);
+            LOG.warn("Could not replace the shell's channels, so Ctrl-C may end a session", e);
         }
     }
 

@@ -36,9 +36,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Listens on a Unix socket, where {@code bin/bowline} opens a session of Karaf's shell or runs one command. Whoever may
- * open the socket is the agent's admin, so only the owner of the agent's files may. Owns the thread
- * {@code bowline-shell} and a few per client. REST passes on the clients of other machines.
+ * Listens on the Unix socket through which {@code bin/bowline} opens a session of Karaf's shell or runs a single
+ * command. Anyone who can open the socket is an admin, so only the owner of the agent's files has access to it. The
+ * REST module forwards remote clients, which have the role of their API token.
+ *
+ * <p>Owns the thread {@code bowline-shell} and a few threads per client.
  */
 @Component(
         service = RemoteShell.class,
@@ -51,27 +53,27 @@ public final class ShellServer implements RemoteShell {
     public @interface Config {
         @AttributeDefinition(
                 name = "Path of the Unix domain socket",
-                description = "At most 107 bytes; its directory is kept to the owner.")
+                description = "At most 107 bytes. Only the owner can access the socket's directory.")
         String socket();
     }
 
     private static final Logger LOG = LoggerFactory.getLogger(ShellServer.class);
     private static final int MAX_CLIENTS = 16; // a session costs about five threads
-    private static final int MAX_REMOTE = 8; // besides those; each also holds a thread of the web server
-    private static final Duration STARTUP = Duration.ofSeconds(10); // for which a missing command is waited for
-    private static final Duration LAST_WORDS = Duration.ofSeconds(3);
+    private static final int MAX_REMOTE = 8; // in addition to local clients; each also occupies a web server thread
+    private static final Duration STARTUP = Duration.ofSeconds(10); // how long to wait for a missing command
+    private static final Duration SHUTDOWN_TIMEOUT = Duration.ofSeconds(3);
 
     private final SessionFactory factory;
     private final ModuleCommands commands;
     private final Host host;
     private final SessionBanner banner;
     private final Set<ClientConnection> connections = ConcurrentHashMap.newKeySet();
-    private final AtomicInteger remote = new AtomicInteger(); // how many of them come from other machines
+    private final AtomicInteger remote = new AtomicInteger(); // the number of remote connections
 
     private @Nullable SocketFile file;
     private @Nullable ServerSocketChannel server;
 
-    @Activate // wiring only, so that a test may build one without starting it
+    @Activate // only assigns fields, so that a test can create a server without starting it
     public ShellServer(
             @Reference SessionFactory factory,
             @Reference Host host,
@@ -90,18 +92,18 @@ public final class ShellServer implements RemoteShell {
 
     @Activate
     void start(Config config) throws IOException {
-        keepHistory();
-        System.setProperty("karaf.shell.suppress.welcome", "true"); // there is our own banner
+        configureHistory();
+        System.setProperty("karaf.shell.suppress.welcome", "true"); // Bowline prints its own banner
         SocketFile path = new SocketFile(Path.of(config.socket()));
         ServerSocketChannel listening = path.listen();
         file = path;
         server = listening;
         NamedThreads.start("bowline-shell", () -> accept(listening));
-        LOG.info("The shell opens at {}", config.socket());
+        LOG.info("The shell is listening on {}", config.socket());
     }
 
-    /** Karaf would keep it in the home of whoever runs the agent, for all to read. */
-    private void keepHistory() throws IOException {
+    /** Moves the history file into the data directory. Karaf's default is a world-readable file in the user's home. */
+    private void configureHistory() throws IOException {
         Path history = host.data().resolve("shell").resolve("history");
         Files.createDirectories(history.getParent());
         Files.setPosixFilePermissions(history.getParent(), PosixFilePermissions.fromString("rwx------"));
@@ -117,20 +119,20 @@ public final class ShellServer implements RemoteShell {
             try {
                 connect(from.accept());
             } catch (ClosedChannelException e) {
-                LOG.debug("The socket is closed, or a client went at once", e);
-            } catch (IOException | OutOfMemoryError e) { // or no thread can be made
-                LOG.warn("The shell cannot be opened now; it tries again: {}", e.toString());
+                LOG.debug("The shell socket was closed, or a client disconnected immediately", e);
+            } catch (IOException | OutOfMemoryError e) { // OutOfMemoryError means that no thread could be created
+                LOG.warn("Cannot accept a shell client, retrying: {}", e.toString());
                 pause();
             }
         }
     }
 
-    /** Without a pause a core would do nothing but try, such as while no file can be opened. */
+    /** Avoids a busy loop while the failure lasts, for example when no file descriptors are left. */
     private static void pause() {
         try {
             TimeUnit.SECONDS.sleep(1);
         } catch (InterruptedException e) {
-            LOG.debug("Interrupted while it waits to accept clients; it goes on", e);
+            LOG.debug("Interrupted while waiting to accept shell clients; continuing", e);
         }
     }
 
@@ -143,7 +145,7 @@ public final class ShellServer implements RemoteShell {
         connections.add(connection);
         try {
             connection.start(() -> connections.remove(connection));
-        } catch (OutOfMemoryError e) { // no thread can be made
+        } catch (OutOfMemoryError e) { // no thread could be created
             connections.remove(connection);
             client.close();
             throw e;
@@ -178,20 +180,20 @@ public final class ShellServer implements RemoteShell {
     }
 
     private static void refuse(ByteChannel client, int limit) {
-        String message = limit + " shell sessions are open already.\nEnd one of them first.\n";
+        String message = limit + " shell sessions are already open.\nClose one and try again.\n";
         try (client) {
             ShellFrame.of(ShellFrame.ERROR, message).write(client);
             ShellFrame.exit(5).write(client);
         } catch (IOException e) {
-            LOG.debug("A client that was refused had gone: {}", e.toString());
+            LOG.debug("A rejected shell client had already disconnected: {}", e.toString());
         }
     }
 
-    /** Waits only a short time for clients that do not read. */
+    /** Notifies all clients, and waits briefly for them to receive their remaining output. */
     private void stopClients() {
         List<ClientConnection> open = List.copyOf(connections);
         open.forEach(ClientConnection::stop);
-        long end = System.nanoTime() + LAST_WORDS.toNanos();
+        long end = System.nanoTime() + SHUTDOWN_TIMEOUT.toNanos();
         try {
             for (ClientConnection connection : open) {
                 connection.awaitEnd(end);

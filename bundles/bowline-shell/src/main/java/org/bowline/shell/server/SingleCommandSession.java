@@ -22,7 +22,7 @@ import org.jline.utils.WriterOutputStream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** One command in a session without a terminal, with the client's own standard streams. */
+/** Runs a single command in a session without a terminal, connected to the client's standard streams. */
 final class SingleCommandSession implements ClientSession {
     private static final Logger LOG = LoggerFactory.getLogger(SingleCommandSession.class);
 
@@ -48,7 +48,7 @@ final class SingleCommandSession implements ClientSession {
     private final FrameWriter writer;
     private final FrameOutput binary;
     private volatile boolean sendsFile;
-    private volatile int code; // of the line's last job that has ended
+    private volatile int code; // the exit code of the last finished job in the line
 
     SingleCommandSession(
             SessionFactory factory, ModuleCommands commands, ShellUser client, ClientHello hello, FrameWriter writer) {
@@ -61,10 +61,10 @@ final class SingleCommandSession implements ClientSession {
         out = stream(binary);
         error = stream(new FrameOutput(writer, ShellFrame.ERROR));
         session = factory.create(in, out, error);
-        // gogo's own: Karaf's execute stumbles over an open quote before gogo can name it
+        // Use gogo's session directly: Karaf's execute fails on an unclosed quote before gogo can report it.
         shell = (CommandSession) session.get(".commandSession");
-        shell.setJobListener(this::changed);
-        introduce(session, commands);
+        shell.setJobListener(this::onJobChanged);
+        configure(session, commands);
         session.put("USER", client.name());
     }
 
@@ -79,7 +79,7 @@ final class SingleCommandSession implements ClientSession {
             error.flush();
             return outcome.code();
         } catch (ClientGoneException e) {
-            LOG.debug("A shell client went away: {}", e.toString());
+            LOG.debug("A shell client disconnected: {}", e.toString());
             return CommandOutcome.INTERRUPTED;
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -111,23 +111,23 @@ final class SingleCommandSession implements ClientSession {
                 .findFirst()
                 .map(name -> new CommandOutcome(
                         CommandOutcome.USAGE,
-                        name + " needs a terminal.\nOpen the shell with bin/bowline, and run it there."))
+                        name + " needs a terminal.\nRun bowline without arguments to open the shell, and run the command there."))
                 .orElseGet(this::execute);
     }
 
-    /** gogo itself forgets a job's code: the line's, and in it that of a group or a function. */
-    private void changed(Job job, Job.Status before, Job.Status now) {
+    /** Records a job's exit code, which gogo discards, for the whole line and for a group or function in it. */
+    private void onJobChanged(Job job, Job.Status before, Job.Status now) {
         if (now != Job.Status.Done || before != Job.Status.Foreground) {
             return;
         }
-        Job within = job.parent();
-        if (within == null) {
+        Job parent = job.parent();
+        if (parent == null) {
             int error = job.result().error();
-            // gogo's grep says 1 with -v and -c although it found what was asked for
+            // With -v or -c, gogo's grep exits with 1 even if it succeeds.
             code = error == 1 && job.processes().size() > 1 ? 0 : error;
-        } else if (within.processes().size() == 1) { // of a pipe's it could be any
+        } else if (parent.processes().size() == 1) { // in a pipeline, the job could belong to any of the processes
             boolean failed = !CommandOutcome.isLoopControl(job.result().exception());
-            within.processes().get(0).error(failed ? job.result().error() : 0);
+            parent.processes().get(0).error(failed ? job.result().error() : 0);
         }
     }
 
@@ -147,7 +147,10 @@ final class SingleCommandSession implements ClientSession {
         }
     }
 
-    /** Karaf's own commands print colours even into a script. Latin-1 lets all other bytes pass unchanged. */
+    /**
+     * Strips colours if necessary, because Karaf's commands print them even in scripts. Latin-1 leaves all other bytes
+     * unchanged.
+     */
     private PrintStream stream(OutputStream to) {
         OutputStream plain = new WriterOutputStream(new AnsiWriter(new OutputStreamWriter(to, ISO_8859_1)), ISO_8859_1);
         return new PrintStream(hello.colours() ? to : plain, true, UTF_8);
@@ -192,7 +195,7 @@ final class SingleCommandSession implements ClientSession {
 
     @Override
     public void data(byte[] bytes) {
-        in.arrive(bytes);
+        in.receive(bytes);
     }
 
     @Override

@@ -10,9 +10,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 
-/** The file of the Unix socket. Only its owner may see it. */
+/** The Unix socket file. Only its owner can access it. */
 final class SocketFile {
-    // sockaddr_un.sun_path of Linux has 108 bytes, one of them ends the name.
+    // On Linux, sockaddr_un.sun_path has 108 bytes, including the terminating zero.
     private static final int MAX_LENGTH = 107;
 
     private final Path path;
@@ -22,19 +22,19 @@ final class SocketFile {
         int length = path.toString().getBytes(StandardCharsets.UTF_8).length;
         if (length > MAX_LENGTH) {
             throw new IllegalArgumentException(
-                    "the shell's socket %s has a name of %d bytes, at most %d work; start the agent with a shorter --base"
+                    "the shell's socket path %s has %d bytes, but at most 107 are allowed; start the agent with a shorter --base"
                             .formatted(path, length, MAX_LENGTH));
         }
         this.path = path;
     }
 
-    /** Listens there. A file that a killed agent left behind is replaced. */
+    /** Starts listening. Replaces a stale socket file left by a killed agent. */
     ServerSocketChannel listen() throws IOException {
         Path directory = Files.createDirectories(path.toAbsolutePath().getParent());
         Files.setPosixFilePermissions(directory, PosixFilePermissions.fromString("rwx------"));
         if (Files.exists(path)) {
-            if (answers()) {
-                throw new IOException("another agent answers at " + path + "; stop it first");
+            if (isInUse()) {
+                throw new IOException("another agent is listening on " + path + "; stop it first");
             }
             Files.delete(path);
         }
@@ -49,16 +49,16 @@ final class SocketFile {
         }
     }
 
-    /** Takes the file away. */
+    /** Deletes the socket file. */
     void remove() throws IOException {
         Files.deleteIfExists(path);
     }
 
-    private boolean answers() {
+    private boolean isInUse() {
         try (SocketChannel probe = SocketChannel.open(UnixDomainSocketAddress.of(path))) {
             return probe.isConnected();
         } catch (IOException e) {
-            return false; // nobody listens there any more
+            return false; // nothing is listening, so the file is stale
         }
     }
 }

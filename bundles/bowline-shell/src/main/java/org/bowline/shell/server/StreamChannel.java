@@ -8,8 +8,8 @@ import java.nio.channels.ByteChannel;
 import java.nio.channels.ClosedChannelException;
 
 /**
- * Two streams that belong to somebody else, as a channel. Closing it ends only the writing: it is read until the client
- * has gone, or a slow client would lose the end of its output.
+ * A channel over two streams that the caller owns. Closing it stops only writing. Reading continues until the client
+ * disconnects, because a slow client would otherwise lose the end of its output.
  */
 class StreamChannel implements ByteChannel {
     private final InputStream in;
@@ -45,13 +45,13 @@ class StreamChannel implements ByteChannel {
         return open;
     }
 
-    /** Never waits, so a write may still be under way. */
+    /** Never blocks, so a write may still be in progress when this returns. */
     @Override
     public void close() {
         open = false;
     }
 
-    /** Closes it, and waits for a write that is under way. */
+    /** Closes the channel after any write in progress has finished. */
     synchronized void release() {
         close();
     }

@@ -7,12 +7,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Feeds what is typed to a terminal. JLine's input pipe holds 1 KB and makes the writer wait while a command does not
- * read; so a thread of its own waits there, and Ctrl-C goes around the queue.
+ * Feeds keyboard input to a terminal. JLine's input pipe holds 1 KB and blocks the writer while a command is not
+ * reading, so a dedicated thread writes to it, and Ctrl-C bypasses the queue.
  */
 final class TerminalInput implements Runnable {
     private static final Logger LOG = LoggerFactory.getLogger(TerminalInput.class);
-    private static final int MAX_AHEAD = 1 << 20; // bytes typed ahead; more is dropped, as a tty does
+    private static final int MAX_AHEAD = 1 << 20; // bytes of type-ahead; the excess is dropped, as in a tty
 
     private static final int PART = 256; // bytes
     private static final long DRAIN = 5; // ms
@@ -23,14 +23,14 @@ final class TerminalInput implements Runnable {
     private boolean closed;
     private boolean feeding;
 
-    /** Counts what Ctrl-C dropped, so that the thread that feeds drops what it took before. */
+    /** Incremented on each Ctrl-C, so that the feeding thread discards the input that it has already taken. */
     private volatile int drops;
 
     TerminalInput(RemoteTerminal terminal) {
         this.terminal = terminal;
     }
 
-    /** Takes what was typed; never waits for the one who reads it. */
+    /** Queues typed input. Never waits for the reader. */
     void type(byte[] bytes) throws IOException {
         int from = 0;
         for (int at = 0; at < bytes.length; at++) {
@@ -43,7 +43,7 @@ final class TerminalInput implements Runnable {
         queue(bytes, from);
     }
 
-    /** Ends the thread; what was not read yet is dropped. */
+    /** Stops the thread and discards unread input. */
     synchronized void close() {
         closed = true;
         notifyAll();
@@ -54,10 +54,10 @@ final class TerminalInput implements Runnable {
         try {
             for (byte[] next = take(); next.length > 0; next = take()) {
                 feed(next);
-                rest();
+                finishFeeding();
             }
         } catch (IOException e) {
-            LOG.debug("The terminal takes no more input: {}", e.toString());
+            LOG.debug("The terminal no longer accepts input: {}", e.toString());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
@@ -77,8 +77,8 @@ final class TerminalInput implements Runnable {
     }
 
     /**
-     * Drops all that was typed before, also the part that waits because JLine's pipe is full. This happens before the
-     * signal is raised, since from then on somebody else reads that pipe.
+     * Discards all type-ahead, including input that is blocked on JLine's full pipe. This must happen before the signal
+     * is raised, because another thread reads the pipe after that.
      */
     private void dropAhead() throws IOException {
         synchronized (this) {
@@ -91,7 +91,7 @@ final class TerminalInput implements Runnable {
         terminal.dropInput();
     }
 
-    /** Whether a part is still on its way; waits a moment until it uses the space that was freed. */
+    /** Whether input is still being written. Waits briefly so that the writer can use the freed space. */
     private synchronized boolean isFeeding() {
         try {
             if (feeding) {
@@ -104,7 +104,7 @@ final class TerminalInput implements Runnable {
         }
     }
 
-    private synchronized void rest() {
+    private synchronized void finishFeeding() {
         feeding = false;
         notifyAll();
     }

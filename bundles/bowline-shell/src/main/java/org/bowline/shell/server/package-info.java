@@ -1,7 +1,4 @@
-/**
- * Serves the shell at a Unix domain socket, through which {@code bin/bowline} carries a terminal into a session of
- * Karaf's shell.
- */
+/** Serves Karaf's shell to {@code bin/bowline}, locally over a Unix domain socket and remotely through the REST API. */
 @NullMarked
 package org.bowline.shell.server;
 

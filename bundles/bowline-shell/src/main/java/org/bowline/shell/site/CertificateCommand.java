@@ -18,33 +18,33 @@ import org.bowline.spi.shell.CommandOutput;
 import org.bowline.spi.shell.DetailCommand;
 import org.bowline.spi.shell.UsageException;
 
-/** {@code site:certificate}: shows the certificate of Local UI and REST, installs the site's own, or removes it. */
+/** {@code site:certificate}: shows, installs or removes the certificate of the Local UI and the REST API. */
 @Service
 @Command(
         scope = "site",
         name = "certificate",
-        description = "Shows the certificate of Local UI and REST, or installs one: site:certificate chain.pem key.pem")
+        description = "Shows or installs the HTTPS certificate. Example: site:certificate chain.pem key.pem")
 public final class CertificateCommand extends DetailCommand {
     @Argument(
             name = "files",
-            description = "PEM files with the certificate, those that signed it, and its key.",
+            description = "PEM files with the certificate, its chain and its private key.",
             multiValued = true)
     @Completion(FileCompleter.class)
     List<String> words;
 
-    @Option(name = "--stdin", description = "Reads them from standard input; for files that the agent may not read.")
+    @Option(name = "--stdin", description = "Reads the PEM data from standard input. Use this if the agent cannot read the files.")
     boolean piped;
 
-    @Option(name = "--remove", description = "Goes back to the host's own key.")
+    @Option(name = "--remove", description = "Reverts to the self-signed certificate.")
     boolean remove;
 
     @Override
     protected int run(CommandOutput out) throws Exception {
         if (Stream.of(!words.isEmpty(), piped, remove).filter(given -> given).count() > 1) {
-            throw new UsageException("Give files, --stdin or --remove, but only one of them.");
+            throw new UsageException("Specify only one of: files, --stdin or --remove.");
         }
         if (piped && out.answers()) {
-            throw new UsageException("Pipe it in: cat chain.pem key.pem | bowline site:certificate --stdin");
+            throw new UsageException("--stdin needs piped input: cat chain.pem key.pem | bowline site:certificate --stdin");
         }
         SiteCertificate certificate = service(SiteCertificate.class);
         if (remove) {
@@ -65,13 +65,13 @@ public final class CertificateCommand extends DetailCommand {
                 pem.append(text(in)).append('\n');
             } catch (IOException e) {
                 throw new UsageException(
-                        "The agent cannot read a file " + path + ". If you can, pipe it in with --stdin.");
+                        "The agent cannot read " + path + ". Pipe the file in with --stdin instead.");
             }
         }
         return pem.toString();
     }
 
-    /** One byte more than is allowed, so that it is refused and not cut. */
+    /** Reads one byte more than the limit, so that oversized input is rejected rather than truncated. */
     private static String text(InputStream in) throws IOException {
         return new String(in.readNBytes(SiteCertificate.MOST_PEM + 1), StandardCharsets.UTF_8);
     }
@@ -79,14 +79,14 @@ public final class CertificateCommand extends DetailCommand {
     private static void describe(CommandOutput out, SiteCertificate.View view) {
         if (view.ofSite()) {
             out.line(
-                    "This host serves the site's certificate%s.", view.inFiles() ? ", and renews it from etc/tls" : "");
+                    "This host serves the site's certificate%s.", view.inFiles() ? " and reloads it from etc/tls" : "");
             out.line("Names    %s", view.names());
             out.line("Issuer   %s", view.issuer());
             out.line("Expires  %s", view.expiresAt());
         } else {
-            out.line("This host serves the self-signed certificate of its own key.");
+            out.line("This host serves a self-signed certificate.");
         }
         out.line("SHA-256  %s", view.sha256());
-        view.problem().ifPresent(why -> out.line("The files in etc/tls were not installed. %s", why));
+        view.problem().ifPresent(problem -> out.line("The files in etc/tls were not installed. %s", problem));
     }
 }

@@ -17,12 +17,12 @@ import org.bowline.spi.shell.ListingCommand;
 import org.bowline.spi.shell.Table;
 import org.jspecify.annotations.Nullable;
 
-/** {@code site:config-get}: what can be set and what is; of one setting all there is to know. */
+/** {@code site:config-get}: lists all settings with their values, or shows one setting in detail. */
 @Service
 @Command(
         scope = "site",
         name = "config-get",
-        description = "Shows the settings of the group and of this host, or one of them.")
+        description = "Lists the settings of the group and this host, or shows one in detail.")
 public final class ConfigGetCommand extends ListingCommand {
     private static final Table<Setting> TABLE = new Table<Setting>()
             .column("setting", Setting::pid)
@@ -33,19 +33,19 @@ public final class ConfigGetCommand extends ListingCommand {
             .wide("revision", Setting::revision)
             .wide("help", Setting::help);
 
-    @Argument(name = "setting", description = "Such as bowline.ntp; without it, all of them.", multiValued = true)
+    @Argument(name = "setting", description = "A setting, such as bowline.ntp. Defaults to all settings.", multiValued = true)
     @Completion(Completers.SettingOrField.class)
     List<String> words;
 
     @Override
     protected int run(CommandOutput out) throws Exception {
-        @Nullable String wanted = argument(words, "setting");
+        @Nullable String pid = argument(words, "setting");
         List<Setting> all = service(Settings.class).all();
-        if (wanted == null) {
-            print(out, TABLE, all, "There is nothing to set.");
+        if (pid == null) {
+            print(out, TABLE, all, "No settings are available.");
             return OK;
         }
-        Setting setting = SettingTexts.find(all, wanted);
+        Setting setting = SettingTexts.find(all, pid);
         if (isForPeople()) {
             show(out, setting);
         } else {
@@ -74,8 +74,8 @@ public final class ConfigGetCommand extends ListingCommand {
             out.line("      %s: %s", field.name(), field.fixed().orElse(field.help()));
         }
         for (OnHost host : setting.hosts()) {
-            String why = host.reason().isEmpty() ? "" : ": " + host.reason() + " " + host.fix();
-            out.line("%s %s%s", host.name(), host.state(), why.stripTrailing());
+            String problem = host.reason().isEmpty() ? "" : ": " + host.reason() + " " + host.fix();
+            out.line("%s %s%s", host.name(), host.state(), problem.stripTrailing());
         }
     }
 }

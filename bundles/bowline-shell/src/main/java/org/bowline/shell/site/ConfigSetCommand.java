@@ -20,20 +20,20 @@ import org.bowline.shell.command.Completers;
 import org.bowline.spi.shell.CommandOutput;
 import org.bowline.spi.shell.UsageException;
 
-/** {@code site:config-set}: changes a setting, of the whole group or of this host. */
+/** {@code site:config-set}: changes a setting of the group or of this host. */
 @Service
 @Command(
         scope = "site",
         name = "config-set",
-        description = "Changes a setting: site:config-set bowline.ntp servers=192.0.2.1,192.0.2.2")
+        description = "Changes a setting. Example: site:config-set bowline.ntp servers=192.0.2.1,192.0.2.2")
 public final class ConfigSetCommand extends SettingChangeCommand {
-    private static final int LONGEST_FILE = 1 << 20; // bytes
+    private static final int MAX_FILE_SIZE = 1 << 20; // bytes
 
     @Argument(
             name = "change",
-            description = "The setting, then field=value; several values with commas, none for the"
-                    + " default. =@file takes the text of a file, a value a line; =- asks"
-                    + " for a secret.",
+            description = "The setting, followed by field=value pairs. Separate multiple values with commas."
+                    + " field= restores the default, field=@FILE reads a file (one value per line for lists),"
+                    + " and field=- prompts for a secret.",
             multiValued = true)
     @Completion(Completers.SettingOrField.class)
     List<String> words;
@@ -41,7 +41,7 @@ public final class ConfigSetCommand extends SettingChangeCommand {
     @Override
     protected int run(CommandOutput out) throws Exception {
         if (words.size() < 2) {
-            throw new UsageException("Which setting, and what of it? Try --help.");
+            throw new UsageException("Specify a setting and at least one field=value. See --help.");
         }
         Settings settings = service(Settings.class);
         Setting setting = SettingTexts.find(settings.all(), words.get(0));
@@ -57,11 +57,11 @@ public final class ConfigSetCommand extends SettingChangeCommand {
         SettingPlan plan = settings.plan(setting.pid(), values);
         return change(out, plan, "Change " + setting.name() + "?", () -> {
             settings.change(setting.pid(), values, plan.revision(), out.actor());
-            return "Changed. How each host stands: site:config-get " + setting.pid();
+            return "Setting changed. To see whether each host has applied it, run site:config-get " + setting.pid();
         });
     }
 
-    /** Only {@code field=} sets a field back: a prompt or a file may be empty by accident. */
+    /** Only {@code field=} resets a field, because a prompt or a file can be empty by accident. */
     private List<String> values(CommandOutput out, Setting setting, String field, String text)
             throws IOException, UsageException {
         if (text.isEmpty()) {
@@ -70,7 +70,7 @@ public final class ConfigSetCommand extends SettingChangeCommand {
         List<String> given = given(out, setting, field, text);
         if (given.stream().allMatch(String::isBlank)) {
             throw new UsageException(
-                    "Nothing was given for %s. To set it back to its default, say %s=".formatted(field, field));
+                    "The value for %s is empty. To restore the default, use %s=".formatted(field, field));
         }
         return given;
     }
@@ -89,7 +89,7 @@ public final class ConfigSetCommand extends SettingChangeCommand {
         }
         if (form.filter(one -> one.type() == Setting.Type.SECRET).isPresent()) {
             throw new UsageException(
-                    "A secret does not belong into a command line, which others see: say %s=- to be asked, or %s=@file."
+                    "Other users can see secrets on a command line. Use %s=- to be prompted, or %s=@file."
                             .formatted(field, field));
         }
         return many ? List.of(text.split(",")) : List.of(text);
@@ -97,16 +97,16 @@ public final class ConfigSetCommand extends SettingChangeCommand {
 
     private String text(String file) throws IOException, UsageException {
         try (InputStream in = open(file)) {
-            byte[] bytes = in.readNBytes(LONGEST_FILE + 1);
-            if (bytes.length > LONGEST_FILE) {
-                throw new UsageException(file + " is too long: more than " + CommandOutput.size(LONGEST_FILE) + ".");
+            byte[] bytes = in.readNBytes(MAX_FILE_SIZE + 1);
+            if (bytes.length > MAX_FILE_SIZE) {
+                throw new UsageException(file + " is too large. The limit is " + CommandOutput.size(MAX_FILE_SIZE) + ".");
             }
             return StandardCharsets.UTF_8
                     .newDecoder()
                     .decode(ByteBuffer.wrap(bytes))
                     .toString();
         } catch (CharacterCodingException e) {
-            throw new UsageException(file + " is no text in UTF-8.");
+            throw new UsageException(file + " is not valid UTF-8 text.");
         }
     }
 }

@@ -12,9 +12,9 @@ import org.bowline.api.settings.Settings;
 import org.bowline.shell.command.WaitingCommand;
 import org.bowline.spi.shell.CommandOutput;
 
-/** The base of the commands that change settings: they can wait until the hosts have applied them. */
+/** The base class of the commands that change settings. They can wait until the hosts have applied the change. */
 abstract class SettingChangeCommand extends WaitingCommand {
-    /** Shows the plan, asks, changes, and waits as long as it was asked for. */
+    /** Shows the plan, asks for confirmation, makes the change, and waits for up to {@code --wait} seconds. */
     final int change(CommandOutput out, SettingPlan plan, String question, Callable<String> action) throws Exception {
         Plan shown = new Plan(plan, SettingTexts.lines(plan), plan.refused());
         return carryOut(out, shown, question, action, limit -> follow(out, plan.pid(), limit));
@@ -22,17 +22,17 @@ abstract class SettingChangeCommand extends WaitingCommand {
 
     private int follow(CommandOutput out, String pid, Duration limit) throws Exception {
         Settings settings = service(Settings.class);
-        boolean answered = ConditionWait.until(
+        boolean settled = ConditionWait.until(
                 settings::watch,
                 () -> hosts(settings, pid, Setting.State.PENDING).isEmpty(),
                 limit);
         Set<String> failed = hosts(settings, pid, Setting.State.FAILED);
         failed.forEach(out::warn);
         hosts(settings, pid, Setting.State.PENDING).forEach(out::warn);
-        return failed.isEmpty() ? answered ? OK : TIMEOUT : PARTLY;
+        return failed.isEmpty() ? settled ? OK : TIMEOUT : PARTLY;
     }
 
-    /** The hosts on which the setting has that state, with the reasons. */
+    /** Returns the hosts on which the setting is in the given state, each with its reason. */
     private static Set<String> hosts(Settings settings, String pid, Setting.State state) {
         return settings.all().stream()
                 .filter(setting -> pid.equals(setting.pid()))

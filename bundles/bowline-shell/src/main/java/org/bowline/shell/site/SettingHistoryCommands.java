@@ -21,28 +21,28 @@ import org.bowline.spi.shell.CommandOutput;
 import org.bowline.spi.shell.ListingCommand;
 import org.bowline.spi.shell.Table;
 
-/** The commands that show how settings changed, and take one change back. */
+/** The commands that list and revert changes to settings. */
 public final class SettingHistoryCommands {
     private SettingHistoryCommands() {}
 
     /** {@code site:history}: who changed which setting, where and when, and which hosts have applied it. */
     @Service
-    @Command(scope = "site", name = "history", description = "Lists the changes of settings, the newest first.")
+    @Command(scope = "site", name = "history", description = "Lists the changes to settings, newest first.")
     public static final class SettingHistoryCommand extends ListingCommand {
         /**
-         * One change, in the same form as in REST.
+         * A change, in the same form as in the REST API.
          *
-         * @param hosts how each stands with it; empty if the setting was changed again since
+         * @param hosts the state of the change on each host; empty if the setting has been changed again since
          */
         private record Row(@JsonUnwrapped SettingChange change, List<Setting.OnHost> hosts) {}
 
         @Override
         protected int run(CommandOutput out) throws Exception {
             Settings settings = service(Settings.class);
-            Map<String, List<Setting.OnHost>> hosts = new HashMap<>(); // by PID, until its newest change was found
+            Map<String, List<Setting.OnHost>> hosts = new HashMap<>(); // by PID; removed at the setting's newest change
             settings.all().forEach(setting -> hosts.put(setting.pid(), setting.hosts()));
             List<Row> rows = new ArrayList<>();
-            for (SettingChange change : settings.journal()) { // the newest first
+            for (SettingChange change : settings.journal()) { // newest first
                 rows.add(new Row(change, Objects.requireNonNullElse(hosts.remove(change.pid()), List.of())));
             }
             Table<Row> table = new Table<Row>()
@@ -56,11 +56,11 @@ public final class SettingHistoryCommands {
                     .wide("via", row -> row.change().actor().via())
                     .wide("host", row -> row.change().host())
                     .wide("problem", row -> row.change().cannotRevert());
-            print(out, table, rows, "No setting was changed yet.");
+            print(out, table, rows, "No settings have been changed yet.");
             return OK;
         }
 
-        /** How many hosts have the setting in each state. */
+        /** Summarises how many hosts are in each state. */
         private static String states(List<Setting.OnHost> hosts) {
             return hosts.stream()
                     .collect(Collectors.groupingBy(Setting.OnHost::state, TreeMap::new, Collectors.counting()))
@@ -75,11 +75,11 @@ public final class SettingHistoryCommands {
         }
     }
 
-    /** {@code site:revert}: takes one change of a setting back. */
+    /** {@code site:revert}: reverts a change to a setting. */
     @Service
-    @Command(scope = "site", name = "revert", description = "Takes a change of a setting back.")
+    @Command(scope = "site", name = "revert", description = "Reverts a change to a setting.")
     public static final class RevertCommand extends SettingChangeCommand {
-        @Argument(name = "change", description = "Its id in site:history.", multiValued = true)
+        @Argument(name = "change", description = "The change id from site:history.", multiValued = true)
         @Completion(Completers.ChangeId.class)
         List<String> words;
 
@@ -88,9 +88,9 @@ public final class SettingHistoryCommands {
             String id = required(words, "change");
             Settings settings = service(Settings.class);
             SettingPlan plan = settings.planRevert(id);
-            return change(out, plan, "Take change " + id + " back?", () -> {
+            return change(out, plan, "Revert change " + id + "?", () -> {
                 settings.revert(id, out.actor());
-                return plan.name() + " is as it was before change " + id + ".";
+                return "Reverted change " + id + " to " + plan.name() + ".";
             });
         }
     }

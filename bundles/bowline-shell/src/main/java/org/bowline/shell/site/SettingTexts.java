@@ -11,15 +11,15 @@ import org.bowline.api.settings.Setting;
 import org.bowline.api.settings.SettingChange.FieldChange;
 import org.bowline.api.settings.SettingPlan;
 
-/** Settings in the words of the shell. */
+/** Formats settings for the shell. */
 final class SettingTexts {
-    private static final int LONGEST = 60; // characters
-    private static final int TELLING = 10; // characters at the end of a key
+    private static final int MAX_SUMMARY_LENGTH = 60; // characters
+    private static final int SUFFIX_LENGTH = 10; // trailing characters that identify a key
 
     /** The end of a certificate in PEM. */
     private static final Pattern CERTIFICATE = Pattern.compile("(\\S+)\\s+-----END CERTIFICATE-----");
 
-    /** A public key as OpenSSH writes it: its type, itself, and a comment. */
+    /** An OpenSSH public key: the type, the key data and a comment. */
     private static final Pattern KEY = Pattern.compile("((?:ssh|ecdsa|sk)-\\S+)\\s+(\\S+)(.*)", Pattern.DOTALL);
 
     private SettingTexts() {}
@@ -29,14 +29,14 @@ final class SettingTexts {
                 .filter(setting -> setting.pid().equals(pid))
                 .findFirst()
                 .orElseThrow(() -> new RefusedException(
-                        Refusal.SETTING_UNKNOWN, "There is no setting " + pid + " in site:config-get."));
+                        Refusal.SETTING_UNKNOWN, "Unknown setting " + pid + ". Run site:config-get to list them."));
     }
 
     static String scope(Setting setting) {
         return setting.scope() == Setting.Scope.GROUP ? "whole group" : "this host";
     }
 
-    /** As {@code site:config-set} takes them; of keys and certificates what tells them apart. */
+    /** Joins values in the form that {@code site:config-set} accepts. Keys and certificates are abbreviated. */
     static String joined(List<String> values) {
         return values.stream().map(SettingTexts::brief).collect(Collectors.joining(","));
     }
@@ -57,17 +57,17 @@ final class SettingTexts {
     }
 
     private static String end(String text) {
-        return text.substring(Math.max(0, text.length() - TELLING));
+        return text.substring(Math.max(0, text.length() - SUFFIX_LENGTH));
     }
 
-    /** All values that are set, cut to what fits into a table. */
+    /** Returns all values that are set, truncated to fit in a table. */
     static String summary(Setting setting) {
         String values = setting.fields().stream()
                 .filter(field ->
                         !setting.values().getOrDefault(field.id(), List.of()).isEmpty())
                 .map(field -> field.id() + "=" + joined(setting.values().get(field.id())))
                 .collect(Collectors.joining(" "));
-        return values.length() > LONGEST ? values.substring(0, LONGEST) + "…" : values;
+        return values.length() > MAX_SUMMARY_LENGTH ? values.substring(0, MAX_SUMMARY_LENGTH) + "…" : values;
     }
 
     static String change(FieldChange field) {
@@ -78,13 +78,13 @@ final class SettingTexts {
         return values.isEmpty() ? "default" : joined(values);
     }
 
-    /** What a change would do, for people. */
+    /** Describes the plan in human-readable lines. */
     static List<String> lines(SettingPlan plan) {
         List<String> lines = new ArrayList<>();
         lines.add(plan.name() + " on " + String.join(", ", plan.hosts()) + ":");
         plan.fields().forEach(field -> lines.add("  " + change(field)));
         if (plan.fields().isEmpty()) {
-            lines.add("  It is so already.");
+            lines.add("  No change: the setting already has these values.");
         }
         return lines;
     }

@@ -1,4 +1,4 @@
-/** The commands {@code site:}: settings of the group and of this host, and their journal. */
+/** The {@code site:} commands, which show, change and revert the settings of the group and of this host. */
 @Header(name = "Karaf-Commands", value = "${@package}")
 @NullMarked
 package org.bowline.shell.site;

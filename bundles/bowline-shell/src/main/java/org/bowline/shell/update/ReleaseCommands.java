@@ -24,12 +24,12 @@ import org.bowline.spi.shell.Table;
 public final class ReleaseCommands {
     private ReleaseCommands() {}
 
-    /** {@code update:list}: the releases among the group's content, and whether this host accepts them. */
+    /** {@code update:list}: lists the releases in the catalog, and whether this host accepts them. */
     @Service
     @Command(
             scope = "update",
             name = "list",
-            description = "Lists the group's releases, and whether this host would install them.")
+            description = "Lists the uploaded releases, and whether this host accepts them.")
     public static final class ListReleasesCommand extends ListingCommand {
         private static final Table<ReleaseView> TABLE = new Table<ReleaseView>()
                 .column("name", ReleaseView::name)
@@ -59,21 +59,21 @@ public final class ReleaseCommands {
         @Override
         protected int run(CommandOutput out) throws Exception {
             List<ReleaseView> releases = service(Updates.class).view().releases();
-            print(out, TABLE, releases, "There is no release. Add one with content:add.");
+            print(out, TABLE, releases, "There are no releases. Upload one with content:add.");
             return OK;
         }
     }
 
-    /** {@code update:check}: what rolling out a release would do, and whether it can be ordered. */
+    /** {@code update:check}: shows what rolling out a release would do, and whether it is allowed. */
     @Service
     @Command(
             scope = "update",
             name = "check",
-            description = "Shows what rolling out a release would do; exit code 5 if it is refused.")
+            description = "Shows what rolling out a release would do. Exits with 5 if it would be refused.")
     public static final class CheckCommand extends DetailCommand {
         @Argument(
                 name = "release",
-                description = "Its name and version, or the beginning of its digest.",
+                description = "The release's name and version, or a prefix of its digest.",
                 multiValued = true)
         @Completion(Completers.Release.class)
         List<String> words;
@@ -88,12 +88,12 @@ public final class ReleaseCommands {
         }
     }
 
-    /** {@code update:history}: what was ordered, by whom, signed by whom, and how it ended. */
+    /** {@code update:history}: lists past rollouts with their requester, signers and outcome. */
     @Service
     @Command(
             scope = "update",
             name = "history",
-            description = "Lists what was rolled out, the newest first: who signed and who ordered.")
+            description = "Lists past rollouts, newest first, with who signed and started them.")
     public static final class UpdateHistoryCommand extends ListingCommand {
         @Override
         protected int run(CommandOutput out) throws Exception {
@@ -111,11 +111,11 @@ public final class ReleaseCommands {
                     .column("outcome", line -> outcome(line, view))
                     .wide("via", line -> line.orderedBy().via())
                     .wide("keys", UpdatesView.Ordered::signedBy);
-            print(out, table, view.history(), "Nothing was rolled out yet.");
+            print(out, table, view.history(), "There have been no rollouts yet.");
             return OK;
         }
 
-        /** The name that this host has for a key; for an unknown key its beginning. */
+        /** Returns this host's name for a publisher's key, or a prefix of the key if it is unknown. */
         private static String signer(String key, List<UpdatesView.Publisher> publishers) {
             return publishers.stream()
                     .filter(known -> known.key().equals(key))
@@ -124,14 +124,14 @@ public final class ReleaseCommands {
                     .orElse(key.substring(0, Math.min(12, key.length())));
         }
 
-        /** Only the newest has none yet, and may be paused or stopped. */
+        /** Only the newest rollout can lack an outcome. It may be running, paused or stopped. */
         private static String outcome(UpdatesView.Ordered line, UpdatesView view) {
             return line.outcome().isEmpty()
                     ? view.rollout()
                             .map(RolloutView::state)
                             .filter(state -> state != RolloutView.State.RUNNING)
                             .map(CommandOutput::text)
-                            .orElse("goes on")
+                            .orElse("in progress")
                     : line.outcome();
         }
     }

@@ -14,83 +14,83 @@ import org.bowline.shell.content.ContentLookup;
 import org.bowline.spi.shell.CommandOutput;
 import org.bowline.spi.shell.UsageException;
 
-/** Finds releases, and describes what is in them. */
+/** Finds releases and describes their contents. */
 final class ReleaseLookup {
-    /** A host takes so long at most to look into a release that has just come to it. */
-    private static final Duration LOOK = Duration.ofSeconds(20);
+    /** The maximum time that a host needs to inspect a release that has just arrived. */
+    private static final Duration INSPECTION_TIMEOUT = Duration.ofSeconds(20);
 
     private ReleaseLookup() {}
 
     /**
-     * The release of that digest, of a digest that begins so, of that name and version, or the only one of that name.
-     * Waits some seconds while one is listed that has no name yet: it may be meant.
+     * Finds a release by digest, digest prefix, name and version, or unique name. Waits a few seconds if the catalog
+     * has a release whose name is not known yet, because it could be the requested one.
      *
-     * @param wanted words as they were typed
-     * @throws UsageException if several are meant
+     * @param words the arguments as typed
+     * @throws UsageException if several releases match
      */
-    static ReleaseView find(Updates updates, List<String> wanted)
+    static ReleaseView find(Updates updates, List<String> words)
             throws RefusedException, UsageException, InterruptedException {
-        String text = String.join(" ", wanted).strip().replaceAll("\\s+", " ");
+        String text = String.join(" ", words).strip().replaceAll("\\s+", " ");
         if (text.isEmpty()) {
-            throw new UsageException("Which release? Try --help.");
+            throw new UsageException("Specify a release. See --help.");
         }
-        ConditionWait.until(updates::watch, () -> canTell(updates.view().releases(), text), LOOK);
+        ConditionWait.until(updates::watch, () -> canResolve(updates.view().releases(), text), INSPECTION_TIMEOUT);
         List<ReleaseView> found = updates.view().releases().stream()
-                .filter(release -> isCalled(release, text))
+                .filter(release -> matches(release, text))
                 .toList();
         if (found.size() > 1) {
             throw new UsageException(
-                    "%d releases are called %s: use %s.".formatted(found.size(), text, differences(found)));
+                    "%d releases match %s. Use %s.".formatted(found.size(), text, differences(found)));
         }
         if (found.isEmpty()) {
-            throw new RefusedException(Refusal.CONTENT_UNKNOWN, "There is no release " + text + " in update:list.");
+            throw new RefusedException(Refusal.CONTENT_UNKNOWN, "No release matches " + text + ". See update:list.");
         }
         return found.get(0);
     }
 
-    /** A name alone may be that of several. */
-    private static boolean canTell(List<ReleaseView> releases, String text) {
-        return releases.stream().noneMatch(ReleaseLookup::isComing)
+    /** Whether the query can be resolved now. A name without a version could also match a pending release. */
+    private static boolean canResolve(List<ReleaseView> releases, String text) {
+        return releases.stream().noneMatch(ReleaseLookup::isPending)
                 || releases.stream()
                         .anyMatch(release ->
                                 text.equals(title(release)) || ContentLookup.isDigest(release.digest(), text));
     }
 
-    private static boolean isComing(ReleaseView release) {
+    private static boolean isPending(ReleaseView release) {
         return release.name().isEmpty()
                 && release.refused()
-                        .filter(why -> why.refusal() == Refusal.CONTENT_NOT_HERE)
+                        .filter(reason -> reason.refusal() == Refusal.CONTENT_NOT_HERE)
                         .isPresent();
     }
 
-    private static boolean isCalled(ReleaseView release, String text) {
+    private static boolean matches(ReleaseView release, String text) {
         return text.equals(release.name())
                 || text.equals(title(release))
                 || ContentLookup.isDigest(release.digest(), text);
     }
 
-    /** What tells them apart. */
+    /** Suggests how to distinguish the matching releases. */
     private static String differences(List<ReleaseView> found) {
         long titles = found.stream().map(ReleaseLookup::title).distinct().count();
         return titles == found.size()
                 ? found.stream().map(ReleaseLookup::title).collect(Collectors.joining(" or "))
-                : "more of the digest (update:list -c version,digest)";
+                : "a longer digest prefix (update:list -c version,digest)";
     }
 
     private static String title(ReleaseView release) {
         return release.name() + " " + release.version();
     }
 
-    /** Such as {@code bowline-content 0.1.0 -> 0.1.1}. */
+    /** Describes a version change, such as {@code bowline-content 0.1.0 -> 0.1.1}. */
     static String change(ReleaseView.Part part) {
         String now = part.now().map(version -> version + " -> ").orElse("");
         String replaced =
-                part.replaces().map(other -> " in the place of " + other).orElse("");
+                part.replaces().map(other -> " replacing " + other).orElse("");
         String then = part.version().isEmpty() ? "removed" : part.version();
         return part.feature() + " " + now + then + replaced;
     }
 
-    /** What a rollout would do, for people. */
+    /** Describes the plan in human-readable lines. */
     static List<String> lines(UpdatePlan plan) {
         List<String> lines = new ArrayList<>();
         lines.add(plan.title() + ", " + CommandOutput.text(plan.grade()) + ":");
@@ -103,7 +103,7 @@ final class ReleaseLookup {
             lines.add(wave + ": " + step.name()
                     + step.note().map(text -> ": " + text).orElse(""));
         }
-        plan.stays().forEach(line -> lines.add("Stays: " + line));
+        plan.stays().forEach(line -> lines.add("Unchanged: " + line));
         return lines;
     }
 }

@@ -24,11 +24,11 @@ import org.bowline.spi.shell.CommandOutput;
 import org.bowline.spi.shell.UsageException;
 import org.bowline.spi.shell.WordCompleter;
 
-/** The commands that begin a rollout, steer it, or forbid all of them. */
+/** The commands that start, pause, resume and freeze rollouts. */
 public final class RolloutCommands {
     private RolloutCommands() {}
 
-    /** The base of the commands that begin a rollout: they show its plan first, and then ask. */
+    /** The base class of the commands that start a rollout. They show the plan and then ask for confirmation. */
     abstract static class RolloutCommand extends WaitingCommand {
         /** @param start returns the id of the rollout */
         final int start(CommandOutput out, UpdatePlan plan, String question, Callable<String> start) throws Exception {
@@ -40,33 +40,33 @@ public final class RolloutCommands {
                     question,
                     () -> {
                         id[0] = start.call();
-                        return "Rollout " + id[0] + " goes on by itself: look at update:status.";
+                        return "Rollout " + id[0] + " has started. Follow its progress with update:status.";
                     },
                     limit -> new RolloutFollower(out, updates, services()).follow(id[0], limit));
         }
     }
 
-    /** {@code update:apply}: orders a release to be rolled out to all hosts. */
+    /** {@code update:apply}: rolls out a release to all hosts. */
     @Service
-    @Command(scope = "update", name = "apply", description = "Rolls a release out to all hosts of the group.")
+    @Command(scope = "update", name = "apply", description = "Rolls out a release to all hosts of the group.")
     public static final class ApplyCommand extends RolloutCommand {
         @Argument(
                 name = "release",
-                description = "Its name and version, or the beginning of its digest.",
+                description = "The release's name and version, or a prefix of its digest.",
                 multiValued = true)
         @Completion(Completers.Release.class)
         List<String> words;
 
-        @Option(name = "--max-failures", description = "Hosts that may fail; one more stops the rollout.")
+        @Option(name = "--max-failures", description = "The number of hosts that may fail before the rollout stops.")
         String maxFailures = "0";
 
-        @Option(name = "--first", description = "Hosts that go before all others, separated by commas.")
+        @Option(name = "--first", description = "The hosts to update first, separated by commas.")
         @Completion(WordCompleter.HostName.class)
         String first = "";
 
         @Override
         protected int run(CommandOutput out) throws Exception {
-            int most = number("--max-failures", maxFailures, 0, Integer.MAX_VALUE);
+            int failureLimit = number("--max-failures", maxFailures, 0, Integer.MAX_VALUE);
             Updates updates = service(Updates.class);
 
             Digest release = ReleaseLookup.find(updates, words).digest();
@@ -75,19 +75,19 @@ public final class RolloutCommands {
                 chosen.add(hosts().named(host).id());
             }
             UpdatePlan plan = updates.plan(release, chosen);
-            String question = "Roll %s out to %d hosts?"
+            String question = "Roll out %s to %d hosts?"
                     .formatted(plan.title(), plan.steps().size());
-            return start(out, plan, question, () -> updates.start(release, most, chosen, out.actor()));
+            return start(out, plan, question, () -> updates.start(release, failureLimit, chosen, out.actor()));
         }
     }
 
-    /** {@code update:remove}: takes a plug-in off all hosts. */
+    /** {@code update:remove}: removes a plug-in from all hosts. */
     @Service
-    @Command(scope = "update", name = "remove", description = "Takes a plug-in off all hosts of the group.")
+    @Command(scope = "update", name = "remove", description = "Removes a plug-in from all hosts of the group.")
     public static final class RemovePluginCommand extends RolloutCommand {
         @Argument(
                 name = "plug-in",
-                description = "The name of its releases, or of one of its features.",
+                description = "The plug-in's release name, or the name of one of its features.",
                 multiValued = true)
         List<String> words;
 
@@ -102,17 +102,17 @@ public final class RolloutCommands {
         }
     }
 
-    /** {@code update:rollback}: brings all hosts back to the set before the newest rollout. */
+    /** {@code update:rollback}: restores the versions that all hosts ran before the latest rollout. */
     @Service
     @Command(
             scope = "update",
             name = "rollback",
-            description = "Undoes the newest rollout on all hosts; the next rollback undoes the one before.")
+            description = "Rolls back the latest rollout on all hosts. Repeat it to roll back earlier ones.")
     public static final class RollbackCommand extends RolloutCommand {
         @Override
         protected int run(CommandOutput out) throws Exception {
             Updates updates = service(Updates.class);
-            Optional<String> newest = newest(updates); // before the plan, which may be of another already
+            Optional<String> newest = newest(updates); // read before planning, because another rollout may start in between
             UpdatePlan plan = updates.planRollBack();
             String question = "Roll back (%s) on %d hosts?"
                     .formatted(plan.title(), plan.steps().size());
@@ -120,57 +120,59 @@ public final class RolloutCommands {
                 if (!newest(updates).equals(newest)
                         || !updates.planRollBack().title().equals(plan.title())) {
                     throw new RefusedException(
-                            Refusal.STALE_REVISION, "Another rollout was ordered since, or this one has ended");
+                            Refusal.STALE_REVISION, "Another rollout has started, or the latest one has ended, since the plan was shown");
                 }
                 return updates.rollBack(out.actor());
             });
         }
 
-        /** With its end: a rollback after that would be of the rollout before. */
+        /**
+         * Identifies the latest rollout and whether it has ended. Once it has, a rollback applies to the previous one.
+         */
         private static Optional<String> newest(Updates updates) {
             return updates.view().rollout().map(rollout -> rollout.id() + (rollout.state() == RolloutView.State.ENDED));
         }
     }
 
-    /** {@code update:pause}: no further host begins. */
+    /** {@code update:pause}: prevents further hosts from starting the update. */
     @Service
-    @Command(scope = "update", name = "pause", description = "Lets hosts end what they have begun; no other begins.")
+    @Command(scope = "update", name = "pause", description = "Pauses the rollout. Hosts that are already updating will finish.")
     public static final class PauseCommand extends BowlineCommand {
         @Override
         protected int run(CommandOutput out) throws Exception {
             service(Updates.class).pause(out.actor());
-            out.line("Paused: no further host begins. Go on with update:resume.");
+            out.line("Rollout paused: no more hosts will start updating. Continue with update:resume.");
             return OK;
         }
     }
 
-    /** {@code update:resume}: a paused or stopped rollout goes on. */
+    /** {@code update:resume}: resumes a paused or stopped rollout. */
     @Service
-    @Command(scope = "update", name = "resume", description = "Lets a rollout go on that is paused or stopped.")
+    @Command(scope = "update", name = "resume", description = "Resumes a paused or stopped rollout.")
     public static final class ResumeCommand extends BowlineCommand {
         @Override
         protected int run(CommandOutput out) throws Exception {
             service(Updates.class).resume(out.actor());
-            out.line("It goes on; hosts that went back try once more. Look at update:status.");
+            out.line("Rollout resumed. Hosts that rolled back will try again. Check update:status.");
             return OK;
         }
     }
 
-    /** {@code update:freeze}: forbids rollouts. */
+    /** {@code update:freeze}: blocks rollouts. */
     @Service
-    @Command(scope = "update", name = "freeze", description = "Forbids rollouts until update:unfreeze.")
+    @Command(scope = "update", name = "freeze", description = "Blocks all rollouts until you run update:unfreeze.")
     public static final class FreezeCommand extends BowlineCommand {
-        @Argument(name = "reason", description = "Why, for people.", multiValued = true)
+        @Argument(name = "reason", description = "The reason for the freeze, which is shown to other users.", multiValued = true)
         List<String> words;
 
         @Override
         protected int run(CommandOutput out) throws Exception {
             String reason = String.join(" ", words).strip();
             if (reason.isEmpty()) {
-                throw new UsageException("Why? Say it in a few words.");
+                throw new UsageException("Give a short reason for the freeze.");
             }
             service(Updates.class).freeze(reason, out.actor());
-            out.line("Frozen: no rollout begins or goes on. Allow them with update:unfreeze.");
+            out.line("Rollouts are frozen: none can start or continue until you run update:unfreeze.");
             return OK;
         }
     }

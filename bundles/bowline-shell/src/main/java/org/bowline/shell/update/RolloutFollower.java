@@ -14,31 +14,30 @@ import org.bowline.spi.shell.CommandOutput;
 import org.bowline.spi.shell.ServiceLookup;
 
 /**
- * Follows one rollout, and prints each new state of a host.
+ * Follows a rollout and prints each change in a host's state.
  *
- * @param updates the module as it was at the beginning; the rollout may replace it
+ * @param updates the service at the time of the call; the rollout may replace its module
  */
 record RolloutFollower(CommandOutput out, Updates updates, ServiceLookup services) {
     /**
-     * Waits until that rollout goes on no more.
+     * Waits until the rollout finishes or stops.
      *
-     * @return the exit code: of one that is stopped or that does not have every host 9, of one that failed or was
-     *     rolled back 5
+     * @return the exit code: 9 if the rollout stopped or did not reach every host, 5 if it failed or was rolled back
      */
     int follow(String id, Duration limit) throws InterruptedException {
         if (!ConditionWait.until(updates::watch, () -> isOver(id), limit)) {
-            out.warn("It still goes on: look at update:status.");
+            out.warn("The rollout is still in progress. Check update:status.");
             return BowlineCommand.TIMEOUT;
         }
         Optional<RolloutView> last = newest().filter(rollout -> rollout.id().equals(id));
         if (last.isEmpty()) {
-            out.warn("Another rollout took the place of " + id + ".");
+            out.warn("Rollout " + id + " was superseded by another rollout.");
             return BowlineCommand.PARTLY;
         }
         return outcome(last.get());
     }
 
-    /** Empty also while the module of updates is being replaced. */
+    /** Returns the latest rollout; empty if there is none or the update module is being replaced. */
     Optional<RolloutView> newest() {
         return services.ask(Updates.class, Updates::view)
                 .flatMap(view -> view.rollout().stream())
@@ -64,45 +63,45 @@ record RolloutFollower(CommandOutput out, Updates updates, ServiceLookup service
     }
 
     private int outcome(RolloutView rollout) {
-        String why = rollout.reason().map(text -> " " + text).orElse("");
+        String reason = rollout.reason().map(text -> " " + text).orElse("");
         switch (rollout.state()) {
             case DONE:
                 return done(rollout);
             case ENDED:
-                out.warn("It has ended; all hosts have what they had before." + why);
+                out.warn("The rollout has ended, and all hosts run their previous versions." + reason);
                 return BowlineCommand.REFUSED;
             default:
-                out.warn("It stands still." + why + "\nGo on with update:resume, or back with update:rollback.");
+                out.warn("The rollout has stopped." + reason + "\nRun update:resume to continue, or update:rollback to undo it.");
                 return BowlineCommand.PARTLY;
         }
     }
 
     private int done(RolloutView rollout) {
-        List<HostRollout> lacking = rollout.lanes().stream()
+        List<HostRollout> notUpdated = rollout.lanes().stream()
                 .filter(lane -> lane.state() != HostRollout.State.DONE)
                 .toList();
         List<HostRollout> failed =
-                lacking.stream().filter(RolloutFollower::failed).toList();
-        String away = lacking.stream()
+                notUpdated.stream().filter(RolloutFollower::failed).toList();
+        String unreachable = notUpdated.stream()
                 .filter(lane -> !failed(lane))
                 .map(HostRollout::name)
                 .collect(Collectors.joining(", "));
         out.progress(
                 failed.isEmpty()
-                        ? "%s is on every host that could be reached."
-                        : "%s is on every other host that could be reached.",
+                        ? "%s is installed on all reachable hosts."
+                        : "%s is installed on all reachable hosts except those that failed.",
                 rollout.title());
         failed.forEach(lane -> out.warn(failure(lane)));
         if (!failed.isEmpty()) {
             out.warn(
                     rollout.release().isPresent()
-                            ? "Order it again once that is mended."
-                            : "They try again with the next order.");
+                            ? "Fix the problem, then apply the release again."
+                            : "The failed hosts will try again with the next rollout.");
         }
-        if (!away.isEmpty()) {
-            out.warn(away + " will have it after coming back.");
+        if (!unreachable.isEmpty()) {
+            out.warn(unreachable + " will be updated after reconnecting.");
         }
-        return lacking.isEmpty() ? BowlineCommand.OK : BowlineCommand.PARTLY;
+        return notUpdated.isEmpty() ? BowlineCommand.OK : BowlineCommand.PARTLY;
     }
 
     private static boolean failed(HostRollout lane) {
@@ -111,7 +110,7 @@ record RolloutFollower(CommandOutput out, Updates updates, ServiceLookup service
 
     private static String failure(HostRollout lane) {
         return lane.name()
-                + (lane.state() == HostRollout.State.REFUSED ? " refused it" : " went back")
+                + (lane.state() == HostRollout.State.REFUSED ? " refused the release" : " rolled back")
                 + lane.reason().map(text -> ": " + text).orElse("");
     }
 

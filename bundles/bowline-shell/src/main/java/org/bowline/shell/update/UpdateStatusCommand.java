@@ -23,37 +23,37 @@ import org.bowline.spi.shell.CommandOutput;
 import org.bowline.spi.shell.ListingCommand;
 import org.bowline.spi.shell.Table;
 
-/** {@code update:status}: the newest rollout, and what every host has. */
+/** {@code update:status}: shows the latest rollout and the versions on each host. */
 @Service
-@Command(scope = "update", name = "status", description = "Shows the newest rollout host by host, and what each has.")
+@Command(scope = "update", name = "status", description = "Shows the latest rollout and the versions on each host.")
 public final class UpdateStatusCommand extends ListingCommand {
-    /** An agent that has just started does not know its group yet. */
-    private static final Duration START = Duration.ofSeconds(15);
+    /** How long to wait for an agent that has just started to load its group's state. */
+    private static final Duration STARTUP_TIMEOUT = Duration.ofSeconds(15);
 
     /**
-     * One host.
+     * The row of one host.
      *
-     * @param lane its part of the newest rollout; empty if it was no member then
-     * @param has what it has installed; empty if it is a member no more
+     * @param lane the host's progress in the latest rollout; empty if it was not in the group at the time
+     * @param installed the host's installed versions; empty if it is no longer in the group
      */
-    private record Row(HostId host, String name, Optional<HostRollout> lane, Optional<HostState> has) {}
+    private record Row(HostId host, String name, Optional<HostRollout> lane, Optional<HostState> installed) {}
 
     private static final Table<Row> TABLE = new Table<Row>()
             .column("wave", row -> row.lane().map(HostRollout::wave))
             .column("host", Row::name)
             .column("state", row -> row.lane().map(RolloutFollower::state))
             .column("up-to-date", UpdateStatusCommand::upToDate)
-            .column("product", row -> row.has().map(HostState::product))
-            .column("beyond", row -> row.has().map(HostState::beyond))
+            .column("product", row -> row.installed().map(HostState::product))
+            .column("beyond", row -> row.installed().map(HostState::beyond))
             .column(
                     "problem",
                     row -> row.lane()
                             .flatMap(HostRollout::reason)
-                            .or(() -> row.has().flatMap(HostState::reason)))
+                            .or(() -> row.installed().flatMap(HostState::reason)))
             .wide("since", row -> row.lane().map(HostRollout::since))
             .wide("id", Row::host);
 
-    @Option(name = "--wait", description = "Seconds to wait until the rollout has ended; then exit code 8.")
+    @Option(name = "--wait", description = "Seconds to wait for the rollout to finish. Exits with 8 on timeout.")
     String wait = "0";
 
     @Override
@@ -63,9 +63,9 @@ public final class UpdateStatusCommand extends ListingCommand {
         int code = limit.isZero() ? OK : follow(out, updates, limit);
         UpdatesView view = service(Updates.class).view();
         if (isForPeople()) {
-            head(out, view);
+            printSummary(out, view);
         }
-        print(out, view, TABLE, rows(view), "There is no host.");
+        print(out, view, TABLE, rows(view), "No hosts found.");
         return code;
     }
 
@@ -73,23 +73,23 @@ public final class UpdateStatusCommand extends ListingCommand {
         long end = System.nanoTime() + limit.toNanos();
         RolloutFollower follower = new RolloutFollower(out, updates, services());
         ConditionWait.until(
-                updates::watch, () -> follower.newest().isPresent(), limit.compareTo(START) < 0 ? limit : START);
+                updates::watch, () -> follower.newest().isPresent(), limit.compareTo(STARTUP_TIMEOUT) < 0 ? limit : STARTUP_TIMEOUT);
         RolloutView rollout = service(Updates.class)
                 .view()
                 .rollout()
-                .orElseThrow(() -> new RefusedException(Refusal.NO_ROLLOUT, "There never was one."));
+                .orElseThrow(() -> new RefusedException(Refusal.NO_ROLLOUT, "There have been no rollouts yet."));
         return follower.follow(rollout.id(), Duration.ofNanos(Math.max(0, end - System.nanoTime())));
     }
 
-    private static void head(CommandOutput out, UpdatesView view) {
+    private static void printSummary(CommandOutput out, UpdatesView view) {
         if (view.rollout().isEmpty()) {
-            out.line("There never was a rollout.");
+            out.line("There have been no rollouts yet.");
         }
         view.rollout().ifPresent(rollout -> {
             boolean moving =
                     rollout.state() == RolloutView.State.RUNNING || rollout.state() == RolloutView.State.PAUSED;
             out.line(
-                    "%s: %s, ordered by %s at %s (%s)",
+                    "%s: %s, started by %s at %s (%s)",
                     rollout.title(),
                     ColouredText.state(rollout.state(), rollout.state() == RolloutView.State.DONE, moving),
                     rollout.orderedBy().name(),
@@ -102,7 +102,7 @@ public final class UpdateStatusCommand extends ListingCommand {
                         out.line("Frozen by %s since %s: %s", freeze.by().name(), freeze.at(), freeze.reason()));
     }
 
-    /** In the order of the rollout, and after it the hosts that are not in it. */
+    /** Returns the hosts in rollout order, followed by the hosts that are not part of the rollout. */
     private static List<Row> rows(UpdatesView view) {
         Map<HostId, HostState> hosts = new LinkedHashMap<>();
         view.hosts().forEach(host -> hosts.put(host.host(), host));
@@ -118,7 +118,7 @@ public final class UpdateStatusCommand extends ListingCommand {
     }
 
     private static ColouredText upToDate(Row row) {
-        Optional<Boolean> known = row.has().flatMap(HostState::upToDate);
+        Optional<Boolean> known = row.installed().flatMap(HostState::upToDate);
         return ColouredText.state(
                 known.map(CommandOutput::text).orElse("unknown"), known.orElse(false), known.isEmpty());
     }

@@ -1,4 +1,4 @@
-/** The commands {@code update:}: releases, rollouts, and the freeze that forbids them. */
+/** The {@code update:} commands, which list releases and start, control and freeze rollouts. */
 @Header(name = "Karaf-Commands", value = "${@package}")
 @NullMarked
 package org.bowline.shell.update;

@@ -19,7 +19,7 @@ import org.bowline.spi.shell.DetailCommand;
 import org.bowline.spi.shell.ListingCommand;
 import org.bowline.spi.shell.Table;
 
-/** The commands that list, make and revoke API tokens. */
+/** The commands that list, create and revoke API tokens. */
 public final class ApiTokenCommands {
     private ApiTokenCommands() {}
 
@@ -37,37 +37,37 @@ public final class ApiTokenCommands {
                             "expires",
                             row -> row.expiresAt().map(Instant::toString).orElse("never"))
                     .column("note", row -> row.inFile() ? "in etc/bowline.yaml" : "");
-            print(out, table, service(Accounts.class).tokens(), "This host has no API token.");
+            print(out, table, service(Accounts.class).tokens(), "This host has no API tokens.");
             return OK;
         }
     }
 
-    /** {@code user:token-add}: standard output is the token alone, for a variable of a script. */
+    /** {@code user:token-add}: prints only the token on standard output, so that a script can capture it. */
     @Service
-    @Command(scope = "user", name = "token-add", description = "Makes an API token for this host, and shows it once.")
+    @Command(scope = "user", name = "token-add", description = "Creates an API token for this host. The token is shown only once.")
     public static final class AddToken extends DetailCommand {
-        @Argument(name = "name", description = "What it is for, as the audit will call it.", multiValued = true)
+        @Argument(name = "name", description = "A name that identifies the token in the audit log.", multiValued = true)
         List<String> words;
 
-        @Option(name = "--role", description = "metrics, pull (images), viewer, operator, deployer or admin.")
+        @Option(name = "--role", description = "The token's role: metrics, pull (images), viewer, operator, deployer or admin.")
         @Completion(
                 value = StringsCompleter.class,
                 values = {"metrics", "pull", "viewer", "operator", "deployer", "admin"})
         String role = "viewer";
 
-        @Option(name = "--days", description = "Days until it expires, or never.")
+        @Option(name = "--days", description = "The number of days until the token expires, or \"never\".")
         String days = "90";
 
         @Override
         protected int run(CommandOutput out) throws Exception {
             String name = required(words, "name");
-            OptionalInt life =
+            OptionalInt lifetime =
                     days.equals("never") ? OptionalInt.empty() : OptionalInt.of(number("--days", days, 1, 3660));
-            NewToken made = service(Accounts.class).makeToken(name, role, life, out.actor());
-            print(out, made, () -> {
-                String end = made.expiresAt().map(time -> "expires at " + time).orElse("never expires");
-                out.progress("Token %s has the role %s and %s. It is not shown again:", made.id(), made.role(), end);
-                out.line(made.token());
+            NewToken created = service(Accounts.class).makeToken(name, role, lifetime, out.actor());
+            print(out, created, () -> {
+                String end = created.expiresAt().map(time -> "expires at " + time).orElse("never expires");
+                out.progress("Token %s has the role %s and %s. Copy it now; it will not be shown again:", created.id(), created.role(), end);
+                out.line(created.token());
             });
             return OK;
         }
@@ -77,14 +77,14 @@ public final class ApiTokenCommands {
     @Service
     @Command(scope = "user", name = "token-revoke", description = "Revokes an API token.")
     public static final class RevokeToken extends BowlineCommand {
-        @Argument(name = "id", description = "As user:tokens shows it.", multiValued = true)
+        @Argument(name = "id", description = "The token id from user:tokens.", multiValued = true)
         @Completion(Completers.TokenId.class)
         List<String> words;
 
         @Override
         protected int run(CommandOutput out) throws Exception {
             service(Accounts.class).revokeToken(required(words, "token"), out.actor());
-            out.line("The token is revoked.");
+            out.line("The token was revoked.");
             return OK;
         }
     }

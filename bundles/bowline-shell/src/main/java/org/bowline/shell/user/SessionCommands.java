@@ -19,7 +19,7 @@ public final class SessionCommands {
 
     /** {@code user:sessions}. */
     @Service
-    @Command(scope = "user", name = "sessions", description = "Lists who is signed in to the Local UI of this host.")
+    @Command(scope = "user", name = "sessions", description = "Lists the active sessions of this host's Local UI.")
     public static final class ListSessions extends ListingCommand {
         @Override
         protected int run(CommandOutput out) throws Exception {
@@ -29,16 +29,16 @@ public final class SessionCommands {
                     .column("from", SessionRow::source)
                     .column("since", SessionRow::signedInAt)
                     .column("used", SessionRow::usedAt);
-            print(out, table, service(Accounts.class).sessions(), "Nobody is signed in.");
+            print(out, table, service(Accounts.class).sessions(), "No users are signed in.");
             return OK;
         }
     }
 
     /** {@code user:sign-out}. */
     @Service
-    @Command(scope = "user", name = "sign-out", description = "Ends a session of the Local UI.")
+    @Command(scope = "user", name = "sign-out", description = "Ends a Local UI session.")
     public static final class EndSession extends BowlineCommand {
-        @Argument(name = "id", description = "As user:sessions shows it.", multiValued = true)
+        @Argument(name = "id", description = "The session id from user:sessions.", multiValued = true)
         @Completion(Completers.SessionId.class)
         List<String> words;
 

@@ -20,13 +20,13 @@ import org.bowline.spi.shell.ListingCommand;
 import org.bowline.spi.shell.Table;
 import org.bowline.spi.shell.UsageException;
 
-/** The commands that list and change users. No password is ever an argument: other processes could read it. */
+/** The commands that list and change users. Passwords are never arguments, because other processes can read those. */
 public final class UserCommands {
     private UserCommands() {}
 
     /** {@code user:list}. */
     @Service
-    @Command(scope = "user", name = "list", description = "Lists who can sign in on this host.")
+    @Command(scope = "user", name = "list", description = "Lists the users who can sign in on this host.")
     public static final class ListUsers extends ListingCommand {
         @Override
         protected int run(CommandOutput out) throws Exception {
@@ -34,8 +34,8 @@ public final class UserCommands {
                     .column("name", UserRow::name)
                     .column("role", UserRow::role)
                     .column("scope", UserRow::scope)
-                    .column("note", row -> row.hidesGroupUser() ? "hides the group's user of this name" : "");
-            print(out, table, service(Accounts.class).users(), "Nobody can sign in yet: user:add NAME --role admin");
+                    .column("note", row -> row.hidesGroupUser() ? "hides the group user with the same name" : "");
+            print(out, table, service(Accounts.class).users(), "There are no users yet. Add one with: user:add NAME --role admin");
             return OK;
         }
     }
@@ -45,18 +45,18 @@ public final class UserCommands {
     @Command(
             scope = "user",
             name = "add",
-            description = "Adds a user. The password is asked for, or read from standard input.")
+            description = "Adds a user. Prompts for the password, or reads it from standard input.")
     public static final class AddUser extends BowlineCommand {
-        @Argument(name = "name", description = "What the user signs in with.", multiValued = true)
+        @Argument(name = "name", description = "The user name.", multiValued = true)
         List<String> words;
 
-        @Option(name = "--role", description = "viewer, operator, deployer or admin.")
+        @Option(name = "--role", description = "The user's role: viewer, operator, deployer or admin.")
         @Completion(
                 value = StringsCompleter.class,
                 values = {"viewer", "operator", "deployer", "admin"})
         String role = "viewer";
 
-        @Option(name = "--group", description = "The user can sign in on all hosts of the group; only on a leader.")
+        @Option(name = "--group", description = "Lets the user sign in on all hosts of the group. Run this on a leader.")
         boolean ofGroup;
 
         @Override
@@ -70,11 +70,11 @@ public final class UserCommands {
 
     /** {@code user:role}. */
     @Service
-    @Command(scope = "user", name = "role", description = "Gives a user another role: user:role ann operator")
+    @Command(scope = "user", name = "role", description = "Changes a user's role. Example: user:role ann operator")
     public static final class ChangeRole extends BowlineCommand {
         @Argument(
                 name = "name role",
-                description = "The user, and viewer, operator, deployer or admin.",
+                description = "The user name, followed by viewer, operator, deployer or admin.",
                 multiValued = true)
         @Completion(Completers.UserName.class)
         List<String> words;
@@ -82,10 +82,10 @@ public final class UserCommands {
         @Override
         protected int run(CommandOutput out) throws Exception {
             if (words.size() != 2) {
-                throw new UsageException("Name a user and a role: user:role ann operator");
+                throw new UsageException("Specify a user and a role, for example: user:role ann operator");
             }
             service(Accounts.class).changeRole(words.get(0), words.get(1), out.actor());
-            out.line("%s has the role %s.", words.get(0), words.get(1));
+            out.line("%s now has the role %s.", words.get(0), words.get(1));
             return OK;
         }
     }
@@ -95,9 +95,9 @@ public final class UserCommands {
     @Command(
             scope = "user",
             name = "reset",
-            description = "Gives a user a new password, which is asked for, or read from standard input.")
+            description = "Resets a user's password. Prompts for the password, or reads it from standard input.")
     public static final class ResetPassword extends BowlineCommand {
-        @Argument(name = "name", description = "The user; the only admin if left out.", multiValued = true)
+        @Argument(name = "name", description = "The user name. Optional if there is only one admin.", multiValued = true)
         @Completion(Completers.UserName.class)
         List<String> words;
 
@@ -110,11 +110,11 @@ public final class UserCommands {
                 accounts.resetPassword(name, password(out, name), out.actor());
             } catch (RefusedException e) {
                 if (Set.of(Refusal.USE_THE_LEADER, Refusal.MAJORITY_LOST).contains(e.refusal())) {
-                    out.warn("This is a user of the group. To get in without a leader: user:add NAME --role admin");
+                    out.warn("Changing a group user's password needs a leader. To sign in without one, add a user on this host: user:add NAME --role admin");
                 }
                 throw e;
             }
-            out.line("%s has a new password, and is signed out.", name);
+            out.line("The password of %s was reset, and the user was signed out.", name);
             return OK;
         }
 
@@ -126,8 +126,8 @@ public final class UserCommands {
             if (admins.size() != 1) {
                 throw new UsageException(
                         admins.isEmpty()
-                                ? "This host has no admin yet: user:add NAME --role admin"
-                                : "Which user? Look at user:list.");
+                                ? "This host has no admin yet. Add one with: user:add NAME --role admin"
+                                : "There are several admins. Specify a user from user:list.");
             }
             return admins.get(0);
         }
@@ -135,13 +135,13 @@ public final class UserCommands {
 
     /** {@code user:remove}. */
     @Service
-    @Command(scope = "user", name = "remove", description = "Removes a user; never the last admin.")
+    @Command(scope = "user", name = "remove", description = "Removes a user. The last admin cannot be removed.")
     public static final class RemoveUser extends BowlineCommand {
-        @Argument(name = "name", description = "The user.", multiValued = true)
+        @Argument(name = "name", description = "The user name.", multiValued = true)
         @Completion(Completers.UserName.class)
         List<String> words;
 
-        @Option(name = "-y", aliases = "--yes", description = "Does not ask.")
+        @Option(name = "-y", aliases = "--yes", description = "Skips the confirmation prompt.")
         boolean yes;
 
         @Override
@@ -149,16 +149,16 @@ public final class UserCommands {
             String name = required(words, "user");
             out.confirm(yes, "Remove the user " + name + "?");
             service(Accounts.class).removeUser(name, out.actor());
-            out.line("%s is removed, and signed out.", name);
+            out.line("%s was removed and signed out.", name);
             return OK;
         }
     }
 
-    /** Who types it cannot see it, and so types it twice. */
+    /** Reads a new password. In a terminal the input is hidden, so the user has to type it twice. */
     private static char[] password(CommandOutput out, String name) throws IOException, UsageException {
-        String password = out.askSecret("New password of " + name + ": ");
-        if (!password.isEmpty() && out.answers() && !password.equals(out.askSecret("The same again: "))) {
-            throw new UsageException("The two passwords differ. Nothing was changed.");
+        String password = out.askSecret("New password for " + name + ": ");
+        if (!password.isEmpty() && out.answers() && !password.equals(out.askSecret("Repeat the password: "))) {
+            throw new UsageException("The passwords do not match. Nothing was changed.");
         }
         return password.toCharArray();
     }

@@ -1,4 +1,4 @@
-/** The commands {@code user:}: users, their sessions, and API tokens. */
+/** The {@code user:} commands, which manage users, sessions and API tokens. */
 @Header(name = "Karaf-Commands", value = "${@package}")
 @NullMarked
 package org.bowline.shell.user;

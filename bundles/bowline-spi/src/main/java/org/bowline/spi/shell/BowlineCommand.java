@@ -25,24 +25,24 @@ import org.bowline.base.file.AtomicFiles;
 import org.jspecify.annotations.Nullable;
 import org.osgi.framework.BundleContext;
 
-/** The base of all commands. See the package for an example. */
+/** The base class of all commands. See the package documentation for an example. */
 public abstract class BowlineCommand implements Action {
-    /** Exit code of success. */
+    /** Exit code for success. */
     public static final int OK = 0;
 
     /** Exit code if the user did not confirm. */
     protected static final int CANCELLED = 1;
 
-    /** Exit code if something prevents the change. */
+    /** Exit code if the change was refused. */
     public static final int REFUSED = 5;
 
-    /** Exit code if the time to wait was over first. */
+    /** Exit code if the wait timed out. */
     public static final int TIMEOUT = 8;
 
-    /** Exit code if only a part succeeded: a host was away, or something is wrong with it. */
+    /** Exit code for partial success, for example if a host is unreachable or has failed. */
     public static final int PARTLY = 9;
 
-    private static final int LONGEST_WAIT = 86_400; // seconds
+    private static final int MAX_WAIT = 86_400; // seconds
 
     @Reference
     private @Nullable Session session;
@@ -52,11 +52,14 @@ public abstract class BowlineCommand implements Action {
 
     /** Writes the content of a file. */
     public interface Content {
-        /** Does not close the stream. */
+        /** Writes the content to the stream, without closing it. */
         void writeTo(OutputStream out) throws IOException;
     }
 
-    /** Sets the exit code like a process: gogo would print a result into a pipe, and count it as success. */
+    /**
+     * Runs the command and sets its exit code. The code is not returned, because gogo would print it into a pipe and
+     * treat it as success.
+     */
     @Override
     public final @Nullable Object execute() throws Exception {
         LateOptions.apply(this);
@@ -77,7 +80,7 @@ public abstract class BowlineCommand implements Action {
         return null;
     }
 
-    /** Lets a base class refuse its options before the command changes anything. */
+    /** Lets a base class reject invalid options before the command changes anything. */
     void checkOptions() throws UsageException {}
 
     /**
@@ -87,31 +90,34 @@ public abstract class BowlineCommand implements Action {
      */
     protected abstract int run(CommandOutput out) throws Exception;
 
-    /** The services of all modules. */
+    /** Gives access to the services of all modules. */
     protected final ServiceLookup services() {
         return new ServiceLookup(Objects.requireNonNull(bundles));
     }
 
-    /** A service of this or another module; refused with exit code 7 while it is unavailable. */
+    /** Returns a service of any module. While it is unavailable, the command is refused with exit code 7. */
     protected final <T> T service(Class<T> type) throws RefusedException {
         return services()
                 .find(type)
                 .orElseThrow(
-                        () -> new RefusedException(Refusal.STARTING, "The service behind this command is not there."));
+                        () -> new RefusedException(Refusal.STARTING, "A service that this command needs is unavailable."));
     }
 
-    /** The linked hosts. */
+    /** Returns the linked hosts. */
     protected final LinkedHosts hosts() throws RefusedException {
         return new LinkedHosts(service(Pairing.class).hosts());
     }
 
-    /** The host whose name, address or id is the only argument; this host if there is no argument. */
+    /** Returns the host whose name, address or id is the only argument, or this host if there is no argument. */
     protected final HostRow host(List<String> words) throws RefusedException, UsageException {
         String named = argument(words, "host");
         return named == null ? hosts().self() : hosts().named(named);
     }
 
-    /** The linked hosts, only to show their names: none while pairing is away, so that ids are shown instead. */
+    /**
+     * Returns the linked hosts for displaying names. Empty while the pairing module is unavailable, so that ids are
+     * shown instead.
+     */
     protected final LinkedHosts hostNames() {
         return new LinkedHosts(
                 services().find(Pairing.class).map(Pairing::hosts).orElse(List.of()));
@@ -121,11 +127,13 @@ public abstract class BowlineCommand implements Action {
         return CommandOutput.client(Objects.requireNonNull(session));
     }
 
-    /** The path on the agent's machine that a word names, without a leading {@code @}. Refused over {@code --host}. */
+    /**
+     * Resolves an argument to a path on the agent's machine, ignoring a leading {@code @}. Refused over {@code --host}.
+     */
     protected final Path file(String word) throws UsageException {
         if (client().remote()) {
-            throw new UsageException("With --host the agent cannot use " + word + ". To send a readable file of your"
-                    + " machine, write @FILE. Otherwise use standard input or output.");
+            throw new UsageException("Cannot use " + word + ": --host gives no access to the agent's files. To send a"
+                    + " readable local file, write @FILE. Otherwise, use standard input or output.");
         }
         return Objects.requireNonNull(session)
                 .currentDir()
@@ -133,7 +141,7 @@ public abstract class BowlineCommand implements Action {
                 .normalize();
     }
 
-    /** The size in bytes of the file that a word names, if {@link #open} gets it from the client. */
+    /** Returns the size in bytes of the named file if {@link #open} would get it from the client; otherwise empty. */
     protected final OptionalLong sentByClient(String word) throws UsageException {
         Long size = client().files().get(word);
         return size != null && (client().remote() || !isReadable(file(word)))
@@ -142,16 +150,17 @@ public abstract class BowlineCommand implements Action {
     }
 
     /**
-     * Opens the file that a word names; the caller closes it. If the word is {@code @FILE} and the agent cannot read
-     * the file, the client sends it instead of standard input. The user cannot answer questions after that.
+     * Opens the file that an argument names; the caller closes it. If the argument is {@code @FILE} and the agent
+     * cannot read the file, the client sends it in place of standard input. The command cannot prompt the user after
+     * that.
      */
     protected final InputStream open(String word) throws IOException, UsageException {
         if (sentByClient(word).isPresent()) {
             return client().open(word);
         }
         if (!isReadable(file(word))) {
-            throw new UsageException("The agent cannot read a file " + file(word)
-                    + (word.startsWith("@") ? "." : ". If you can, let bin/bowline send it: @" + word));
+            throw new UsageException("The agent cannot read " + file(word)
+                    + (word.startsWith("@") ? "." : ". To have the client send the file, write @" + word));
         }
         return Files.newInputStream(file(word));
     }
@@ -161,9 +170,9 @@ public abstract class BowlineCommand implements Action {
     }
 
     /**
-     * Writes a new file, waits for the disk, and prints the size. Deletes the file if that fails.
+     * Writes a new file, syncs it to disk, and prints its size. Deletes the file if writing fails.
      *
-     * @param word names the file, as the value of {@code -o} does; null for standard output
+     * @param word the file name, usually the value of {@code -o}; null for standard output
      */
     protected final void write(CommandOutput out, @Nullable String word, Content content)
             throws IOException, UsageException {
@@ -187,51 +196,51 @@ public abstract class BowlineCommand implements Action {
         try {
             return Files.newOutputStream(file, StandardOpenOption.CREATE_NEW);
         } catch (FileAlreadyExistsException e) {
-            throw new UsageException(file + " exists. Name a new file.");
+            throw new UsageException(file + " already exists. Choose a different file name.");
         } catch (FileSystemException e) {
-            throw new UsageException("The agent cannot write " + file + ". Leave out -o, and redirect the output.");
+            throw new UsageException("The agent cannot write " + file + ". Omit -o and redirect the output instead.");
         }
     }
 
     /**
-     * The argument of a command that takes at most one; null if there is none.
+     * Returns the argument of a command that takes at most one; null if there is none.
      *
-     * @param what names it in the message, such as {@code host}
+     * @param what the name of the argument in error messages, such as {@code host}
      */
     protected static @Nullable String argument(List<String> words, String what) throws UsageException {
         if (words.size() > 1) {
-            throw new UsageException("One " + what + " at a time, not " + words.size() + ".");
+            throw new UsageException("Expected one " + what + ", but got " + words.size() + ".");
         }
         return words.isEmpty() ? null : words.get(0);
     }
 
-    /** Like {@link #argument}, but it must be given. */
+    /** Like {@link #argument}, but the argument is required. */
     protected static String required(List<String> words, String what) throws UsageException {
         String argument = argument(words, what);
         if (argument == null) {
-            throw new UsageException("Which " + what + "? Try --help.");
+            throw new UsageException("Missing argument: " + what + ". See --help.");
         }
         return argument;
     }
 
-    /** The value of the option {@code --wait}, which is given in seconds, up to one day. */
+    /** Parses the value of {@code --wait}, in seconds. The maximum is one day. */
     protected static Duration waitTime(String seconds) throws UsageException {
-        return Duration.ofSeconds(number("--wait", seconds, 0, LONGEST_WAIT));
+        return Duration.ofSeconds(number("--wait", seconds, 0, MAX_WAIT));
     }
 
     /**
-     * The value of an option that takes a number. It is declared as text, since Karaf does not convert numbers of an
-     * option in its usual place.
+     * Parses the value of a numeric option. Such options are declared as strings, because Karaf does not convert the
+     * numbers of options that precede the arguments.
      */
-    protected static int number(String option, String text, int least, int most) throws UsageException {
+    protected static int number(String option, String text, int min, int max) throws UsageException {
         try {
             int number = Integer.parseInt(text);
-            if (number >= least && number <= most) {
+            if (number >= min && number <= max) {
                 return number;
             }
         } catch (NumberFormatException e) {
-            throw new UsageException(option + " needs a number, not " + text + ".");
+            throw new UsageException(option + " must be a number, not " + text + ".");
         }
-        throw new UsageException("%s takes %d to %d, not %s.".formatted(option, least, most, text));
+        throw new UsageException("%s must be between %d and %d, not %s.".formatted(option, min, max, text));
     }
 }

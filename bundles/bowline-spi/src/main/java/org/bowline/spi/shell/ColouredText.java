@@ -1,11 +1,11 @@
 package org.bowline.spi.shell;
 
 /**
- * A value in a colour, which is left out where nobody would see it. {@link CommandOutput} adds the colour after it took
- * all control characters out of the value, so that a name from another host cannot bring its own.
+ * A value with a colour, which is used only in a terminal. {@link CommandOutput} strips control characters from the
+ * value before it adds the colour, so a name from another host cannot inject escape sequences.
  *
- * @param value of any type that {@link CommandOutput#text} takes
- * @param colour the control sequence that turns it on
+ * @param value any value that {@link CommandOutput#text} accepts
+ * @param colour the escape sequence that selects the colour
  */
 public record ColouredText(Object value, String colour) {
     static final String RED = "\u001B[31m";
@@ -13,12 +13,12 @@ public record ColouredText(Object value, String colour) {
     private static final String YELLOW = "\u001B[33m";
     private static final String BOLD = "\u001B[1m";
 
-    /** A state: green is good, yellow is on its way, red needs somebody. */
+    /** Colours a state: green if it is good, yellow if it is in progress, and red if it needs attention. */
     public static ColouredText state(Object value, boolean good, boolean moving) {
         return new ColouredText(value, good ? GREEN : moving ? YELLOW : RED);
     }
 
-    /** Text that stands out. */
+    /** Returns bold text. */
     public static ColouredText strong(String text) {
         return new ColouredText(text, BOLD);
     }

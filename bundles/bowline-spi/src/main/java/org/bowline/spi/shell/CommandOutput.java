@@ -26,7 +26,7 @@ import org.jline.reader.EndOfFileException;
 import org.jline.reader.UserInterruptException;
 import org.jspecify.annotations.Nullable;
 
-/** Prints what a command answers, and asks its user. For one run of one command. */
+/** Prints a command's output and prompts its user. Each run of a command has its own instance. */
 public final class CommandOutput {
     private static final String[] UNITS = {"B", "KiB", "MiB", "GiB", "TiB"};
     private static final String PLAIN = "\u001B[0m";
@@ -35,10 +35,10 @@ public final class CommandOutput {
     private final ShellClient client;
     private final PrintStream out;
     private final PrintStream error;
-    private final Map<Object, String> told = new HashMap<>(); // the last line of progress of each thing
-    private @Nullable BufferedReader in; // kept, as it may hold the next line already
+    private final Map<Object, String> lastProgress = new HashMap<>(); // the last progress line for each subject
+    private @Nullable BufferedReader in; // reused, because it may have buffered the next line
 
-    /** Prints to what the running command's standard streams are now. */
+    /** Prints to the current standard streams of the running command. */
     CommandOutput(Session session) {
         this(session, System.out, System.err);
     }
@@ -54,41 +54,41 @@ public final class CommandOutput {
         return session.get(ShellClient.VARIABLE) instanceof ShellClient client ? client : new ShellClient() {};
     }
 
-    /** Whether somebody is there to answer. */
+    /** Whether standard input is a terminal, so that the user can answer prompts. */
     public boolean answers() {
-        return client.answers() && isOfSession(0);
+        return client.answers() && isSessionStream(0);
     }
 
     /** Whether standard output is a terminal, not a pipe or a file. */
     public boolean terminal() {
-        return client.terminal() && isOfSession(1);
+        return client.terminal() && isSessionStream(1);
     }
 
     /**
-     * Standard output for bytes of any kind. Do not close it.
+     * Returns standard output for binary data. Do not close it.
      *
-     * @throws UsageException if a terminal or another command of this shell reads it
+     * @throws UsageException if the output goes to a terminal or is piped to another command in this shell
      */
     public OutputStream binary() throws UsageException {
         return client.binary()
-                .filter(bytes -> !client.terminal() && isOfSession(1))
-                .orElseThrow(() -> new UsageException("Name a file with -o, or redirect the output of bin/bowline."));
+                .filter(bytes -> !client.terminal() && isSessionStream(1))
+                .orElseThrow(() -> new UsageException("Specify a file with -o, or redirect the output of bowline."));
     }
 
-    /** Whether this stream is the session's own: within a pipe of the shell it is not. */
-    private static boolean isOfSession(int stream) {
+    /** Whether the stream is connected directly to the session, rather than to a pipe within the shell. */
+    private static boolean isSessionStream(int stream) {
         Process process = Process.Utils.current();
         return process == null || process.isTty(stream);
     }
 
-    /** Who runs the command, for the audit. */
+    /** Returns the user who runs the command, for the audit log. */
     public Actor actor() {
         return new Actor(session.get("USER") instanceof String user ? user : "local", "shell");
     }
 
     /**
-     * A value as people read it: enums as in the JSON of REST, lists with blanks, reasons with their fix, and nothing
-     * for null and an empty Optional.
+     * Formats a value for display. Enums are written as in the REST API, lists are separated by spaces, and reasons
+     * include their fix. Null and an empty Optional become an empty string.
      */
     public static String text(@Nullable Object value) {
         if (value == null) {
@@ -114,7 +114,7 @@ public final class CommandOutput {
         return value.toString();
     }
 
-    /** A number of bytes as people read it, such as {@code 1.5 MiB}. */
+    /** Formats a number of bytes for display, such as {@code 1.5 MiB}. */
     public static String size(long bytes) {
         double value = bytes;
         int unit = 0;
@@ -125,19 +125,19 @@ public final class CommandOutput {
         return unit == 0 ? bytes + " B" : String.format(Locale.ROOT, "%.1f %s", value, UNITS[unit]);
     }
 
-    /** Whether something is allowed, or why not. */
+    /** Returns "yes" if there is no obstacle, and otherwise "no" with the reason. */
     public static String allowed(Optional<Reason> obstacle) {
         return obstacle.map(reason -> "no: " + reason.detail()).orElse("yes");
     }
 
-    /** A state as the Local UI shows it, such as {@code InProgress}. */
+    /** Formats a state as the Local UI does, such as {@code InProgress}. */
     public static String title(Enum<?> state) {
         return Arrays.stream(state.name().split("_"))
                 .map(word -> word.charAt(0) + word.substring(1).toLowerCase(Locale.ROOT))
                 .collect(Collectors.joining());
     }
 
-    /** What is wrong, and what to do about it, in one line. */
+    /** Joins a problem and its fix into one line. */
     public static String sentence(String detail, String fix) {
         return detail + (detail.endsWith(".") ? " " : ". ") + fix;
     }
@@ -145,50 +145,50 @@ public final class CommandOutput {
     /**
      * Prints one line.
      *
-     * @param text a format of our own; without values just what is to be printed
-     * @param values that {@link #text} takes
+     * @param text a trusted format string; printed literally if there are no values
+     * @param values any values that {@link #text} accepts
      */
     public void line(String text, Object... values) {
         out.println(values.length == 0 ? TerminalSanitizer.text(text) : formatted(text, values));
     }
 
     /**
-     * Prints a line about the progress on standard error, so that standard output stays what the command answers.
+     * Prints a progress line on standard error, so that standard output contains only the command's result.
      *
-     * @param text a format of our own
-     * @param values that {@link #text} takes
+     * @param text a trusted format string
+     * @param values any values that {@link #text} accepts
      */
     public void progress(String text, Object... values) {
         error.println(formatted(text, values));
     }
 
-    /** Prints progress of one thing, such as a host, unless its last line was the same. */
-    public void progressOf(Object thing, String text, Object... values) {
+    /** Prints a progress line for a subject, such as a host, unless it repeats the subject's previous line. */
+    public void progressOf(Object subject, String text, Object... values) {
         String line = formatted(text, values);
-        if (!line.equals(told.put(thing, line))) {
+        if (!line.equals(lastProgress.put(subject, line))) {
             error.println(line);
         }
     }
 
     private String formatted(String text, Object... values) {
         return text.formatted(Arrays.stream(values)
-                .map(value -> value instanceof Number // formats ask for them as they are
+                .map(value -> value instanceof Number // %d and %f need the number itself
                         ? value
                         : value instanceof ColouredText ? cell(value) : TerminalSanitizer.text(text(value)))
                 .toArray());
     }
 
-    /** A value as one cell of a table, with its colour. */
+    /** Formats a value as a table cell, with its colour. */
     String cell(@Nullable Object value) {
         if (value instanceof Optional<?> optional) {
             return cell(optional.orElse(null));
         }
         String text = TerminalSanitizer.cell(text(value));
-        boolean painted = value instanceof ColouredText && !text.isEmpty() && client.colours() && terminal();
-        return painted ? ((ColouredText) value).colour() + text + PLAIN : text;
+        boolean useColour = value instanceof ColouredText && !text.isEmpty() && client.colours() && terminal();
+        return useColour ? ((ColouredText) value).colour() + text + PLAIN : text;
     }
 
-    /** Prints cells that were escaped already. */
+    /** Prints cells that have already been escaped. */
     void row(String cells) {
         out.println(cells);
     }
@@ -202,16 +202,16 @@ public final class CommandOutput {
 
     static void requireFormat(String format, String... known) throws UsageException {
         if (!List.of(known).contains(format)) {
-            throw new UsageException("No output format " + format + ": use " + String.join(", ", known) + ".");
+            throw new UsageException("Unknown output format " + format + ". Use one of: " + String.join(", ", known) + ".");
         }
     }
 
-    /** Says on standard error what is missing from the output. */
+    /** Prints a warning on standard error. */
     public void warn(String text) {
         error.println(TerminalSanitizer.text(text));
     }
 
-    /** Says why something is refused, once, on standard error. */
+    /** Prints a refusal and its fix on standard error. */
     void refused(RefusedException refused) {
         Reason reason = refused.reason();
         String title = TerminalSanitizer.cell(reason.title());
@@ -220,17 +220,17 @@ public final class CommandOutput {
     }
 
     /**
-     * Asks before a change. If the user says no, this does not return, and the command ends with exit code 1.
+     * Asks the user to confirm a change. If the user declines, this throws, and the command exits with code 1.
      *
-     * @param yes the value of the option {@code -y}, which skips the question
-     * @throws UsageException if nobody is there to answer
+     * @param yes the value of the option {@code -y}, which skips the prompt
+     * @throws UsageException if standard input is not a terminal
      */
     public void confirm(boolean yes, String question) throws IOException, UsageException {
         if (yes) {
             return;
         }
         if (!answers()) {
-            throw new UsageException(question + " Nobody can answer here: say it with -y.");
+            throw new UsageException(question + " Cannot ask for confirmation without a terminal. Add -y to confirm.");
         }
         String answer = ask(question + " [y/N] ").toLowerCase(Locale.ROOT);
         if (!answer.equals("y") && !answer.equals("yes")) {
@@ -241,23 +241,23 @@ public final class CommandOutput {
     /** Unchecked, so that it passes through the command to {@link BowlineCommand#execute}. */
     static final class Declined extends RuntimeException {}
 
-    /** Reads a line that somebody types or pipes in; asks for it only in a terminal. */
+    /** Reads a line of typed or piped input. The prompt is shown only in a terminal. */
     public String ask(String question) throws IOException {
         return ask(question, null);
     }
 
-    /** Like {@link #ask}, but the terminal does not show what is typed. */
+    /** Like {@link #ask}, but hides the typed input. */
     public String askSecret(String question) throws IOException {
         return ask(question, '*');
     }
 
     private String ask(String question, @Nullable Character mask) throws IOException {
         String prompt = TerminalSanitizer.text(question);
-        if (session.getTerminal() != null && isOfSession(0)) {
+        if (session.getTerminal() != null && isSessionStream(0)) {
             try {
                 return stripped(session.readLine(prompt, mask));
             } catch (UserInterruptException | EndOfFileException e) {
-                return ""; // Ctrl-C or Ctrl-D: no answer
+                return ""; // the user pressed Ctrl-C or Ctrl-D
             }
         }
         if (answers()) {

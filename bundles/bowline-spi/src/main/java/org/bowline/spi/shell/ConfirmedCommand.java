@@ -7,20 +7,20 @@ import org.apache.karaf.shell.api.action.Option;
 import org.bowline.api.Reason;
 import org.bowline.api.RefusedException;
 
-/** A command that shows its plan first, and then asks. */
+/** A command that shows its plan and then asks for confirmation. */
 public abstract class ConfirmedCommand extends DetailCommand {
-    @Option(name = "-y", aliases = "--yes", description = "Does not ask.")
+    @Option(name = "-y", aliases = "--yes", description = "Skips the confirmation prompt.")
     boolean yes;
 
-    @Option(name = "--dry-run", description = "Only shows the plan.")
+    @Option(name = "--dry-run", description = "Shows the plan without changing anything.")
     boolean dry;
 
     /**
-     * What is to be confirmed.
+     * The plan that the user confirms.
      *
-     * @param record for programs
-     * @param lines the same for people
-     * @param refused why it cannot be done; empty if it can
+     * @param record the plan for JSON and YAML output
+     * @param lines the plan as human-readable lines
+     * @param refused the reason why the action is not possible; empty if it is possible
      */
     protected record Plan(Object record, List<String> lines, Optional<Reason> refused) {
         public Plan {
@@ -29,9 +29,9 @@ public abstract class ConfirmedCommand extends DetailCommand {
     }
 
     /**
-     * Shows the plan, asks, and does it.
+     * Shows the plan, asks for confirmation, and runs the action.
      *
-     * @param action returns one line of what is true then
+     * @param action makes the change, and returns a one-line result message
      * @return the exit code
      */
     protected final int carryOut(CommandOutput out, Plan plan, String question, Callable<String> action)
@@ -43,13 +43,13 @@ public abstract class ConfirmedCommand extends DetailCommand {
         }
         out.confirm(yes, question);
         String result = action.call();
-        if (isForPeople()) { // a program reads the plan, and nothing behind it
+        if (isForPeople()) { // JSON and YAML output must contain only the plan
             out.line(result);
         }
         return OK;
     }
 
-    /** Whether only the plan is to be shown. */
+    /** Whether this is a dry run, which only shows the plan. */
     protected boolean isDry() {
         return dry;
     }

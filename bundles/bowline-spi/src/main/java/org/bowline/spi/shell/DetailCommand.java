@@ -6,16 +6,16 @@ import org.apache.karaf.shell.support.completers.StringsCompleter;
 
 /** A command that shows one record. */
 public abstract class DetailCommand extends BowlineCommand {
-    @Option(name = "-o", aliases = "--output", description = "table, json or yaml.")
+    @Option(name = "-o", aliases = "--output", description = "The output format: table, json or yaml.")
     @Completion(
             value = StringsCompleter.class,
             values = {"table", "json", "yaml"})
     String format = "table";
 
     /**
-     * Prints a record in the format that was asked for.
+     * Prints a record in the requested format.
      *
-     * @param forPeople prints the lines that people read
+     * @param forPeople prints the human-readable form
      */
     protected final void print(CommandOutput out, Object record, Runnable forPeople) {
         if (isForPeople()) {
@@ -25,7 +25,7 @@ public abstract class DetailCommand extends BowlineCommand {
         }
     }
 
-    /** Whether sentences may be printed: no program reads the output. */
+    /** Whether the output is human-readable, so that messages may be added to it. */
     protected final boolean isForPeople() {
         return "table".equals(format);
     }

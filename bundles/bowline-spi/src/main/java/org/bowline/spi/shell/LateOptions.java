@@ -9,8 +9,8 @@ import org.apache.karaf.shell.api.action.Option;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Takes options that stand behind an argument, as people type them: {@code link:unlink beta -y}. Karaf reads options
- * only before the first argument and hands over the rest as arguments.
+ * Parses options that follow an argument, as in {@code link:unlink beta -y}. Karaf parses options only up to the first
+ * argument, and treats the remaining words as arguments.
  */
 final class LateOptions {
     private final Object command;
@@ -24,24 +24,24 @@ final class LateOptions {
     }
 
     /**
-     * Moves the options from the command's multi-valued argument to their fields, and leaves that argument not null.
+     * Moves options from the command's multi-valued argument to their fields. The argument is never null afterwards.
      */
     static void apply(Object command) throws UsageException, IllegalAccessException {
         LateOptions options = new LateOptions(command);
         for (Field field : options.fields) {
             if (field.isAnnotationPresent(Argument.class) && field.getType() == List.class) {
                 field.setAccessible(true);
-                field.set(command, field.get(command) instanceof List<?> words ? options.take(words) : List.of());
+                field.set(command, field.get(command) instanceof List<?> words ? options.extractOptions(words) : List.of());
             }
         }
     }
 
-    private List<Object> take(List<?> words) throws UsageException, IllegalAccessException {
+    private List<Object> extractOptions(List<?> words) throws UsageException, IllegalAccessException {
         List<Object> arguments = new ArrayList<>();
-        for (Iterator<?> left = words.iterator(); left.hasNext(); ) {
-            Object word = left.next();
+        for (Iterator<?> remaining = words.iterator(); remaining.hasNext(); ) {
+            Object word = remaining.next();
             if (word instanceof String text && text.startsWith("-") && text.length() > 1) {
-                set(text.split("=", 2), left);
+                set(text.split("=", 2), remaining);
             } else {
                 arguments.add(word);
             }
@@ -49,21 +49,21 @@ final class LateOptions {
         return arguments;
     }
 
-    /** @param option its name, and its value if that was given with an equals sign */
-    private void set(String[] option, Iterator<?> left) throws UsageException, IllegalAccessException {
+    /** @param option the option name, followed by its value if it was written as {@code name=value} */
+    private void set(String[] option, Iterator<?> remaining) throws UsageException, IllegalAccessException {
         Field field = fields.stream()
-                .filter(one -> isCalled(one.getAnnotation(Option.class), option[0]))
+                .filter(one -> hasName(one.getAnnotation(Option.class), option[0]))
                 .findFirst()
-                .orElseThrow(() -> new UsageException("Undefined option: " + option[0] + ". Try --help."));
+                .orElseThrow(() -> new UsageException("Undefined option: " + option[0] + ". See --help."));
         field.setAccessible(true);
         if (field.getType() == boolean.class) {
             field.setBoolean(command, option.length == 1 || Boolean.parseBoolean(option[1]));
             return;
         }
-        if (option.length == 1 && !left.hasNext()) {
+        if (option.length == 1 && !remaining.hasNext()) {
             throw new UsageException("Missing value for option " + option[0]);
         }
-        Object value = option.length == 1 ? left.next() : option[1];
+        Object value = option.length == 1 ? remaining.next() : option[1];
         if (field.getType() == List.class) {
             List<Object> all = new ArrayList<>(field.get(command) instanceof List<?> before ? before : List.of());
             all.add(value);
@@ -72,7 +72,7 @@ final class LateOptions {
         field.set(command, value);
     }
 
-    private static boolean isCalled(@Nullable Option option, String name) {
+    private static boolean hasName(@Nullable Option option, String name) {
         return option != null
                 && (option.name().equals(name) || List.of(option.aliases()).contains(name));
     }

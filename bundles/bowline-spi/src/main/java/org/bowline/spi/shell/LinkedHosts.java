@@ -7,12 +7,12 @@ import org.bowline.api.identity.HostId;
 import org.bowline.api.pairing.HostRow;
 
 /**
- * Finds linked hosts by what people call them.
+ * Finds linked hosts by name, address or id.
  *
- * @param rows of the table of hosts
+ * @param rows the rows of the host table
  */
 public record LinkedHosts(List<HostRow> rows) {
-    /** The name of that host; its id if it is in no table. */
+    /** Returns the host's name, or its id if the host is unknown. */
     public String name(HostId host) {
         return rows.stream()
                 .filter(row -> row.id().equals(host))
@@ -21,33 +21,33 @@ public record LinkedHosts(List<HostRow> rows) {
                 .orElse(host.value());
     }
 
-    /** This host. */
+    /** Returns this host. */
     public HostRow self() throws RefusedException {
         return rows.stream()
                 .filter(HostRow::self)
                 .findFirst()
-                .orElseThrow(() -> new RefusedException(Refusal.HOST_UNKNOWN, "This host is in no table yet."));
+                .orElseThrow(() -> new RefusedException(Refusal.HOST_UNKNOWN, "This host is not in the host table yet."));
     }
 
     /**
-     * The one host of that id, name or address. An id always means its host, whatever others are called.
+     * Returns the host with the given id, name or address. An id takes precedence over the names of other hosts.
      *
-     * @throws UsageException if several are called so
+     * @throws UsageException if several hosts match
      */
-    public HostRow named(String wanted) throws RefusedException, UsageException {
+    public HostRow named(String query) throws RefusedException, UsageException {
         List<HostRow> found =
-                rows.stream().filter(row -> row.id().value().equals(wanted)).toList();
+                rows.stream().filter(row -> row.id().value().equals(query)).toList();
         if (found.isEmpty()) {
             found = rows.stream()
-                    .filter(row -> row.name().equals(wanted) || row.addresses().contains(wanted))
+                    .filter(row -> row.name().equals(query) || row.addresses().contains(query))
                     .toList();
         }
         if (found.size() > 1) {
             throw new UsageException(
-                    found.size() + " hosts are called " + wanted + ": use the id (link:hosts -c name,id).");
+                    found.size() + " hosts match " + query + ". Use the id from link:hosts -c name,id.");
         }
         if (found.isEmpty()) {
-            throw new RefusedException(Refusal.HOST_UNKNOWN, "There is no " + wanted + ".");
+            throw new RefusedException(Refusal.HOST_UNKNOWN, "No linked host has the name, address or id " + query + ".");
         }
         return found.get(0);
     }

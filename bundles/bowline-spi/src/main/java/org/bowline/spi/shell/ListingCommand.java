@@ -8,23 +8,23 @@ import org.jspecify.annotations.Nullable;
 
 /** A command that lists records. */
 public abstract class ListingCommand extends BowlineCommand {
-    @Option(name = "-o", aliases = "--output", description = "table, wide (all columns), json, yaml or csv.")
+    @Option(name = "-o", aliases = "--output", description = "The output format: table, wide (all columns), json, yaml or csv.")
     @Completion(
             value = StringsCompleter.class,
             values = {"table", "wide", "json", "yaml", "csv"})
     String format = "table";
 
-    @Option(name = "-c", aliases = "--columns", description = "Columns, comma-separated.")
+    @Option(name = "-c", aliases = "--columns", description = "The columns to show, separated by commas.")
     @Nullable
     String columns;
 
-    @Option(name = "--no-format", description = "No heading, cells separated by a tab.")
+    @Option(name = "--no-format", description = "Omits the heading and separates cells with tabs.")
     boolean bare;
 
     /**
-     * Prints records in the format that was asked for; JSON and YAML are {@code {"items": [...]}}.
+     * Prints records in the requested format. JSON and YAML have the form {@code {"items": [...]}}.
      *
-     * @param empty what to say in a table if there is none
+     * @param empty the message to print instead of an empty table
      */
     protected final <T> void print(CommandOutput out, Table<T> table, List<T> rows, String empty)
             throws UsageException {
@@ -41,7 +41,7 @@ public abstract class ListingCommand extends BowlineCommand {
         }
     }
 
-    /** Whether it is for people, who are told more than a table holds. */
+    /** Whether the output is human-readable, so that messages may be added to the table. */
     protected final boolean isForPeople() {
         return !bare && ("table".equals(format) || "wide".equals(format));
     }

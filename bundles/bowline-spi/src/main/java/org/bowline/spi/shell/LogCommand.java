@@ -7,13 +7,13 @@ import org.bowline.api.cluster.LogPage;
 
 /** A command that prints the last lines of a log, and can follow it. */
 public abstract class LogCommand extends BowlineCommand {
-    /** A host answers at once and does not announce new lines, so following means asking again. */
+    /** Hosts do not push new lines, so following a log means polling. */
     private static final Duration POLL_PAUSE = Duration.ofMillis(500);
 
-    @Option(name = "-n", aliases = "--lines", description = "How many of the last lines, up to 1000.")
+    @Option(name = "-n", aliases = "--lines", description = "The number of most recent lines to show, up to 1000.")
     String lines = "100";
 
-    @Option(name = "-f", aliases = "--follow", description = "Continues with new lines until Ctrl-C.")
+    @Option(name = "-f", aliases = "--follow", description = "Keeps printing new lines until you press Ctrl-C.")
     boolean follow;
 
     /** Reads one page of a log. */
@@ -22,7 +22,7 @@ public abstract class LogCommand extends BowlineCommand {
         LogPage read(int lines, String after) throws IOException;
     }
 
-    /** Prints the log; with {@code -f} until the thread is interrupted. */
+    /** Prints the log. With {@code -f}, keeps printing until the thread is interrupted. */
     protected final void print(CommandOutput out, Pages pages) throws Exception {
         LogPage page = pages.read(number("--lines", lines, 0, LogPage.MAX_LINES), "");
         page.lines().forEach(out::line);

@@ -16,14 +16,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The services of other modules as they are now. Commands look them up instead of having them injected: an update may
- * replace a module while a command waits for that update, and Karaf would take all commands away while one module is
- * missing.
+ * Looks up the current services of other modules. Commands do not use injection, because an update may replace a module
+ * while a command is waiting for that update, and Karaf would unregister all commands while a module is missing.
  */
 public record ServiceLookup(BundleContext bundles) {
     private static final Logger LOG = LoggerFactory.getLogger(ServiceLookup.class);
 
-    /** All services of that type. */
+    /** Returns all services of the given type. */
     public <T> List<T> all(Class<T> type) {
         return all(type, null);
     }
@@ -41,21 +40,21 @@ public record ServiceLookup(BundleContext bundles) {
         }
     }
 
-    /** The one service of that type; empty while its module is away. */
+    /** Returns the service of the given type; empty while its module is unavailable. */
     public <T> Optional<T> find(Class<T> type) {
         return all(type).stream().findFirst();
     }
 
     /** Writes an event to the audit log. While the audit module is unavailable, it only goes to the agent's log. */
     public void record(AuditEvent event) {
-        // A client that goes away interrupts the thread, but an interrupt would close the file that is being written.
+        // A disconnecting client interrupts this thread, and a pending interrupt would close the audit file.
         boolean interrupted = Thread.interrupted();
         try {
             find(Audit.class)
                     .ifPresentOrElse(
                             audit -> audit.record(event),
                             () -> LOG.warn(
-                                    "The audit log is unavailable and misses {}: {}", event.action(), event.detail()));
+                                    "The audit log is unavailable, so {} was not recorded: {}", event.action(), event.detail()));
         } finally {
             if (interrupted) {
                 Thread.currentThread().interrupt();
@@ -70,11 +69,11 @@ public record ServiceLookup(BundleContext bundles) {
                 .orElse(null);
     }
 
-    /** What all services of that type answer, except for those whose module stops while it is asked. */
-    public <T, R> Stream<R> ask(Class<T> type, Function<T, R> question) {
+    /** Applies a query to all services of the given type, skipping any whose module stops during the call. */
+    public <T, R> Stream<R> ask(Class<T> type, Function<T, R> query) {
         return all(type).stream().flatMap(service -> {
             try {
-                return Stream.of(question.apply(service));
+                return Stream.of(query.apply(service));
             } catch (IllegalStateException e) {
                 return Stream.empty();
             }

@@ -7,8 +7,8 @@ import java.util.Optional;
 import org.osgi.annotation.versioning.ProviderType;
 
 /**
- * The client at the other end of a session. {@code bowline-shell} implements this for the base classes; commands do not
- * use it. The defaults describe a console that Bowline does not know, such as Karaf's own.
+ * The client of a session. {@code bowline-shell} implements this for the base classes; commands do not use it directly.
+ * The defaults apply to other consoles, such as Karaf's own.
  */
 @ProviderType
 public interface ShellClient {
@@ -25,22 +25,22 @@ public interface ShellClient {
         return false;
     }
 
-    /** Whether standard input is a terminal, so that somebody can answer. */
+    /** Whether standard input is a terminal, so that the user can answer prompts. */
     default boolean answers() {
         return false;
     }
 
-    /** Whether the client is on another machine, and so must not use the files of this one. */
+    /** Whether the client is on another machine, and therefore must not access this machine's files. */
     default boolean remote() {
         return false;
     }
 
-    /** Standard output as a stream that changes no byte. */
+    /** Returns standard output as an unfiltered byte stream. */
     default Optional<OutputStream> binary() {
         return Optional.empty();
     }
 
-    /** The sizes in bytes of the files that the client offers to send, by the word that names each. */
+    /** Returns the sizes in bytes of the files that the client can send, keyed by the argument that names each file. */
     default Map<String, Long> files() {
         return Map.of();
     }
@@ -50,6 +50,6 @@ public interface ShellClient {
         throw new IllegalArgumentException("the client does not offer " + word);
     }
 
-    /** Turns off the echo of the client's terminal, for the rest of the command. */
+    /** Turns off echo in the client's terminal for the rest of the command. */
     default void hideInput() {}
 }

@@ -10,7 +10,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** The columns in which records are listed. One description serves tables, CSV and cells for scripts. */
+/** The columns of a listing. The same definition is used for tables, CSV and tab-separated output. */
 public final class Table<T> {
     private static final Pattern FORMULA = Pattern.compile("[=+@\\t\\r-]");
     private static final Pattern NUMBER = Pattern.compile("[+-]?[0-9.,]*");
@@ -22,8 +22,8 @@ public final class Table<T> {
     /**
      * Adds a column that is always shown.
      *
-     * @param name what {@code -c} calls it; in upper case it is the heading
-     * @param value of any type that {@link CommandOutput#text} takes
+     * @param name the name used with {@code -c}; the heading is this name in upper case
+     * @param value returns any value that {@link CommandOutput#text} accepts
      */
     public Table<T> column(String name, Function<T, ?> value) {
         columns.add(new Column<>(name, false, value));
@@ -40,9 +40,9 @@ public final class Table<T> {
      * Prints records.
      *
      * @param format table, wide (a table with all columns), json, yaml or csv
-     * @param names columns for table and csv, comma-separated; null for the usual ones
-     * @param bare no heading and no padding: cells separated by a tab
-     * @param empty what to say in a table if there is no record
+     * @param names the comma-separated columns for table and csv; null for the default columns
+     * @param bare whether to omit the heading and separate cells with tabs instead of padding them
+     * @param empty the message to print instead of an empty table
      */
     void print(CommandOutput out, String format, @Nullable String names, boolean bare, List<T> rows, String empty)
             throws UsageException {
@@ -78,7 +78,7 @@ public final class Table<T> {
             chosen.add(columns.stream()
                     .filter(column -> column.name().equalsIgnoreCase(name.strip()))
                     .findFirst()
-                    .orElseThrow(() -> new UsageException("No column " + name.strip() + ": there are " + known + ".")));
+                    .orElseThrow(() -> new UsageException("Unknown column " + name.strip() + ". Available columns: " + known + ".")));
         }
         return chosen;
     }
@@ -114,14 +114,14 @@ public final class Table<T> {
         return line.toString();
     }
 
-    /** Without the colour, which takes no space on the screen. */
+    /** Returns the display width of a cell, not counting colour codes. */
     private static int width(@Nullable Object cell) {
         return CommandOutput.text(cell).length();
     }
 
     /**
-     * As RFC 4180 defines it. A cell that a spreadsheet would run as a formula gets a {@code '} before it, since it may
-     * be a name from another host. Numbers stay as they are.
+     * Quotes a CSV cell as defined by RFC 4180. A cell that a spreadsheet would evaluate as a formula is prefixed with
+     * {@code '}, because it may contain a name from another host. Numbers are left unchanged.
      */
     private static String quoted(String cell) {
         boolean formula =

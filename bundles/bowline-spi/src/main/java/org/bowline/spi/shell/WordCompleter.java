@@ -15,12 +15,15 @@ import org.bowline.api.pairing.Pairing;
 import org.jspecify.annotations.Nullable;
 import org.osgi.framework.BundleContext;
 
-/** The base of completers. Annotate a subclass with {@code @Service}, and name it in a field's {@code @Completion}. */
+/**
+ * The base class of completers. Annotate a subclass with {@code @Service}, and name it in a field's {@code
+ * @Completion}.
+ */
 public abstract class WordCompleter implements Completer {
     @Reference
     private @Nullable BundleContext bundles;
 
-    /** All words that fit at the cursor, regardless of what was typed of them. Must not block. */
+    /** Returns all candidates for the cursor position. The caller filters them by the typed prefix. Must not block. */
     protected abstract Stream<String> words(CommandLine line);
 
     @Override
@@ -29,10 +32,10 @@ public abstract class WordCompleter implements Completer {
         return new StringsCompleter(words).complete(session, line, candidates);
     }
 
-    /** What the services of that type list; nothing while they are unavailable. */
-    protected final <T, R> Stream<R> ask(Class<T> type, Function<T, List<R>> question) {
+    /** Returns the results of a query to the services of the given type; empty while they are unavailable. */
+    protected final <T, R> Stream<R> ask(Class<T> type, Function<T, List<R>> query) {
         return new ServiceLookup(Objects.requireNonNull(bundles))
-                .ask(type, question)
+                .ask(type, query)
                 .flatMap(List::stream);
     }
 

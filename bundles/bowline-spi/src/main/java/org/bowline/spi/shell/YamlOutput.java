@@ -8,7 +8,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 
-/** Writes a JSON tree as block-style YAML 1.2. Text is quoted as in JSON, which YAML reads too. */
+/** Writes a JSON tree as block-style YAML 1.2. Strings are quoted as in JSON, which is also valid YAML. */
 final class YamlOutput {
     private YamlOutput() {}
 

@@ -18,42 +18,42 @@ import org.bowline.spi.shell.ListingCommand;
 import org.bowline.spi.shell.Table;
 import org.bowline.spi.shell.WordCompleter;
 
-/** {@code diag:bundles}: the OSGi bundles of a host's agent, and their components. */
+/** {@code diag:modules}: lists the modules of a host's agent, or their components. */
 @Service
 @Command(
         scope = "diag",
-        name = "bundles",
-        description = "Lists the bundles that run in a host's agent, or their components.")
-public final class BundlesCommand extends ListingCommand {
+        name = "modules",
+        description = "Lists the modules of a host's agent, or their components.")
+public final class ModulesCommand extends ListingCommand {
     private static final String ACTIVE = "active";
 
-    /** A component of a bundle. */
+    /** A component and the OSGi bundle that declares it. */
     private record Part(BundleRow bundle, ComponentRow component) {}
 
     private static final Table<BundleRow> BUNDLES = new Table<BundleRow>()
             .column("id", BundleRow::id)
-            .column("bundle", BundleRow::symbolicName)
+            .column("module", BundleRow::symbolicName)
             .column("version", BundleRow::version)
             .column(
                     "state",
                     bundle -> ColouredText.state(bundle.state(), bundle.state().equals(ACTIVE), false))
-            .column("components", BundlesCommand::count)
-            .column("problem", BundlesCommand::problem);
+            .column("components", ModulesCommand::count)
+            .column("problem", ModulesCommand::problem);
 
     private static final Table<Part> COMPONENTS = new Table<Part>()
-            .column("bundle", part -> part.bundle().symbolicName())
+            .column("module", part -> part.bundle().symbolicName())
             .column("component", part -> part.component().name())
-            .column("state", part -> ColouredText.state(part.component().state(), runs(part.component()), false))
+            .column("state", part -> ColouredText.state(part.component().state(), isRunning(part.component()), false))
             .column("problem", part -> part.component().reason());
 
-    @Argument(name = "host", description = "Its name, address or id; without it, this host.", multiValued = true)
+    @Argument(name = "host", description = "The host's name, address or id. Defaults to this host.", multiValued = true)
     @Completion(WordCompleter.HostName.class)
     List<String> words;
 
-    @Option(name = "--all", description = "Also those of the platform below.")
+    @Option(name = "--all", description = "Includes the OSGi bundles of Karaf and of libraries.")
     boolean all;
 
-    @Option(name = "--components", description = "A line for each component.")
+    @Option(name = "--components", description = "Lists components instead of modules.")
     boolean components;
 
     @Override
@@ -67,20 +67,20 @@ public final class BundlesCommand extends ListingCommand {
             List<Part> parts = bundles.stream()
                     .flatMap(bundle -> bundle.components().stream().map(of -> new Part(bundle, of)))
                     .toList();
-            print(out, inventory, COMPONENTS, parts, "There is no component.");
+            print(out, inventory, COMPONENTS, parts, "No components found.");
         } else {
-            print(out, inventory, BUNDLES, bundles, "There is no bundle.");
+            print(out, inventory, BUNDLES, bundles, "No modules found.");
         }
         return OK;
     }
 
-    /** A component that nobody has used yet is satisfied, which is as good as active. */
-    private static boolean runs(ComponentRow component) {
+    /** A component that has not been used yet is satisfied rather than active, and counts as running. */
+    private static boolean isRunning(ComponentRow component) {
         return component.state().equals(ACTIVE) || component.state().equals("satisfied");
     }
 
     private static String count(BundleRow bundle) {
-        long good = bundle.components().stream().filter(BundlesCommand::runs).count();
+        long good = bundle.components().stream().filter(ModulesCommand::isRunning).count();
         return bundle.components().isEmpty()
                 ? ""
                 : good + "/" + bundle.components().size();

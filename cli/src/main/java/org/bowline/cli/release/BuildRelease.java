@@ -10,8 +10,8 @@ import java.util.Optional;
 import org.bowline.cli.CliException;
 import org.jspecify.annotations.Nullable;
 
-/** {@code bowline bundle}. */
-final class BundleRelease implements OfflineCommand {
+/** {@code bowline release}: builds an unsigned release. */
+final class BuildRelease implements OfflineCommand {
     private final List<Part> parts = new ArrayList<>();
 
     @Nullable
@@ -29,7 +29,7 @@ final class BundleRelease implements OfflineCommand {
     private boolean older;
     private boolean noWayBack;
 
-    /** A feature as it is asked for; a name or version that is not is empty. */
+    /** A feature as specified on the command line. An unspecified name or version is empty. */
     private static final class Part {
         private final String name;
         private String version = "";
@@ -68,19 +68,19 @@ final class BundleRelease implements OfflineCommand {
     @Override
     public void run(CommandLine line, PrintStream out) throws IOException {
         while (line.more()) {
-            take(line.next(), line);
+            parse(line.next(), line);
         }
         ReleaseDraft draft = new ReleaseDraft(
-                line.needed(name, "--name"), line.needed(version, "--version"), line.needed(sequence, "--sequence"));
-        Path target = line.needed(file, "-o FILE");
+                line.required(name, "--name"), line.required(version, "--version"), line.required(sequence, "--sequence"));
+        Path target = line.required(file, "-o FILE");
         fill(draft, line).write(target);
-        out.println(target + " is ready to be signed: " + Files.size(target) + " bytes");
+        out.println("Wrote " + target + " (" + Files.size(target) + " bytes). Sign it with bowline sign.");
     }
 
-    /** Puts into the draft what the arguments have named. */
+    /** Adds the contents and flags from the command line to the draft. */
     ReleaseDraft fill(ReleaseDraft draft, CommandLine line) throws IOException {
         if (replaces != null && parts.size() != 1) {
-            throw line.wrong("--replaces is for one feature, there are " + parts.size());
+            throw line.usageError("--replaces needs exactly one feature, but the release has " + parts.size());
         }
         for (Part part : parts) {
             draft.feature(part.name, part.version, replaces == null ? "" : replaces, part.jars);
@@ -97,7 +97,7 @@ final class BundleRelease implements OfflineCommand {
         return draft;
     }
 
-    /** The first feature that the arguments have named; empty if they name no jar. */
+    /** Returns the first feature on the command line; empty if no jar was specified. */
     Optional<FeatureRepository.Part> firstFeature(CommandLine line) throws IOException {
         if (parts.isEmpty() || parts.get(0).jars.isEmpty()) {
             return Optional.empty();
@@ -107,12 +107,12 @@ final class BundleRelease implements OfflineCommand {
             return Optional.of(FeatureRepository.Part.of(
                     first.name, first.version, "", List.of(BundleJar.read(first.jars.get(0)))));
         } catch (IllegalArgumentException e) {
-            throw line.wrong(e.getMessage());
+            throw line.usageError(e.getMessage());
         }
     }
 
-    /** Reads one argument, with its value. */
-    void take(String argument, CommandLine line) throws CliException {
+    /** Parses one argument and its value. */
+    void parse(String argument, CommandLine line) throws CliException {
         switch (argument) {
             case "--name" -> name = line.value(argument);
             case "--version" -> version = line.value(argument);
@@ -137,14 +137,14 @@ final class BundleRelease implements OfflineCommand {
 
     private Part named(CommandLine line) throws CliException {
         if (parts.isEmpty() || parts.get(parts.size() - 1).name.isEmpty()) {
-            throw line.wrong("--feature-version belongs after --feature");
+            throw line.usageError("--feature-version must follow --feature");
         }
         return parts.get(parts.size() - 1);
     }
 
     private static long number(String text, CommandLine line) throws CliException {
         if (!text.matches("[1-9][0-9]{0,17}")) {
-            throw line.wrong("--sequence " + text + " is not a number from 1 on");
+            throw line.usageError("--sequence " + text + " is not a positive integer");
         }
         return Long.parseLong(text);
     }
