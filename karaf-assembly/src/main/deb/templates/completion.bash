@@ -5,7 +5,7 @@ _bowline() {
     _init_completion -n : || return
     local -A options=(
 @options@
-        [login]=--help [keygen]=--help [bundle]=--help [sign]=--help [show]=--help
+        [login]=--help [keygen]=--help [release]=--help [sign]=--help [show]=--help
         [deploy]="--first --help --key --max-failures --name --sequence --version --wait --yes -y"
     )
     [[ $prev != --base ]] || { _filedir -d; return; }

@@ -105,7 +105,7 @@ const HELP = {
     about: 'Shows whether the hosts reach each other, and over which transport.',
     commands: {
       'diag:ping HOST': 'tries each of its addresses',
-      'diag:bundles': 'the OSGi bundles that run here',
+      'diag:modules': 'the OSGi bundles that run here',
     },
   },
 } satisfies Record<string, Help>;

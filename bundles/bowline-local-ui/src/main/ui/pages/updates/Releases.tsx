@@ -23,7 +23,7 @@ export function Releases({ updates }: { updates: Updates }) {
       <div class="empty small">
         <Icon name="updates" />
         <p>
-          No release is here yet. Make one with <code>bin/bowline bundle</code>, sign it with{' '}
+          No release is here yet. Make one with <code>bin/bowline release</code>, sign it with{' '}
           <code>bin/bowline sign</code>, and drop the file on this page of the leader.
         </p>
       </div>

@@ -15,27 +15,34 @@ import org.jspecify.annotations.Nullable;
  */
 record Arguments(boolean help, boolean version, Path base, String host, List<String> command) {
     static final String HELP = """
-            Usage: bowline [--base DIR]                    opens the agent's shell
-                   bowline [--base DIR] COMMAND [ARG...]   runs one command there
-                   ... | bowline [--base DIR]              runs what is piped in
-                   bowline --host HOST COMMAND [ARG...]    runs one command on another machine
-                   bowline login NAME [ADDRESS]            asks for an API token, and saves it for --host NAME
+            Usage: bowline [--base DIR]                    Open the agent's shell
+                   bowline [--base DIR] COMMAND [ARG...]   Run one command
+                   ... | bowline [--base DIR]              Run commands from standard input
+                   bowline --host HOST COMMAND [ARG...]    Run one command on another machine
+                   bowline login NAME [ADDRESS]            Save an API token for --host NAME
 
-              --base DIR    the agent's folder (default: $BOWLINE_BASE, else this product's folder)
-              --host HOST   a name from bowline login; or an address, with a token in $BOWLINE_TOKEN
-              --help        shows this
-              --version     shows the version
-              --            what follows is the command
+              --base DIR    The agent's base directory (default: $BOWLINE_BASE, or the installation
+                            directory)
+              --host HOST   A name saved by bowline login, or an address with a token in $BOWLINE_TOKEN.
+                            The token's role determines which commands you can run.
+              --help        Show this help
+              --version     Show the version
+              --            Treat the remaining arguments as the command
 
-            One word alone is taken as a whole line: bowline 'link:hosts | grep worker'
-            "bowline help" lists the commands, and each has --help. To send a file of this machine
-            that the agent cannot read, write it as @FILE.
-            Without an agent: bowline keygen, bundle, sign, show make and show releases of its
-            code. bowline deploy bundles, signs, adds and applies one. Each has --help.
+            Run "bowline help" to list the agent's commands. Every command accepts --help.
+            A single argument is run as a whole command line: bowline 'link:hosts | grep worker'
+            To send a local file that the agent cannot read, write its name as @FILE.
 
-            Exit codes: 0 ok, 1 internal, 2 usage, 3 not allowed, 4 not found, 5 precondition,
-            6 token bad or expired, 7 agent or peer unreachable, 8 timeout, 9 partly done,
-            127 no such command, 130 interrupted.
+            Commands for releases (only deploy needs an agent):
+              keygen    Generate a publisher's key pair
+              release   Build an unsigned release
+              sign      Sign a release
+              show      Show and verify a release
+              deploy    Build, sign, upload and roll out a release
+
+            Exit codes: 0 success, 1 internal error, 2 usage error, 3 not allowed, 4 not found,
+              5 precondition failed, 6 invalid or expired token, 7 agent or host unreachable,
+              8 timeout, 9 partial success, 127 unknown command, 130 interrupted.
             """;
 
     /** @throws IllegalArgumentException if the command line is invalid; the message gives the reason */

@@ -55,7 +55,7 @@ final class HttpChannel implements ByteChannel {
     private void request(URI url, String token) throws IOException {
         String head =
                 "POST /api/v1/shell HTTP/1.1\r\nHost: " + url.getAuthority() + "\r\nAuthorization: Bearer " + token
-                        + "\r\nContent-Type: application/octet-stream\r\nTransfer-Encoding: chunked\r\nConnection: close\r\n\r\n";
+                        + "\r\nContent-Type: application/octet-stream\r\n" + "Transfer-Encoding: chunked\r\nConnection: close\r\n\r\n";
         out.write(head.getBytes(StandardCharsets.US_ASCII));
         write(ByteBuffer.wrap(new byte[] {ShellFrame.KEEP_ALIVE, 0, 0, 0, 0})); // a server may wait for a body
         String status = line();

@@ -56,7 +56,7 @@ final class RemoteClient {
     static int login(List<String> words) {
         if (words.isEmpty() || words.size() > 2 || words.get(0).startsWith("-")) {
             System.err.println(
-                    "Usage: bowline login NAME [ADDRESS]\nPrompts for an API token and saves it for use with --host NAME.");
+                    "Usage: bowline login NAME [ADDRESS]\nPrompts for an API token and saves it" + " for use with --host NAME.");
             return words.contains("--help") ? 0 : ExitCode.USAGE;
         }
         try {

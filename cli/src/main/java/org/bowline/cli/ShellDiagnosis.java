@@ -26,10 +26,10 @@ final class ShellDiagnosis {
                             "Free up disk space. If the agent is running, it will recover automatically.")
                     : List.of(
                             "bowline: no agent is listening on " + socket + " (" + cause + ")",
-                            "Start the agent (bin/bowline-agent, or systemctl start bowline), or specify its base directory with --base DIR.");
+                            "Start the agent (bin/bowline-agent, or systemctl start bowline)," + " or specify its base directory with --base DIR.");
         }
         if (!trouble.isEmpty()) {
-            return List.of("bowline: the agent cannot start: " + trouble, "Startup continues once you fix the problem.");
+            return List.of("bowline: the agent cannot start: " + trouble, "Startup continues automatically once you fix the problem.");
         }
         return isFull(run)
                 ? List.of(

@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 
 class ArgumentsTest {
     @Test
-    void optionsOfTheCommandAreTheCommands() {
+    void optionsAfterTheCommandBelongToTheCommand() {
         Arguments arguments = of("--base", "/srv/a", "link:hosts", "-o", "json", "--help");
 
         assertThat(arguments.base()).isEqualTo(Path.of("/srv/a"));
@@ -17,7 +17,7 @@ class ArgumentsTest {
     }
 
     @Test
-    void withoutACommandASessionIsWanted() {
+    void theCommandIsOptionalAndMayFollowADoubleDash() {
         assertThat(of("--base=/srv/a").command()).isEmpty();
         assertThat(of("--", "-odd").command()).containsExactly("-odd");
     }
@@ -29,9 +29,9 @@ class ArgumentsTest {
     }
 
     @Test
-    void anUnknownOptionIsNamed() {
+    void anUnknownOrIncompleteOptionIsReported() {
         assertThatThrownBy(() -> of("--bsae", "x")).hasMessage("unknown option --bsae");
-        assertThatThrownBy(() -> of("--base")).hasMessage("--base needs a folder");
+        assertThatThrownBy(() -> of("--base")).hasMessage("--base needs a directory");
     }
 
     private static Arguments of(String... args) {

@@ -12,33 +12,33 @@ class ClosedShellTest {
     @TempDir
     Path run;
 
-    private String told() {
+    private String diagnosis() {
         return String.join("\n", ShellDiagnosis.of(run.resolve("shell.sock"), "refused"));
     }
 
     @Test
-    void saysThatThereIsNoAgent() throws IOException {
+    void reportsThatNoAgentIsRunning() throws IOException {
         Files.writeString(run.resolve("trouble"), "left by an agent that was killed\n");
-        Files.writeString(run.resolve("agent.pid"), "4194305\n"); // above the highest one
+        Files.writeString(run.resolve("agent.pid"), "4194305\n"); // above the highest possible PID
 
-        assertThat(told()).contains("no agent answers", "bin/bowline-agent");
+        assertThat(diagnosis()).contains("no agent is listening", "bin/bowline-agent");
     }
 
     @Test
-    void saysWhyTheLauncherStartedNone() throws IOException {
+    void reportsWhyTheLauncherRefusedToStart() throws IOException {
         Files.writeString(run.resolve("refused"), "data belongs to another user\n");
 
-        assertThat(told()).contains("did not start: data belongs to another user");
+        assertThat(diagnosis()).contains("did not start: data belongs to another user");
     }
 
     @Test
-    void saysWhatIsInTheWayOfOneThatRuns() throws IOException {
+    void reportsWhatBlocksTheStartupOfARunningAgent() throws IOException {
         Files.writeString(run.resolve("agent.pid"), ProcessHandle.current().pid() + "\n");
 
-        assertThat(told()).contains("is starting");
+        assertThat(diagnosis()).contains("is starting");
 
         Files.writeString(run.resolve("trouble"), "host.key is damaged\n");
 
-        assertThat(told()).contains("cannot start: host.key is damaged", "by itself");
+        assertThat(diagnosis()).contains("cannot start: host.key is damaged", "automatically");
     }
 }

@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 
 class HelloTest {
     @Test
-    void wordsAreEscapedAsJsonWants() {
+    void argumentsAreEscapedAsJson() {
         List<String> words = List.of("say \"hi\"", "back\\slash", "tab\t", "\u001B[0m", "é");
 
         String json = new String(ClientHello.of(Terminal.ofProcess(), 90, 30, words), StandardCharsets.UTF_8);

@@ -234,7 +234,7 @@ class PluginSlowIT {
     /** Adds an earlier release of that name by the single commands, without ordering it. */
     private static void addEarlier(String name) throws Exception {
         String release = files.resolve(name + ".release").toString();
-        run("bundle", "--name", name, "--version", "0.9.0", "--sequence", "4", "-o", release, JAR.toString());
+        run("release", "--name", name, "--version", "0.9.0", "--sequence", "4", "-o", release, JAR.toString());
         run("sign", "--key", files.resolve("acme.key").toString(), release);
         run("content:add", release);
         run("update:check", name, "0.9.0");

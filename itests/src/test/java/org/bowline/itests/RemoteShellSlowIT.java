@@ -143,7 +143,18 @@ class RemoteShellSlowIT {
                 .asText();
         assertThat(sameAsRest("user:tokens", "/tokens").findValuesAsText("name"))
                 .contains("look");
-        assertThat(laptop.run(3, viewer, "login", "alpha").errors()).contains("admin", "viewer");
+        assertThatAViewerCanOnlyRead(viewer);
+    }
+
+    private static void assertThatAViewerCanOnlyRead(String token) throws Exception {
+        laptop.run(0, token, "login", "viewer", alpha.url());
+
+        assertThat(items("viewer", "link:hosts")).hasSize(2);
+        laptop.on(0, "viewer", "content:registry");
+        laptop.on(3, "viewer", "content:registry", "podman", "--write");
+        laptop.on(3, "viewer", "link:token");
+        laptop.on(3, "viewer", "host:backup");
+        assertThat(laptop.on(0, "viewer", "help").output()).contains("link:hosts").doesNotContain("link:token");
     }
 
     @Test
@@ -175,9 +186,9 @@ class RemoteShellSlowIT {
     void hostsAreDiagnosed() throws Exception {
         laptop.json(0, "alpha", "diag:ping beta");
         assertThat(items("beta", "diag:health --tags damaged-files")).hasSize(1);
-        assertThat(laptop.json(0, "alpha", "diag:bundles beta").path("bundles")).isNotEmpty();
+        assertThat(laptop.json(0, "alpha", "diag:modules beta").path("bundles")).isNotEmpty();
         assertThat(items("alpha", "diag:audit --most 500").toString())
-                .containsPattern("The API token script from [0-9.]+ runs content:add");
+                .containsPattern("The API token script from [0-9.]+ ran content:add");
         assertThat(items("alpha", "diag:audit-verify --all")).hasSize(2);
         laptop.json(0, "alpha", "site:config-set bowline.alerts webhook=http://127.0.19.1:1/ -y --wait 300");
         assertThat(laptop.json(9, "alpha", "diag:test-alert").path("items")).hasSize(1);
@@ -232,8 +243,7 @@ class RemoteShellSlowIT {
     @Test
     @Order(11)
     void theTourHasValidatedEveryCommandThatPrintsJson() throws Exception {
-        // All but Karaf's own scopes, so that a new scope counts too.
-        List<String> all = Pattern.compile("(?m)^(?!(bundle|cm|event|log|scr|shell):)[a-z]+:[a-z-]+")
+        List<String> all = Pattern.compile("(?m)(?<=^  )[a-z]+:[a-z-]+")
                 .matcher(laptop.on(0, "alpha", "help").output())
                 .results()
                 .map(MatchResult::group)
@@ -275,7 +285,7 @@ class RemoteShellSlowIT {
         Files.writeString(saved("alpha"), Files.readString(saved("alpha")).replace(alpha.url(), beta.url()));
 
         assertThat(laptop.on(3, "alpha", "link:hosts").errors())
-                .contains("another certificate", "did not get the token");
+                .contains("has changed", "token was not sent");
         beta.stop();
         laptop.on(7, "beta", "link:hosts");
     }

@@ -138,7 +138,7 @@ class RolloutLongIT {
     @Order(5)
     void aCommandListsTheBundlesOfAnotherHost() throws Exception {
         Site.awaitHosts(a, 4, Site::synced, "Synced hosts", Site.SOON);
-        String bundles = done(a, "diag:bundles delta");
+        String bundles = done(a, "diag:modules delta");
 
         assertThat(bundles.lines().filter(line -> line.contains(BUNDLE + " ")))
                 .singleElement()

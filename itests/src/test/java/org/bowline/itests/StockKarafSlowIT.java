@@ -55,7 +55,8 @@ class StockKarafSlowIT {
 
     /** In the packed agent, and without a terminal, as a script runs them. */
     private static void assertKarafsCommandsDoNotThrow(Agent agent) throws IOException, InterruptedException {
-        assertThat(Shell.run(agent, "", "help").output()).contains("link:hosts", "bundle:list");
+        assertThat(Shell.run(agent, "", "help").output()).contains("link:hosts").doesNotContain("bundle:list");
+        assertThat(Shell.run(agent, "", "help", "--all").output()).contains("link:hosts", "bundle:list");
         assertThat(Shell.run(agent, "", "help", "link:hosts").output()).contains("--columns");
         for (String command : List.of("ls", "history", "scr:info", "break", "continue")) {
             Shell.Outcome refused = Shell.run(agent, "", command);

@@ -16,6 +16,7 @@ import org.bowline.api.cluster.LogPage;
 import org.bowline.api.cluster.NodeRole;
 import org.bowline.api.content.Digest;
 import org.bowline.api.identity.HostId;
+import org.bowline.spi.rest.ClusterRoles;
 import org.bowline.spi.rest.EventSource;
 import org.bowline.spi.rest.EventTopic;
 import org.bowline.spi.rest.Exchange;

@@ -13,6 +13,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
@@ -167,7 +168,10 @@ public final class TestApi implements AutoCloseable {
         all.add(modules);
         all.add(new HostsRoutes(pairing, modules));
         all.add(new ImagesRoutes(new FakeImages()));
-        all.add(new ShellRoutes((in, out, user, source) -> in.transferTo(out)));
+        all.add(new ShellRoutes((in, out, user, role, source) -> {
+in.transferTo(out);
+return Optional.empty();
+}));
         all.add(new LeaderRoutes(pairing));
         all.add(new LinkRoutes(pairing));
         all.add(work);

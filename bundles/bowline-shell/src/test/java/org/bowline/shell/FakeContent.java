@@ -22,9 +22,9 @@ import org.bowline.api.content.Uploads;
 import org.bowline.api.identity.HostId;
 import org.bowline.base.archive.TarReader;
 
-/** A catalog that a test sets up, and uploads into it. */
+/** A fake catalog that a test fills, and that accepts uploads. */
 public final class FakeContent implements Catalog, Uploads {
-    /** What a holding looks like while it comes. */
+    /** The status of an item that is half synced. */
     public static final HostContentStatus HALF =
             new HostContentStatus(HostContentStatus.State.SYNCING, 50, 2048, "alpha", 1024, "", "");
 
@@ -37,12 +37,12 @@ public final class FakeContent implements Catalog, Uploads {
     private Optional<Upload> open = Optional.empty();
     private long count;
 
-    /** A digest of one letter. */
+    /** Returns a digest that repeats one hex digit. */
     public static Digest digest(String letter) {
         return new Digest(Digest.PREFIX + letter.repeat(64));
     }
 
-    /** An item of that name. */
+    /** Returns a catalog item with the given name, revision and digest. */
     public static CatalogItem item(String name, int revision, Digest digest) {
         return new CatalogItem(
                 digest,

@@ -22,9 +22,9 @@ import org.bowline.api.pairing.Pairing;
 import org.bowline.api.pairing.ReachabilityCheck;
 import org.bowline.api.pairing.TokenView;
 
-/** A pairing that a test sets up and looks into. */
+/** A fake pairing service whose state a test can set and inspect. */
 public final class FakePairing implements Pairing {
-    /** The one token it makes. */
+    /** The only token that this service generates. */
     public static final String TOKEN = "ZXhhbXBsZQ==";
 
     public static final HostId SELF = new HostId("a".repeat(HostId.LENGTH));
@@ -44,7 +44,7 @@ public final class FakePairing implements Pairing {
     public volatile Optional<LeaderView.Challenge> challenge = Optional.empty();
     public volatile List<ReachabilityCheck.Try> tries = List.of();
 
-    /** One healthy row. */
+    /** Returns the row of a healthy host. */
     public static HostRow row(HostId id, String name, boolean leader, boolean self) {
         return new HostRow(
                 id,
@@ -65,7 +65,7 @@ public final class FakePairing implements Pairing {
                 Optional.empty());
     }
 
-    /** The same row of a host that did not say yet that its part of a cluster has ended. */
+    /** Returns a copy of the row for a host that has not finished leaving a deleted cluster. */
     public static HostRow deleting(HostRow row) {
         return new HostRow(
                 row.id(),
@@ -86,7 +86,7 @@ public final class FakePairing implements Pairing {
                 row.cannotForget());
     }
 
-    /** The same row of a host that had that address before. */
+    /** Returns a copy of the row for a host whose address has changed from the given one. */
     public static HostRow moved(HostRow row, String from) {
         return new HostRow(
                 row.id(),
@@ -164,8 +164,8 @@ public final class FakePairing implements Pairing {
                 3,
                 Duration.ofSeconds(90),
                 checks,
-                List.of("1 content bundle"),
-                List.of("the name of 1 content bundle"));
+                List.of("1 content item"),
+                List.of("the name of 1 content item"));
     }
 
     @Override
@@ -185,7 +185,7 @@ public final class FakePairing implements Pairing {
     @Override
     public void unlink(Actor actor) throws RefusedException {
         if (!follower) {
-            throw new RefusedException(Refusal.NOT_FOLLOWER, "alpha stands alone.");
+            throw new RefusedException(Refusal.NOT_FOLLOWER, "alpha is standalone.");
         }
         acts.add("unlink self");
         follower = false;
@@ -223,7 +223,7 @@ public final class FakePairing implements Pairing {
         String name = rows.get(rows.size() - 1).name();
         return new ActionPlan(
                 action,
-                List.of(new ActionPlan.Change(name, "It hears of " + action + ".")),
+                List.of(new ActionPlan.Change(name, "Is notified of " + action + ".")),
                 List.of("All content."),
                 refusal(action, host));
     }
@@ -233,7 +233,7 @@ public final class FakePairing implements Pairing {
             case UNLINK ->
                 host.isPresent() || follower
                         ? Optional.empty()
-                        : Optional.of(new Reason(Refusal.NOT_FOLLOWER, "alpha stands alone."));
+                        : Optional.of(new Reason(Refusal.NOT_FOLLOWER, "alpha is standalone."));
             case FORGET ->
                 rows.stream()
                         .filter(row -> host.filter(row.id()::equals).isPresent())
@@ -263,7 +263,7 @@ public final class FakePairing implements Pairing {
 
     @Override
     public void changeAddresses(HostId host, List<String> addresses, Actor actor) throws RefusedException {
-        throw new RefusedException(Refusal.ADDRESS_FIXED, "Nobody may.");
+        throw new RefusedException(Refusal.ADDRESS_FIXED, "The addresses cannot be changed.");
     }
 
     @Override

@@ -23,7 +23,7 @@ import org.bowline.api.update.UpdatePlan;
 import org.bowline.api.update.Updates;
 import org.bowline.api.update.UpdatesView;
 
-/** A module of updates that a test sets up and looks into. */
+/** A fake update service whose state a test can set and inspect. */
 public final class FakeUpdates implements Updates {
     private static final String KEY = "5e".repeat(32);
     private static final Instant THEN = Instant.parse("2026-11-25T04:30:00Z");
@@ -36,10 +36,10 @@ public final class FakeUpdates implements Updates {
     public volatile Optional<Reason> refused = Optional.empty();
     public volatile List<UpdatesView.Ordered> history = List.of();
 
-    /** Happens once a way back was planned. */
+    /** Runs each time a rollback is planned. */
     public volatile Runnable planned = () -> {};
 
-    /** A release of that digest, made of one letter. */
+    /** Returns a release whose digest repeats one hex digit. */
     public static ReleaseView release(String letter, String version, Optional<Reason> refused) {
         return new ReleaseView(
                 FakeContent.digest(letter),
@@ -61,8 +61,8 @@ public final class FakeUpdates implements Updates {
                 refused);
     }
 
-    /** A release that this host has not looked into yet. */
-    public static ReleaseView coming(String letter) {
+    /** Returns a release that this host has not inspected yet. */
+    public static ReleaseView pending(String letter) {
         return new ReleaseView(
                 FakeContent.digest(letter),
                 "",
@@ -72,17 +72,17 @@ public final class FakeUpdates implements Updates {
                 Optional.empty(),
                 List.of(),
                 List.of(),
-                Optional.of(new Reason(Refusal.CONTENT_NOT_HERE, "It is not all here yet")));
+                Optional.of(new Reason(Refusal.CONTENT_NOT_HERE, "The release is still syncing")));
     }
 
-    /** One line of the history. */
+    /** Returns an entry of the rollout history. */
     public static UpdatesView.Ordered ordered(long number, String title, String outcome) {
         Actor ann = new Actor("ann", "rest");
         return new UpdatesView.Ordered(number, title, List.of(KEY), ann, THEN, outcome);
     }
 
-    /** How the rollout of that id stands; beta is the canary. */
-    public void stands(String id, RolloutView.State state, HostRollout.State canary, Optional<String> reason) {
+    /** Sets the state of the rollout with the given id. The host beta is the canary. */
+    public void setRollout(String id, RolloutView.State state, HostRollout.State canary, Optional<String> reason) {
         HostRollout other = new HostRollout(FakePairing.OTHER, "beta", 0, canary, reason, THEN);
         HostRollout.State own = canary == HostRollout.State.DONE ? HostRollout.State.DONE : HostRollout.State.WAITING;
         HostRollout self = new HostRollout(FakePairing.SELF, "alpha", 1, own, Optional.empty(), THEN);
@@ -91,7 +91,7 @@ public final class FakeUpdates implements Updates {
                 Optional.of(FakeContent.digest("a")),
                 "bowline 0.1.1",
                 state,
-                reason.map(text -> "beta went back: " + text),
+                reason.map(text -> "beta rolled back: " + text),
                 new Actor("ann", "rest"),
                 THEN,
                 List.of(other, self)));
@@ -134,7 +134,7 @@ public final class FakeUpdates implements Updates {
                 UpdateImpact.WARM,
                 List.of(),
                 List.of(
-                        new UpdatePlan.Step(FakePairing.OTHER, "beta", 0, Optional.of("It is away")),
+                        new UpdatePlan.Step(FakePairing.OTHER, "beta", 0, Optional.of("Unreachable")),
                         new UpdatePlan.Step(FakePairing.SELF, "alpha", 1, Optional.empty())),
                 List.of("All content."),
                 refused);
@@ -143,7 +143,7 @@ public final class FakeUpdates implements Updates {
     @Override
     public UpdatePlan planRollBack() throws IOException {
         if (rollout.isEmpty()) {
-            throw new RefusedException(Refusal.NO_ROLLOUT, "There never was one.");
+            throw new RefusedException(Refusal.NO_ROLLOUT, "There have been no rollouts.");
         }
         planned.run();
         Optional<String> none = Optional.empty();
@@ -158,8 +158,8 @@ public final class FakeUpdates implements Updates {
 
     @Override
     public String start(Digest release, int maxFailures, Set<HostId> first, Actor actor) {
-        String most = maxFailures == 0 ? "" : ", may fail on " + maxFailures;
-        acts.add("start " + release.hex().charAt(0) + " by " + actor.name() + most);
+        String suffix = maxFailures == 0 ? "" : ", may fail on " + maxFailures;
+        acts.add("start " + release.hex().charAt(0) + " by " + actor.name() + suffix);
         return begin();
     }
 
@@ -175,7 +175,7 @@ public final class FakeUpdates implements Updates {
     }
 
     private String begin() {
-        stands("r1", RolloutView.State.RUNNING, HostRollout.State.STAGING, Optional.empty());
+        setRollout("r1", RolloutView.State.RUNNING, HostRollout.State.STAGING, Optional.empty());
         return "r1";
     }
 
@@ -187,7 +187,7 @@ public final class FakeUpdates implements Updates {
     @Override
     public void resume(Actor actor) throws IOException {
         if (rollout.isEmpty()) {
-            throw new RefusedException(Refusal.NO_ROLLOUT, "There never was one.");
+            throw new RefusedException(Refusal.NO_ROLLOUT, "There have been no rollouts.");
         }
         acts.add("resume by " + actor.name());
     }

@@ -43,26 +43,29 @@ final class BuildRelease implements OfflineCommand {
     @Override
     public String help() {
         return """
-        Usage: bowline bundle --name NAME --version V --sequence N [OPTION...] -o FILE JAR...
-        Makes an unsigned release of OSGi bundles. Next: bowline sign, then upload it on a leader;
-        bowline deploy does all of that. The same input makes the same bytes.
+            Usage: bowline release --name NAME --version V --sequence N [OPTION...] -o FILE JAR...
+            Builds an unsigned release from OSGi bundles. Sign it with bowline sign and upload it to a
+            leader, or use bowline deploy to do all three. The same input always produces the same file.
 
-          --name NAME            the line of releases: bowline for Bowline itself. A plug-in needs
-                                 a name of its own: hosts count by name, whoever signs
-          --version V            of this release
-          --sequence N           rises within the line: hosts refuse a lower one than they had
-          --older                may follow a later one all the same
-          --no-way-back          the version before cannot read what this one writes
-          -o, --output FILE      where to write it
+              --name NAME            The name shared by a series of releases: bowline for Bowline itself.
+                                     Give each plug-in its own name, because hosts track the sequence by
+                                     name, regardless of the publisher.
+              --version V            The version of this release
+              --sequence N           A number that increases with each release of this name. Hosts
+                                     refuse a lower number than they have already installed.
+              --older                Allow installing this release over a newer one
+              --no-way-back          Declare that the previous version cannot read this version's data
+              -o, --output FILE      The file to write
 
-        Each jar is a feature of its own, with the bundle's version, named as the product does:
-        org.bowline.content makes bowline-content, any other is named as the bundle. But:
-          --feature NAME         the jars that follow make one feature: a bundle and its libraries
-          --feature-version V    its version (default: that of its first jar)
-          --replaces FEATURE     the release's only feature takes the place of that one
-          --home DIR             the release brings a whole agent: a freshly unpacked product. All
-                                 hosts start again with it, one after the other
-        """;
+            By default, each jar becomes one feature with the jar's version and symbolic name. Bowline's
+            own modules are an exception: org.bowline.content becomes bowline-content.
+              --feature NAME         Combine the following jars, such as a module and its libraries, into
+                                     one feature
+              --feature-version V    The version of that feature (default: the version of its first jar)
+              --replaces FEATURE     Replace FEATURE with the release's only feature
+              --home DIR             Include a whole agent from a freshly unpacked installation directory.
+                                     The agents then restart one at a time.
+            """;
     }
 
     @Override

@@ -34,21 +34,22 @@ final class DeployRelease implements OfflineCommand {
     @Override
     public String help() {
         return """
-        Usage: bowline [--base DIR | --host HOST] deploy --key FILE [OPTION...] JAR...
-        Bundles and signs a release here, adds it on the group's leader, rolls it out, and waits.
-        Only the signed release leaves this machine, never the key.
+            Usage: bowline [--base DIR | --host HOST] deploy --key FILE [OPTION...] JAR...
+            Builds and signs a release locally, uploads it to the group's leader, rolls it out, and waits
+            for the result. The private key never leaves this machine.
 
-          --key FILE             the private key (bowline keygen)
-          --name NAME            the line of releases (default: the first feature's name)
-          --version V            of this release (default: the first feature's version)
-          --sequence N           default: that of this version in update:list, else the next one
-          --wait SECONDS         for the end of the rollout (default: 600; 0 does not wait)
-          -y, --yes              does not ask
+              --key FILE             The private key from bowline keygen
+              --name NAME            The release name (default: the first feature's name)
+              --version V            The release version (default: the first feature's version)
+              --sequence N           The sequence number (default: this version's number in update:list,
+                                     or the next free number)
+              --wait SECONDS         How long to wait for the rollout (default: 600; 0 does not wait)
+              -y, --yes              Skip the confirmation prompt
 
-        Also --first and --max-failures of update:apply, and the options of bundle except -o.
-        Exit codes: 0 on all hosts, 5 refused or rolled back, 8 still going on, 9 stopped or not
-        on all hosts; others as in bowline --help.
-        """;
+            Also accepts --first and --max-failures (see update:apply), and all options of bowline release
+            except -o. Exit codes: 0 installed on all hosts, 5 refused or rolled back, 8 still in progress,
+            9 stopped or not installed on all hosts. See bowline --help for the others.
+            """;
     }
 
     @Override

@@ -15,11 +15,11 @@ final class Keygen implements OfflineCommand {
     @Override
     public String help() {
         return """
-        Usage: bowline keygen PUBLISHER
-        Makes a publisher's key pair (Ed25519): PUBLISHER.key, which signs releases and stays
-        offline, and PUBLISHER.pem, which the operator of each host installs there.
-        Files that are there are never written over.
-        """;
+            Usage: bowline keygen PUBLISHER
+            Generates a publisher's Ed25519 key pair. PUBLISHER.key signs releases and should be kept
+            offline. Install PUBLISHER.pem on each host, so that it can verify them.
+            Existing files are never overwritten.
+            """;
     }
 
     @Override

@@ -22,12 +22,12 @@ final class ShowRelease implements OfflineCommand {
     @Override
     public String help() {
         return """
-        Usage: bowline show [--publishers DIR] RELEASE       (or: bowline inspect)
-        Shows what a release brings and who says to have signed it, and verifies all digests.
+            Usage: bowline show [--publishers DIR] RELEASE       (or: bowline inspect)
+            Shows the contents and signatures of a release, and verifies the digests of its files.
 
-          --publishers DIR   verifies the signatures too, with the keys in DIR/*.pem; a release
-                             that none of them signed ends with code 5
-        """;
+              --publishers DIR   Also verify the signatures against the keys in DIR/*.pem. Exits with 5
+                                 if none of these publishers signed the release.
+            """;
     }
 
     @Override

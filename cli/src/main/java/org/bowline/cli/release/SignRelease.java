@@ -11,13 +11,13 @@ final class SignRelease implements OfflineCommand {
     @Override
     public String help() {
         return """
-        Usage: bowline sign --key FILE [-o FILE] RELEASE
-        Verifies all digests of a release, and adds the signature of a publisher. One that the same
-        key made before gives way; those of other keys stay.
+            Usage: bowline sign --key FILE [-o FILE] RELEASE
+            Verifies the digests of a release and adds a publisher's signature. An earlier signature by
+            the same key is replaced, and signatures by other keys are kept.
 
-          --key FILE           the private key: Ed25519, unencrypted PKCS#8 PEM (bowline keygen)
-          -o, --output FILE    where to write it (default: in its place)
-        """;
+              --key FILE           The private key from bowline keygen (Ed25519, unencrypted PKCS#8 PEM)
+              -o, --output FILE    The file to write (default: overwrite RELEASE)
+            """;
     }
 
     @Override

@@ -17,8 +17,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
-/** Runs the product's launcher with a shell script in place of the JVM. */
-@Execution(ExecutionMode.CONCURRENT) // the tests wait more than they compute
+/** Runs the agent's launcher with a shell script in place of the JVM. */
+@Execution(ExecutionMode.CONCURRENT) // the tests spend most of their time waiting
 abstract class LauncherFixture {
     private static final Path SCRIPTS = Path.of("src/main/sh");
     static final Duration SOON = Duration.ofMinutes(5);
@@ -28,11 +28,11 @@ abstract class LauncherFixture {
      * and adds its arguments to {@code starts}. Then it does what the next line of {@code steps} says:
      *
      * <ul>
-     *   <li>a number: end with this exit code
-     *   <li>{@code healthy}, {@code kept}, {@code kept CODE}, {@code unwell REASON}: report this of the release on
+     *   <li>a number: exit with this code
+     *   <li>{@code healthy}, {@code kept}, {@code kept CODE}, {@code unwell REASON}: report this for the release on
      *       trial
      *   <li>{@code ignore-term}: ignore SIGTERM
-     *   <li>{@code slow}: take 13 s to end after SIGTERM
+     *   <li>{@code slow}: take 13 s to exit after SIGTERM
      *   <li>no line: run until SIGTERM
      * </ul>
      *
@@ -77,18 +77,18 @@ abstract class LauncherFixture {
     private final List<Process> launchers = new ArrayList<>();
 
     @BeforeEach
-    void makeHome() throws IOException {
-        makeHome(folder.resolve("home"));
+    void createInstallation() throws IOException {
+        createInstallation(folder.resolve("home"));
         Path java = Files.createDirectories(folder.resolve("jdk/bin")).resolve("java");
         synchronized (SCRIPT_LOCK) {
             Files.writeString(java, JAVA);
         }
         executable(java);
-        jvmDoes();
+        scriptJvm();
     }
 
-    /** A home with the launcher's own scripts. */
-    final void makeHome(Path home) throws IOException {
+    /** Creates an installation directory that contains the launcher scripts. */
+    final void createInstallation(Path home) throws IOException {
         Files.createDirectories(home.resolve("bin"));
         Files.createDirectories(home.resolve("etc"));
         Files.writeString(home.resolve("etc/bowline.yaml.dist"), "name: test\n");
@@ -106,7 +106,7 @@ abstract class LauncherFixture {
     }
 
     @AfterEach
-    void endAll() {
+    void killAll() {
         for (Process launcher : launchers) {
             List<ProcessHandle> all = launcher.descendants().toList();
             launcher.destroyForcibly();
@@ -143,11 +143,11 @@ abstract class LauncherFixture {
     }
 
     /** Sets what the fake JVM does at its next starts, one step for each start. */
-    final void jvmDoes(String... steps) throws IOException {
+    final void scriptJvm(String... steps) throws IOException {
         Files.write(folder.resolve("steps"), List.of(steps));
     }
 
-    final void end(Process launcher) throws Exception {
+    final void stop(Process launcher) throws Exception {
         launcher.destroy();
         exitCode(launcher);
     }

@@ -13,15 +13,15 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class LauncherTest extends LauncherFixture {
-    /** Starts the agent, which ends at once without an error. */
+    /** Runs an agent that exits successfully right away. */
     private void runOnce() throws Exception {
-        jvmDoes("0");
+        scriptJvm("0");
         assertThat(exitCode(launch())).isZero();
     }
 
     @Test
-    void theLauncherEndsWithTheExitCodeOfTheJvm() throws Exception {
-        jvmDoes("3");
+    void theLauncherReturnsTheExitCodeOfTheJvm() throws Exception {
+        scriptJvm("3");
 
         assertThat(exitCode(launch())).isEqualTo(3);
         assertThat(lines("starts")).hasSize(1);
@@ -33,7 +33,7 @@ class LauncherTest extends LauncherFixture {
         Path store = folder.resolve("base/data/store");
         write(store.resolve("parsing/digest"), "");
         Files.createDirectories(store.resolve("quarantined"));
-        jvmDoes(Integer.toString(code));
+        scriptJvm(Integer.toString(code));
 
         assertThat(exitCode(launch())).isEqualTo(code);
 
@@ -41,28 +41,28 @@ class LauncherTest extends LauncherFixture {
     }
 
     @Test
-    void after75TheJvmIsStartedAgain() throws Exception {
-        jvmDoes("75", "75", "0");
+    void exitCode75RestartsTheJvm() throws Exception {
+        scriptJvm("75", "75", "0");
 
         assertThat(exitCode(launch())).isZero();
         assertThat(lines("starts")).hasSize(3);
     }
 
     @Test
-    void sigusr1RestartsTheAgentAndTellsItSo() throws Exception {
+    void sigusr1RestartsTheAgentAndMarksTheStopAsARestart() throws Exception {
         Process launcher = launch();
         awaitStarts(1);
 
         assertThat(exitCode(start(new ProcessBuilder("sh", "-c", "kill -USR1 " + launcher.pid()))))
                 .isZero();
         awaitStarts(2);
-        end(launcher);
+        stop(launcher);
 
         assertThat(lines("signals")).containsExactly("TERM restart", "TERM");
     }
 
     @Test
-    void stagedFilesReplaceTheListedFoldersOnceAndAreAddedToTheOthers() throws Exception {
+    void stagedFilesReplaceTheListedDirectoriesAndAreMergedIntoOthers() throws Exception {
         Path base = folder.resolve("base");
         runOnce();
         for (String file :
@@ -95,11 +95,11 @@ class LauncherTest extends LauncherFixture {
         Path data = folder.resolve("base/data");
         runOnce();
         Path cached = Files.createFile(data.resolve("karaf/bundle"));
-        jvmDoes("75");
+        scriptJvm("75");
         Process launcher = launch();
         awaitStarts(3);
         assertThat(cached).exists();
-        end(launcher);
+        stop(launcher);
 
         Files.createFile(Files.createDirectories(data.resolve("update")).resolve("clean-cache"));
         runOnce();
@@ -108,7 +108,7 @@ class LauncherTest extends LauncherFixture {
         assertThat(data.resolve("update")).isEmptyDirectory();
     }
 
-    /** The cache names the jars of the old home. */
+    /** The cache refers to the jars of the old installation. */
     @Test
     void anUpgradeInPlaceDeletesTheCache() throws Exception {
         Path startup = folder.resolve("home/etc/startup.properties");
@@ -136,10 +136,10 @@ class LauncherTest extends LauncherFixture {
         assertThat(left).doesNotExist();
     }
 
-    /** Karaf rewrites both files at each stop, and cannot start its features service with half of one. */
+    /** Karaf rewrites both files at each stop, and its features service cannot start if either is truncated. */
     @ParameterizedTest
     @ValueSource(strings = {"state.json", "digraph.json"})
-    void aFileThatAFullDiskCutDeletesTheCache(String file) throws Exception {
+    void aTruncatedStateFileDeletesTheCache(String file) throws Exception {
         runOnce();
         Path half = folder.resolve("base/data/karaf/cache/bundle19");
         Files.writeString(half.resolve("data").resolve(file), "");
@@ -160,7 +160,7 @@ class LauncherTest extends LauncherFixture {
 
         assertThat(exitCode(launch())).isEqualTo(4);
 
-        assertThat(lines("output")).singleElement().asString().contains(data + " cannot", "run as");
+        assertThat(lines("output")).singleElement().asString().contains("cannot create " + data, "run as");
         assertThat(lines("base/log/bowline.log")).singleElement().asString().contains(data + " ");
         assertThat(lines("base/run/refused")).singleElement().asString().contains(data + " ");
         Files.delete(data);
@@ -169,7 +169,7 @@ class LauncherTest extends LauncherFixture {
     }
 
     @Test
-    void theConfigurationSurvivesANewHomeInTheSamePlace() throws Exception {
+    void theConfigurationSurvivesAnUpgradeInPlace() throws Exception {
         runOnce();
         Path set = folder.resolve("base/etc/bowline.yaml");
         assertThat(set).hasContent("name: test");
@@ -182,7 +182,7 @@ class LauncherTest extends LauncherFixture {
     }
 
     @Test
-    void anotherJavaIsRefusedByName() throws Exception {
+    void anUnsupportedJavaVersionIsReported() throws Exception {
         Files.writeString(folder.resolve("jdk/bin/java"), "#!/bin/sh\necho ' java.specification.version = 25' >&2\n");
 
         assertThat(exitCode(launch())).isEqualTo(1);
@@ -191,7 +191,7 @@ class LauncherTest extends LauncherFixture {
     }
 
     @Test
-    void namesAreUtf8WhateverTheLocale() throws Exception {
+    void theJvmAlwaysGetsAUtf8Locale() throws Exception {
         runOnce();
 
         assertThat(lines("locales")).containsExactly("C.UTF-8");
@@ -219,7 +219,7 @@ class LauncherTest extends LauncherFixture {
 
         assertThat(launcher.children()).containsExactly(jvm());
         assertThat(lines("starts").get(0)).contains("-Dbowline.launcher=" + launcher.pid() + " ");
-        end(launcher);
+        stop(launcher);
     }
 
     @Test
@@ -232,7 +232,7 @@ class LauncherTest extends LauncherFixture {
         assertThat(exitCode(launch())).isEqualTo(5);
 
         jvm.destroyForcibly();
-        jvmDoes("0");
+        scriptJvm("0");
         await().atMost(SOON).until(() -> exitCode(launch()) == 0);
     }
 }

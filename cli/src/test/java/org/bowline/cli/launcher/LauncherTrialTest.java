@@ -14,20 +14,20 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** How the launcher runs a release on trial, and keeps it or goes back. */
+/** Tests how the launcher runs a release on trial, and then keeps it or rolls it back. */
 class LauncherTrialTest extends LauncherFixture {
     private Path releases;
 
     @BeforeEach
     void makeRelease() throws IOException {
         releases = Files.createDirectories(folder.resolve("base/data/releases"));
-        makeHome(releases.resolve("2.0/home"));
+        createInstallation(releases.resolve("2.0/home"));
     }
 
     @Test
     void aKeptReleaseRunsFromThenOn() throws Exception {
-        jvmDoes("75", "kept 75", "3");
-        order("7 2.0 90");
+        scriptJvm("75", "kept 75", "3");
+        request("7 2.0 90");
 
         int code = exitCode(launch());
 
@@ -39,9 +39,9 @@ class LauncherTrialTest extends LauncherFixture {
     }
 
     @Test
-    void aKeptReleaseThatEndsAlsoEndsTheLauncher() throws Exception {
-        jvmDoes("kept 4", "3");
-        order("7 2.0 90");
+    void theLauncherExitsWhenAKeptReleaseExits() throws Exception {
+        scriptJvm("kept 4", "3");
+        request("7 2.0 90");
 
         assertThat(exitCode(launch())).isEqualTo(4);
         assertThat(exitCode(launch())).isEqualTo(3);
@@ -50,9 +50,9 @@ class LauncherTrialTest extends LauncherFixture {
     }
 
     @Test
-    void aReleaseHasItsOwnHomeAndAnEmptyCacheAtItsFirstStart() throws Exception {
+    void aReleaseStartsFromItsOwnDirectoryWithAnEmptyCache() throws Exception {
         Path old = Files.createDirectories(releases.resolve("2.0/karaf/cache/old"));
-        order("7 2.0 90");
+        request("7 2.0 90");
 
         Process launcher = launch();
         awaitStarts(1);
@@ -63,78 +63,78 @@ class LauncherTrialTest extends LauncherFixture {
                 .contains("-Dkaraf.data=" + releases.toRealPath().resolve("2.0/karaf") + " ")
                 .contains("-Dbowline.home.own=" + folder.toRealPath().resolve("home") + " ")
                 .contains("-Dbowline.data=" + releases.toRealPath().getParent() + " ");
-        end(launcher);
+        stop(launcher);
     }
 
     @Test
-    void afterTwoCrashesTheReleaseGoesBack() throws Exception {
-        jvmDoes("1", "1");
-        order("7 2.0 90");
+    void aReleaseIsRolledBackAfterTwoCrashes() throws Exception {
+        scriptJvm("1", "1");
+        request("7 2.0 90");
 
         Process launcher = launch();
         awaitStarts(3);
 
         assertThat(started()).containsExactly("2.0 7", "2.0 7", "own ");
-        assertThat(file("returned")).startsWith("7 it ended 2 times before");
+        assertThat(file("returned")).startsWith("7 the agent exited 2 times");
         assertThat(onTrial()).isEmpty();
         assertThat(releases.resolve("current")).doesNotExist();
-        end(launcher);
+        stop(launcher);
     }
 
     @Test
-    void oneCrashIsForgiven() throws Exception {
-        jvmDoes("1", "kept 75");
-        order("7 2.0 90");
+    void aSingleCrashIsTolerated() throws Exception {
+        scriptJvm("1", "kept 75");
+        request("7 2.0 90");
 
         Process launcher = launch();
         awaitStarts(3);
 
         assertThat(started()).containsExactly("2.0 7", "2.0 7", "2.0 ");
-        end(launcher);
+        stop(launcher);
     }
 
     @Test
-    void aReleaseThatReportsAFailureGoesBackAtOnce() throws Exception {
-        jvmDoes("unwell a bundle is not active");
-        order("7 2.0 90");
+    void aReleaseThatReportsAFailureIsRolledBackImmediately() throws Exception {
+        scriptJvm("unwell a bundle is not active");
+        request("7 2.0 90");
 
         Process launcher = launch();
         awaitStarts(2);
 
         assertThat(started()).containsExactly("2.0 7", "own ");
         assertThat(file("returned")).isEqualTo("7 a bundle is not active");
-        end(launcher);
+        stop(launcher);
     }
 
     @Test
-    void aReleaseThatHangsGoesBackWhenItsTimeIsOver() throws Exception {
-        order("7 2.0 10");
+    void aHangingReleaseIsRolledBackAfterTheTimeLimit() throws Exception {
+        request("7 2.0 10");
 
         Process launcher = launch();
         awaitStarts(2);
 
         assertThat(started()).containsExactly("2.0 7", "own ");
-        assertThat(file("returned")).isEqualTo("7 it was not known to be well after 10 s");
-        end(launcher);
+        assertThat(file("returned")).startsWith("7 ").endsWith("within 10 s");
+        stop(launcher);
     }
 
     @Test
     void aReleaseThatIgnoresSigtermIsKilled() throws Exception {
-        jvmDoes("ignore-term");
-        order("7 2.0 10");
+        scriptJvm("ignore-term");
+        request("7 2.0 10");
 
         Process launcher = launch();
         awaitStarts(2);
 
         assertThat(started()).containsExactly("2.0 7", "own ");
-        end(launcher);
+        stop(launcher);
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"healthy", "kept"})
     void theTimeLimitEndsWhenTheReleaseIsHealthy(String report) throws Exception {
-        jvmDoes(report);
-        order("7 2.0 10");
+        scriptJvm(report);
+        request("7 2.0 10");
 
         Process launcher = launch();
         awaitStarts(1);
@@ -142,52 +142,52 @@ class LauncherTrialTest extends LauncherFixture {
         await().during(Duration.ofSeconds(12))
                 .atMost(SOON)
                 .until(() -> lines("starts").size() == 1 && jvm().isAlive());
-        end(launcher);
+        stop(launcher);
     }
 
     @Test
     void theTrialOutlivesALauncherThatIsKilled() throws Exception {
-        order("7 2.0 90");
+        request("7 2.0 90");
         Process launcher = launch();
         awaitStarts(1);
         kill(launcher);
 
-        jvmDoes("", "kept 75");
+        scriptJvm("", "kept 75");
         Process second = launch();
         awaitStarts(2);
         kill(second);
-        jvmDoes("0");
+        scriptJvm("0");
 
         assertThat(exitCode(launch())).isZero();
         assertThat(started()).containsExactly("2.0 7", "2.0 7", "own ");
-        assertThat(file("returned")).startsWith("7 it ended 2 times");
+        assertThat(file("returned")).startsWith("7 the agent exited 2 times");
     }
 
     @Test
-    void aReleaseThatHangsEndsThoughTheLauncherWasKilled() throws Exception {
-        order("7 2.0 10");
+    void aHangingReleaseIsStoppedEvenIfTheLauncherWasKilled() throws Exception {
+        request("7 2.0 10");
         Process launcher = launch();
         awaitStarts(1);
-        await().atMost(SOON).until(() -> launcher.children().count() == 2); // the JVM, its clock
+        await().atMost(SOON).until(() -> launcher.children().count() == 2); // the JVM and its watchdog
         launcher.destroyForcibly().waitFor();
 
         awaitFreeLock();
-        jvmDoes("0");
+        scriptJvm("0");
 
         assertThat(exitCode(launch())).isZero();
         assertThat(started()).containsExactly("2.0 7", "own ");
     }
 
     @Test
-    void aKeptReleaseStaysKeptThoughTheLauncherWasKilled() throws Exception {
-        jvmDoes("kept");
-        order("7 2.0 90");
+    void aKeptReleaseStaysCurrentEvenIfTheLauncherWasKilled() throws Exception {
+        scriptJvm("kept");
+        request("7 2.0 90");
         Process launcher = launch();
         awaitStarts(1);
         awaitKept("7");
         kill(launcher);
 
-        jvmDoes("0");
+        scriptJvm("0");
 
         assertThat(exitCode(launch())).isZero();
         assertThat(started()).containsExactly("2.0 7", "2.0 ");
@@ -195,15 +195,15 @@ class LauncherTrialTest extends LauncherFixture {
     }
 
     @Test
-    void aStopByTheOperatorIsNoFailedStart() throws Exception {
-        order("7 2.0 90");
+    void aStopByTheOperatorDoesNotCountAsAFailedStart() throws Exception {
+        request("7 2.0 90");
         for (int i = 1; i <= 3; i++) {
             Process launcher = launch();
             awaitStarts(i);
-            end(launcher);
+            stop(launcher);
         }
 
-        jvmDoes("kept 0");
+        scriptJvm("kept 0");
 
         assertThat(exitCode(launch())).isZero();
         assertThat(started()).containsOnly("2.0 7").hasSize(4);
@@ -211,31 +211,31 @@ class LauncherTrialTest extends LauncherFixture {
 
     @Test
     void aStoppedReleaseMayTakeLongerThanItsTimeLimit() throws Exception {
-        jvmDoes("slow", "kept 0");
-        order("7 2.0 10");
+        scriptJvm("slow", "kept 0");
+        request("7 2.0 10");
         Process launcher = launch();
         await().atMost(SOON).until(() -> Files.exists(folder.resolve("slow")));
 
-        end(launcher);
+        stop(launcher);
 
         assertThat(exitCode(launch())).isZero();
         assertThat(started()).containsExactly("2.0 7", "2.0 7");
     }
 
     @Test
-    void theWayBackToTheOwnHomeIsAlsoATrial() throws Exception {
+    void returningToTheOriginalInstallationIsAlsoATrial() throws Exception {
         Files.writeString(releases.resolve("current"), "2.0\n");
         Path old = Files.createDirectories(folder.resolve("base/data/karaf/cache/old"));
-        jvmDoes("1", "1", "75", "0");
-        order("8 own 90");
+        scriptJvm("1", "1", "75", "0");
+        request("8 own 90");
 
         assertThat(exitCode(launch())).isZero();
         assertThat(old).doesNotExist();
         assertThat(started()).containsExactly("own 8", "own 8", "2.0 ", "2.0 ");
         assertThat(file("current")).isEqualTo("2.0");
 
-        jvmDoes("kept 75", "0");
-        order("9 own 90");
+        scriptJvm("kept 75", "0");
+        request("9 own 90");
 
         assertThat(exitCode(launch())).isZero();
         assertThat(file("current")).isEqualTo("own");
@@ -243,26 +243,26 @@ class LauncherTrialTest extends LauncherFixture {
     }
 
     @Test
-    void withoutTheHomeOfAReleaseTheOwnHomeRuns() throws Exception {
+    void theOriginalInstallationRunsIfAReleaseIsMissing() throws Exception {
         Files.writeString(releases.resolve("current"), "3.0\n");
-        jvmDoes("75", "0");
-        order("7 4.0 90");
+        scriptJvm("75", "0");
+        request("7 4.0 90");
 
         assertThat(exitCode(launch())).isZero();
         assertThat(started()).containsExactly("own ", "own ");
-        assertThat(file("returned")).isEqualTo("7 its home is not there");
+        assertThat(file("returned")).startsWith("7 ").endsWith("is missing");
     }
 
     @Test
-    void theNextOrderEndsTheTrialOfAKeptRelease() throws Exception {
-        makeHome(releases.resolve("3.0/home"));
-        jvmDoes("kept", "kept 0");
-        order("7 2.0 90");
+    void theNextRequestEndsTheTrialOfAKeptRelease() throws Exception {
+        createInstallation(releases.resolve("3.0/home"));
+        scriptJvm("kept", "kept 0");
+        request("7 2.0 90");
         Process launcher = launch();
         awaitStarts(1);
         awaitKept("7");
 
-        order("8 3.0 90");
+        request("8 3.0 90");
         jvm().destroyForcibly();
 
         assertThat(exitCode(launcher)).isEqualTo(137);
@@ -271,13 +271,13 @@ class LauncherTrialTest extends LauncherFixture {
         assertThat(file("current")).isEqualTo("2.0");
     }
 
-    private void awaitKept(String order) {
+    private void awaitKept(String request) {
         await().atMost(SOON)
                 .until(() ->
-                        Files.exists(releases.resolve("kept")) && file("kept").equals(order));
+                        Files.exists(releases.resolve("kept")) && file("kept").equals(request));
     }
 
-    private void order(String line) throws IOException {
+    private void request(String line) throws IOException {
         Files.writeString(releases.resolve("next"), line + "\n");
     }
 
@@ -293,7 +293,7 @@ class LauncherTrialTest extends LauncherFixture {
         }
     }
 
-    /** All starts, each as {@code RELEASE ORDER}. */
+    /** Returns all starts, each as {@code RELEASE REQUEST_ID}. */
     private List<String> started() throws IOException {
         return lines("starts").stream()
                 .map(line -> line.replaceFirst(".*-Dbowline.release=(\\S+) -Dbowline.trial=(\\S*).*", "$1 $2"))

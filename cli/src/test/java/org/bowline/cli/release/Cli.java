@@ -8,14 +8,14 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 
 /**
- * What a command did.
+ * The result of a command.
  *
  * @param out standard output
  * @param err standard error
  */
 record Cli(int code, String out, String err) {
     static Cli run(Object... words) {
-        return with((command, out) -> fail("An agent was asked: " + command), words);
+        return with((command, out) -> fail("Unexpected command for the agent: " + command), words);
     }
 
     static Cli with(AgentCommands agent, Object... words) {

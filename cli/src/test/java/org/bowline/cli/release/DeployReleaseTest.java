@@ -28,7 +28,7 @@ class DeployReleaseTest {
     @TempDir
     Path folder;
 
-    private final List<List<String>> asked = new ArrayList<>();
+    private final List<List<String>> commands = new ArrayList<>();
     private String failing = "";
     private Path added;
 
@@ -39,17 +39,17 @@ class DeployReleaseTest {
     }
 
     @Test
-    void addsWhatBundleAndSignMakeAndAppliesItByItsDigest() throws IOException {
+    void uploadsTheSameFileAsReleaseAndSignAndAppliesItByDigest() throws IOException {
         Path jar = Jars.bundle(folder, "com.example.a", "1.2.0");
         Path byHand = folder.resolve("by-hand");
-        Cli.run("bundle", "--name", "com.example.a", "--version", "1.2.0", "--sequence", 5, "-o", byHand, jar);
+        Cli.run("release", "--name", "com.example.a", "--version", "1.2.0", "--sequence", 5, "-o", byHand, jar);
         Cli.run("sign", "--key", folder.resolve("acme.key"), byHand);
 
         assertThat(deploy("1.2.0", "--first", "beta", "-y").code()).isZero();
 
         assertThat(added).hasSameBinaryContentAs(byHand);
-        assertThat(Path.of(asked.get(1).get(1))).doesNotExist();
-        assertThat(String.join(" ", asked.get(2)))
+        assertThat(Path.of(commands.get(1).get(1))).doesNotExist();
+        assertThat(String.join(" ", commands.get(2)))
                 .isEqualTo("update:apply sha256:" + Sha256.hex(byHand) + " --wait 600 --first beta -y");
     }
 
@@ -61,7 +61,7 @@ class DeployReleaseTest {
     }
 
     @Test
-    void whatIsGivenIsNotDerived() throws IOException {
+    void explicitOptionsOverrideTheDefaults() throws IOException {
         deploy("1.0.0", "--name", "line", "--version", "3.0.0", "--sequence", 8);
 
         assertThat(ReleaseFile.open(added).manifest().title()).isEqualTo("line 3.0.0");
@@ -69,20 +69,20 @@ class DeployReleaseTest {
     }
 
     @Test
-    void endsAtTheFirstCommandThatFailsWithItsExitCode() throws IOException {
+    void stopsAtTheFirstFailingCommandAndReturnsItsExitCode() throws IOException {
         failing = "content:add";
         Cli notAdded = deploy("1.2.0");
-        assertThat(asked).hasSize(2);
+        assertThat(commands).hasSize(2);
         failing = "update:apply";
         Cli notApplied = deploy("1.2.0");
 
         assertThat(List.of(notAdded.code(), notApplied.code())).containsOnly(9);
         assertThat(notAdded.err()).contains("Nothing was deployed");
-        assertThat(notApplied.err()).contains("com.example.a 1.2.0 was added", "update:status");
+        assertThat(notApplied.err()).contains("com.example.a 1.2.0 was uploaded", "update:status");
     }
 
     @Test
-    void aWrongCommandLineReachesNoAgent() throws IOException {
+    void anInvalidCommandLineNeverContactsTheAgent() throws IOException {
         Path jar = Jars.bundle(folder, "com.example.a", "1.2.0");
         Path key = folder.resolve("acme.key");
 
@@ -96,11 +96,11 @@ class DeployReleaseTest {
     private Cli deploy(String version, Object... options) throws IOException {
         Path jar = Jars.bundle(folder, "com.example.a", version);
         Stream<Object> words = Stream.of("deploy", "--key", folder.resolve("acme.key"), jar);
-        return Cli.with(this::answer, Stream.concat(words, Stream.of(options)).toArray());
+        return Cli.with(this::runOnFakeAgent, Stream.concat(words, Stream.of(options)).toArray());
     }
 
-    private int answer(List<String> command, OutputStream out) {
-        asked.add(command);
+    private int runOnFakeAgent(List<String> command, OutputStream out) {
+        commands.add(command);
         try {
             if (command.get(0).equals("update:list")) {
                 out.write(LISTED.getBytes(StandardCharsets.UTF_8));

@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** What makes a folder look like the home of an agent. */
+/** Creates minimal installation directories. */
 final class Homes {
     private Homes() {}
 

@@ -13,11 +13,11 @@ import java.util.jar.JarFile;
 import java.util.jar.JarOutputStream;
 import java.util.jar.Manifest;
 
-/** Small jars. */
+/** Creates small jars for tests. */
 final class Jars {
     private Jars() {}
 
-    /** With headers of that name and value, one after the other. */
+    /** Creates a jar. The headers are alternating names and values. */
     static Path jar(Path file, String... headers) throws IOException {
         Manifest manifest = new Manifest();
         manifest.getMainAttributes().putValue("Manifest-Version", "1.0");
@@ -35,14 +35,14 @@ final class Jars {
         return file;
     }
 
-    /** Has a fixed time, so that the same arguments always give the same bytes. */
+    /** Creates an entry with a fixed time, so that the same arguments always produce the same bytes. */
     private static JarEntry entry(String name) {
         JarEntry entry = new JarEntry(name);
         entry.setTimeLocal(LocalDateTime.of(2020, 1, 1, 0, 0));
         return entry;
     }
 
-    /** An OSGi bundle. */
+    /** Creates an OSGi bundle. */
     static Path bundle(Path folder, String symbolicName, String version, String... headers) throws IOException {
         List<String> all = new ArrayList<>(List.of("Bundle-ManifestVersion", "2"));
         all.addAll(List.of("Bundle-SymbolicName", symbolicName, "Bundle-Version", version));
@@ -51,7 +51,7 @@ final class Jars {
         return jar(folder.resolve(name + "-" + version + ".jar"), all.toArray(String[]::new));
     }
 
-    /** The same bundle with a library in it, which came with the pom that Maven gave it. */
+    /** Copies an OSGi bundle and adds the Maven metadata of an embedded library. */
     static Path withLibrary(Path bundle) throws IOException {
         Path copy = bundle.resolveSibling("with-library-" + bundle.getFileName());
         try (JarFile from = new JarFile(bundle.toFile());

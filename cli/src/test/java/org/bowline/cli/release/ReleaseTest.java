@@ -46,8 +46,8 @@ class ReleaseTest {
     }
 
     @Test
-    void theManifestSaysAllThatTheArchiveHolds() throws Exception {
-        Path file = bundle(content);
+    void theManifestListsEverythingInTheArchive() throws Exception {
+        Path file = build(content);
 
         assertThat(manifest(file))
                 .isEqualTo("{\"format\":1,\"name\":\"bowline\",\"version\":\"0.1.1\",\"sequence\":2,"
@@ -70,9 +70,9 @@ class ReleaseTest {
     }
 
     @Test
-    void theFeatureDependsOnThoseWhosePackagesItImports() throws Exception {
-        assertThat(text(bundle(content))).contains(xml());
-        assertThat(text(bundle(acme))).contains("""
+    void aFeatureDependsOnTheFeaturesWhosePackagesItImports() throws Exception {
+        assertThat(text(build(content))).contains(xml());
+        assertThat(text(build(acme))).contains("""
                           <feature name="acme.probe" version="1.2.0">
                             <feature dependency="true">bowline-http</feature>
                             <bundle>mvn:bundle/acme.probe/1.2.0</bundle>
@@ -82,7 +82,7 @@ class ReleaseTest {
 
     @Test
     void aBundleAndItsLibraryMakeOneFeature() throws Exception {
-        Path file = bundle(content, "--feature", "acme", "--feature-version", "7", acme, library);
+        Path file = build(content, "--feature", "acme", "--feature-version", "7", acme, library);
 
         ReleaseFile release = ReleaseFile.open(file);
         List<ReleaseManifest.Feature> features = release.manifest().features();
@@ -96,36 +96,36 @@ class ReleaseTest {
     }
 
     @Test
-    void bundlesWithTheSameLibraryInThemLieApart() throws Exception {
+    void modulesThatEmbedTheSameLibraryGetDifferentPaths() throws Exception {
         Path one = Jars.withLibrary(Jars.bundle(folder, "acme.one", "1.0.0"));
         Path two = Jars.withLibrary(Jars.bundle(folder, "acme.two", "1.0.0"));
 
-        assertThat(manifest(bundle(one, two)))
+        assertThat(manifest(build(one, two)))
                 .contains(
                         "\"repository/bundle/acme.one/1.0.0/acme.one-1.0.0.jar\"",
                         "\"repository/bundle/acme.two/1.0.0/acme.two-1.0.0.jar\"");
     }
 
     @Test
-    void whatIsSpecialAboutAReleaseIsSigned() throws Exception {
-        Path file = bundle("--older", "--no-way-back", "--replaces=bowline-content", acme);
+    void theFlagsOfAReleaseArePartOfTheManifest() throws Exception {
+        Path file = build("--older", "--no-way-back", "--replaces=bowline-content", acme);
 
         assertThat(manifest(file)).contains("\"older\":true,\"wayBack\":false", "\"replaces\":\"bowline-content\"");
         assertThat(Cli.run("show", file).out())
-                .contains("may follow a later one", "Way back    none", "place of bowline-content");
+                .contains("over a newer release", "Rollback    not possible", "replaces bowline-content");
     }
 
     @Test
-    void theSameInputMakesTheSameBytes() throws Exception {
-        byte[] first = Files.readAllBytes(bundle(content, acme));
-        byte[] second = Files.readAllBytes(bundle(content, acme));
+    void theOutputIsReproducible() throws Exception {
+        byte[] first = Files.readAllBytes(build(content, acme));
+        byte[] second = Files.readAllBytes(build(content, acme));
 
         assertThat(second).isEqualTo(first);
     }
 
     @Test
-    void signingChangesNothingButTheFirstMember() throws Exception {
-        Path file = bundle(content);
+    void signingChangesOnlyTheFirstEntry() throws Exception {
+        Path file = build(content);
         byte[] unsigned = Files.readAllBytes(file);
         assertThat(Cli.run("keygen", folder.resolve("acme")).code()).isZero();
 
@@ -138,15 +138,15 @@ class ReleaseTest {
         assertThat(text(signed)).endsWith(text(file).substring(text(file).indexOf("repository/")));
         Cli show = Cli.run("show", "--publishers", folder, signed);
         assertThat(show.code()).isZero();
-        assertThat(show.out()).contains("valid: acme", "All digests are right.", CONTENT_PATH);
+        assertThat(show.out()).contains("valid: acme", "All digests are valid.", CONTENT_PATH);
     }
 
     @Test
-    void aWholeAgentLiesBelowHome() throws Exception {
+    void aWholeAgentIsStoredUnderHome() throws Exception {
         Path home = Homes.agent(folder.resolve("product"), "0.2.0");
         Files.writeString(home.resolve("LICENSE"), "free");
 
-        Path file = bundle("--home", home);
+        Path file = build("--home", home);
 
         assertThat(manifest(file))
                 .contains(
@@ -154,13 +154,13 @@ class ReleaseTest {
                         "[{\"path\":\"home/LICENSE\",\"size\":4,",
                         "{\"path\":\"home/bin/bowline-agent\",\"size\":10,",
                         "{\"path\":\"home/bin/bowline-jvm\",\"size\":10,");
-        assertThat(Cli.run("show", file).out()).contains("Product     0.2.0");
+        assertThat(Cli.run("show", file).out()).contains("Agent       0.2.0");
     }
 
     @Test
-    void tarMakesTheVerySameArchive() throws Exception {
+    void gnuTarProducesAnIdenticalArchive() throws Exception {
         assumeTrue(tar("--version").contains("GNU tar"), "needs GNU tar");
-        Path file = bundle(content, acme, "--feature", "x", library);
+        Path file = build(content, acme, "--feature", "x", library);
         Path unpacked = Files.createDirectories(folder.resolve("unpacked"));
 
         List<String> names = tar("-tf", file.toString()).lines().toList();
@@ -181,9 +181,9 @@ class ReleaseTest {
         assertThat(unpacked.resolve(CONTENT_PATH)).hasSameBinaryContentAs(content);
     }
 
-    private Path bundle(Object... more) {
+    private Path build(Object... more) {
         Path file = folder.resolve("release");
-        List<Object> words = new ArrayList<>(List.of("bundle", "--name", "bowline", "--version", "0.1.1"));
+        List<Object> words = new ArrayList<>(List.of("release", "--name", "bowline", "--version", "0.1.1"));
         words.addAll(List.of("--sequence", "2", "-o", file));
         words.addAll(List.of(more));
         Cli done = Cli.run(words.toArray());
@@ -219,9 +219,9 @@ class ReleaseTest {
         try {
             Process process =
                     new ProcessBuilder(command).redirectErrorStream(true).start();
-            String said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+            String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
             process.waitFor();
-            return said;
+            return output;
         } catch (IOException e) {
             return "no tar: " + e.getMessage();
         }

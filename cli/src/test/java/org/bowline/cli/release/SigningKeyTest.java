@@ -20,7 +20,7 @@ class SigningKeyTest {
     Path folder;
 
     @Test
-    void thePublicHalfIsWorkedOutAsRfc8032Says() throws Exception {
+    void thePublicKeyMatchesTheRfc8032TestVector() throws Exception {
         SigningKey key = rfc8032();
 
         String spki = HexFormat.of().formatHex(key.publisher().key().getEncoded());
@@ -32,7 +32,7 @@ class SigningKeyTest {
     }
 
     @Test
-    void aSignedEnvelopeIsReadBackAsItWas() throws Exception {
+    void aSignedEnvelopeSurvivesARoundTrip() throws Exception {
         SigningKey key = SigningKey.generate();
         Envelope signed = key.sign(UNSIGNED);
 
@@ -44,7 +44,7 @@ class SigningKeyTest {
     }
 
     @Test
-    void aSignatureOfOtherBytesIsNone() {
+    void aSignatureOverDifferentBytesIsInvalid() {
         SigningKey key = SigningKey.generate();
         Envelope signed = key.sign(UNSIGNED);
 
@@ -57,7 +57,7 @@ class SigningKeyTest {
     }
 
     @Test
-    void signingAgainReplacesOnlyOnesOwn() {
+    void signingAgainReplacesOnlyTheSignatureOfThatKey() {
         SigningKey one = SigningKey.generate();
         SigningKey other = SigningKey.generate();
 

@@ -3,23 +3,28 @@ package org.bowline.api.rest;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.util.Optional;
+import org.bowline.api.RefusedException;
 import org.osgi.annotation.versioning.ProviderType;
 
 /**
- * Runs one of Bowline's commands for {@code bin/bowline --host}. The caller checks that it acts for an admin. Safe for
- * use by any thread.
+ * Runs one of Bowline's commands for {@code bin/bowline --host}. The caller authenticates the client, and the shell
+ * checks that the client's role allows the command. Thread-safe.
  *
  * @since 1.1
  */
 @ProviderType
 public interface RemoteShell {
     /**
-     * Serves a client until it has gone or {@code in} fails. It closes neither stream, and uses neither afterwards.
+     * Serves a client until it disconnects or {@code in} fails. Neither stream is closed or used afterwards.
      *
-     * @param in the frames of the client
-     * @param out for the frames to the client; it is flushed after each
+     * @param in the frames from the client
+     * @param out receives the frames for the client, and is flushed after each one
      * @param user the name of the API token, for the audit log
+     * @param role the role of the API token, such as {@code viewer}
      * @param source the client's IP address, for the audit log
+     * @return the refusal, if the client was not allowed to run its command; the caller records it in the audit log
      */
-    void serve(InputStream in, OutputStream out, String user, String source) throws IOException;
+    Optional<RefusedException> serve(InputStream in, OutputStream out, String user, String role, String source)
+            throws IOException;
 }

@@ -6,17 +6,20 @@ import org.apache.karaf.shell.api.action.Option;
 import org.apache.karaf.shell.api.action.lifecycle.Service;
 import org.apache.karaf.shell.support.completers.FileCompleter;
 import org.bowline.backup.Backups;
+import org.bowline.spi.rest.Role;
 import org.bowline.spi.shell.BowlineCommand;
 import org.bowline.spi.shell.CommandOutput;
+import org.bowline.spi.shell.RequiresRole;
 import org.jspecify.annotations.Nullable;
 
 /** {@code host:backup}: writes all that a new machine needs to become this host. */
 @Service
+@RequiresRole(Role.ADMIN)
 @Command(
         scope = "host",
         name = "backup",
         description =
-                "Writes a backup of this host and of what its group has agreed on. It contains the host's private key.")
+                "Writes a backup of this host and of what its group has agreed on." + " It contains the host's private key.")
 public final class HostBackupCommand extends BowlineCommand {
     @Option(name = "--no-content", description = "Leaves the content out; a restored host fetches it from the others.")
     boolean noContent;

@@ -12,11 +12,14 @@ import org.apache.karaf.shell.api.action.lifecycle.Service;
 import org.apache.karaf.shell.support.completers.FileCompleter;
 import org.bowline.backup.Backups;
 import org.bowline.backup.RestorePlan;
+import org.bowline.spi.rest.Role;
 import org.bowline.spi.shell.CommandOutput;
 import org.bowline.spi.shell.ConfirmedCommand;
+import org.bowline.spi.shell.RequiresRole;
 
 /** {@code host:restore}: makes this machine the host of a backup. */
 @Service
+@RequiresRole(Role.ADMIN)
 @Command(
         scope = "host",
         name = "restore",

@@ -9,10 +9,12 @@ import org.apache.karaf.shell.api.action.Option;
 import org.apache.karaf.shell.api.action.lifecycle.Service;
 import org.apache.karaf.shell.api.console.CommandLine;
 import org.bowline.jointokens.JoinTokens;
+import org.bowline.spi.rest.Role;
 import org.bowline.spi.shell.BowlineCommand;
 import org.bowline.spi.shell.CommandOutput;
 import org.bowline.spi.shell.DetailCommand;
 import org.bowline.spi.shell.ListingCommand;
+import org.bowline.spi.shell.RequiresRole;
 import org.bowline.spi.shell.Table;
 import org.bowline.spi.shell.WordCompleter;
 
@@ -22,6 +24,7 @@ public final class JoinTokenCommands {
 
     /** {@code link:join-tokens} */
     @Service
+    @RequiresRole(Role.ADMIN)
     @Command(scope = "link", name = "join-tokens", description = "Lists the join tokens of the group.")
     public static final class ListJoinTokens extends ListingCommand {
         @Override
@@ -44,6 +47,7 @@ public final class JoinTokenCommands {
 
     /** {@code link:join-token-create}: its output is valid YAML, so that it can be appended to a file. */
     @Service
+    @RequiresRole(Role.ADMIN)
     @Command(
             scope = "link",
             name = "join-token-create",
@@ -75,6 +79,7 @@ public final class JoinTokenCommands {
 
     /** {@code link:join-token-revoke} */
     @Service
+    @RequiresRole(Role.ADMIN)
     @Command(
             scope = "link",
             name = "join-token-revoke",

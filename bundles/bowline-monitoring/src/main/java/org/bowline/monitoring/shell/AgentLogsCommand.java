@@ -8,12 +8,15 @@ import org.apache.karaf.shell.api.action.lifecycle.Service;
 import org.bowline.api.identity.HostId;
 import org.bowline.api.identity.Identity;
 import org.bowline.monitoring.support.Diagnostics;
+import org.bowline.spi.rest.Role;
 import org.bowline.spi.shell.CommandOutput;
 import org.bowline.spi.shell.LogCommand;
+import org.bowline.spi.shell.RequiresRole;
 import org.bowline.spi.shell.WordCompleter;
 
 /** {@code diag:logs}: the log of a host's agent. */
 @Service
+@RequiresRole(Role.OPERATOR)
 @Command(scope = "diag", name = "logs", description = "Prints the log of a host's agent, with secrets hidden.")
 public final class AgentLogsCommand extends LogCommand {
     @Argument(name = "host", description = "Its name, address or id; without it, this host.", multiValued = true)

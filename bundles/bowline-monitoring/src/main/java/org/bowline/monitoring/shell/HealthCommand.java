@@ -6,13 +6,16 @@ import org.apache.karaf.shell.api.action.Option;
 import org.apache.karaf.shell.api.action.lifecycle.Service;
 import org.bowline.monitoring.health.HealthChecks;
 import org.bowline.monitoring.health.HealthChecks.CheckResult;
+import org.bowline.spi.rest.Role;
 import org.bowline.spi.shell.ColouredText;
 import org.bowline.spi.shell.CommandOutput;
 import org.bowline.spi.shell.ListingCommand;
+import org.bowline.spi.shell.RequiresRole;
 import org.bowline.spi.shell.Table;
 
 /** {@code diag:health}: the health checks of this host, one by one. */
 @Service
+@RequiresRole(Role.VIEWER)
 @Command(
         scope = "diag",
         name = "health",

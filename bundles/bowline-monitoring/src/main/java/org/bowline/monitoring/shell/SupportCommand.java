@@ -15,14 +15,17 @@ import org.bowline.api.identity.HostId;
 import org.bowline.api.identity.Identity;
 import org.bowline.monitoring.support.Diagnostics;
 import org.bowline.monitoring.support.SupportPlan;
+import org.bowline.spi.rest.Role;
 import org.bowline.spi.shell.BowlineCommand;
 import org.bowline.spi.shell.CommandOutput;
+import org.bowline.spi.shell.RequiresRole;
 import org.bowline.spi.shell.UsageException;
 import org.bowline.spi.shell.WordCompleter;
 import org.jspecify.annotations.Nullable;
 
 /** {@code diag:support}: says what a support bundle contains, and writes it. */
 @Service
+@RequiresRole(Role.ADMIN)
 @Command(
         scope = "diag",
         name = "support",

@@ -4,13 +4,16 @@ import java.util.List;
 import org.apache.karaf.shell.api.action.Command;
 import org.apache.karaf.shell.api.action.lifecycle.Service;
 import org.bowline.monitoring.alert.Alerts;
+import org.bowline.spi.rest.Role;
 import org.bowline.spi.shell.ColouredText;
 import org.bowline.spi.shell.CommandOutput;
 import org.bowline.spi.shell.ListingCommand;
+import org.bowline.spi.shell.RequiresRole;
 import org.bowline.spi.shell.Table;
 
 /** {@code diag:test-alert}: shows whether alerts of this host would arrive. */
 @Service
+@RequiresRole(Role.ADMIN)
 @Command(scope = "diag", name = "test-alert", description = "Sends a test from this host to the receivers of alerts.")
 public final class TestAlertCommand extends ListingCommand {
     private static final Table<Alerts.Delivery> DELIVERIES = new Table<Alerts.Delivery>()

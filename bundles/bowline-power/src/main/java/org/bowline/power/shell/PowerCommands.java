@@ -3,8 +3,10 @@ package org.bowline.power.shell;
 import org.apache.karaf.shell.api.action.Command;
 import org.apache.karaf.shell.api.action.lifecycle.Service;
 import org.bowline.power.Power;
+import org.bowline.spi.rest.Role;
 import org.bowline.spi.shell.CommandOutput;
 import org.bowline.spi.shell.ConfirmedCommand;
+import org.bowline.spi.shell.RequiresRole;
 
 /** The commands that take this machine down. */
 public final class PowerCommands {
@@ -25,6 +27,7 @@ public final class PowerCommands {
 
     /** {@code host:reboot}. */
     @Service
+    @RequiresRole(Role.ADMIN)
     @Command(scope = "host", name = "reboot", description = "Reboots this machine; needs system.apply.")
     public static final class RebootCommand extends PowerCommand {
         @Override
@@ -35,6 +38,7 @@ public final class PowerCommands {
 
     /** {@code host:poweroff}. It is not called {@code shutdown}, because that word stops only the JVM in Karaf. */
     @Service
+    @RequiresRole(Role.ADMIN)
     @Command(scope = "host", name = "poweroff", description = "Shuts this machine down; needs system.apply.")
     public static final class PoweroffCommand extends PowerCommand {
         @Override

@@ -8,12 +8,15 @@ import org.apache.karaf.shell.api.action.Option;
 import org.apache.karaf.shell.api.action.lifecycle.Service;
 import org.apache.karaf.shell.support.completers.StringsCompleter;
 import org.bowline.registry.api.ImageRegistry;
+import org.bowline.spi.rest.Role;
 import org.bowline.spi.shell.CommandOutput;
 import org.bowline.spi.shell.DetailCommand;
+import org.bowline.spi.shell.RequiresRole;
 import org.bowline.spi.shell.UsageException;
 
 /** {@code content:registry}: this host's registry, and how an engine is told to pull from it. */
 @Service
+@RequiresRole(Role.VIEWER)
 @Command(scope = "content", name = "registry", description = "Shows how container engines pull from this host.")
 public final class RegistryCommand extends DetailCommand {
 
@@ -31,6 +34,9 @@ public final class RegistryCommand extends DetailCommand {
 
     @Override
     protected int run(CommandOutput out) throws Exception {
+        if (write) {
+            require(Role.ADMIN);
+        }
         String engine = write ? required(words, "engine") : argument(words, "engine");
         ImageRegistry registry = service(ImageRegistry.class);
         ImageRegistry.View view = registry.view();

@@ -23,7 +23,10 @@ import org.bowline.api.pairing.HostRow;
 import org.bowline.shell.command.Completers;
 import org.bowline.shell.command.WaitingCommand;
 import org.bowline.shell.content.ContentLookup;
+import org.bowline.spi.rest.ClusterRoles;
+import org.bowline.spi.rest.Role;
 import org.bowline.spi.shell.CommandOutput;
+import org.bowline.spi.shell.RequiresRole;
 import org.bowline.spi.shell.UsageException;
 
 /** The commands that change the group's cluster. Each shows its plan and then asks for confirmation. */
@@ -35,13 +38,15 @@ public final class ClusterChangeCommands {
         /** @param startedMessage printed once the change has been accepted */
         final int submit(CommandOutput out, ClusterChange change, String question, String startedMessage) throws Exception {
             Clusters clusters = service(Clusters.class);
-            ClusterPlan plan = clusters.plan(change);
+            Clusters.Guard allowed = view -> ClusterRoles.require(role(), change, view);
+allowed.check(clusters.view());
+ClusterPlan plan = clusters.plan(change);
             return carryOut(
                     out,
                     new Plan(plan, lines(plan), plan.refused()),
                     question,
                     () -> {
-                        clusters.change(change, out.actor());
+                        clusters.change(change, out.actor(), allowed); // the cluster may have changed since the check
                         return startedMessage + " Follow the progress with cluster:status.";
                     },
                     new ClusterFollower(out, clusters, this::hostNames)::follow);
@@ -109,6 +114,7 @@ public final class ClusterChangeCommands {
 
     /** {@code cluster:create}: creates a cluster from linked hosts, or a single-node cluster on this host. */
     @Service
+    @RequiresRole(Role.OPERATOR)
     @Command(
             scope = "cluster",
             name = "create",
@@ -146,6 +152,7 @@ public final class ClusterChangeCommands {
 
     /** {@code cluster:plan}: a dry run of {@code cluster:create}. Both commands take the same options. */
     @Service
+    @RequiresRole(Role.OPERATOR)
     @Command(
             scope = "cluster",
             name = "plan",
@@ -159,6 +166,7 @@ public final class ClusterChangeCommands {
 
     /** {@code cluster:add}: adds linked hosts to the cluster. */
     @Service
+    @RequiresRole(Role.OPERATOR)
     @Command(scope = "cluster", name = "add", description = "Adds linked hosts to the cluster.")
     public static final class AddNodesCommand extends NodesCommand {
         @Override
@@ -175,6 +183,7 @@ public final class ClusterChangeCommands {
 
     /** {@code cluster:remove}: removes one node, even if it is permanently unreachable. */
     @Service
+    @RequiresRole(Role.OPERATOR)
     @Command(scope = "cluster", name = "remove", description = "Removes a node from the cluster. The host stays linked.")
     public static final class RemoveNodeCommand extends OneNodeCommand {
         @Override
@@ -190,6 +199,7 @@ public final class ClusterChangeCommands {
 
     /** {@code cluster:replace}: moves the role of a node to another host. */
     @Service
+    @RequiresRole(Role.OPERATOR)
     @Command(scope = "cluster", name = "replace", description = "Replaces a node with another linked host.")
     public static final class ReplaceNodeCommand extends ClusterChangeCommand {
         @Argument(name = "host", description = "The name, address or id of the node to replace.", multiValued = true)
@@ -217,6 +227,7 @@ public final class ClusterChangeCommands {
 
     /** {@code cluster:upgrade}: upgrades the nodes one at a time. */
     @Service
+    @RequiresRole(Role.DEPLOYER)
     @Command(
             scope = "cluster",
             name = "upgrade",
@@ -242,6 +253,7 @@ public final class ClusterChangeCommands {
 
     /** {@code cluster:rollback}: reverts the last upgrade. */
     @Service
+    @RequiresRole(Role.DEPLOYER)
     @Command(
             scope = "cluster",
             name = "rollback",
@@ -255,6 +267,7 @@ public final class ClusterChangeCommands {
 
     /** {@code cluster:restart}: restarts the workload of one node. */
     @Service
+    @RequiresRole(Role.OPERATOR)
     @Command(scope = "cluster", name = "restart", description = "Restarts the workload of a node. Its data is kept.")
     public static final class RestartNodeCommand extends OneNodeCommand {
         @Override
@@ -270,6 +283,7 @@ public final class ClusterChangeCommands {
 
     /** {@code cluster:delete}: all hosts return to Ready, and this host becomes the only leader. */
     @Service
+    @RequiresRole(Role.OPERATOR)
     @Command(
             scope = "cluster",
             name = "delete",

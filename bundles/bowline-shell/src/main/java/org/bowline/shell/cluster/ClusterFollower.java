@@ -21,7 +21,7 @@ import org.bowline.spi.shell.LinkedHosts;
  */
 record ClusterFollower(CommandOutput out, Clusters clusters, Supplier<LinkedHosts> hosts) {
     static final String STOPPED =
-            "The upgrade stopped because a node failed. Check the node with cluster:logs, or run cluster:rollback.";
+            "The upgrade stopped because a node failed. Check the node with cluster:logs," + " or run cluster:rollback.";
 
     /**
      * Waits until the change has finished or the limit has passed.

@@ -14,14 +14,17 @@ import org.bowline.api.cluster.ClusterView.Node;
 import org.bowline.api.cluster.Clusters;
 import org.bowline.api.cluster.NodeRole;
 import org.bowline.api.identity.HostId;
+import org.bowline.spi.rest.Role;
 import org.bowline.spi.shell.ColouredText;
 import org.bowline.spi.shell.CommandOutput;
 import org.bowline.spi.shell.ListingCommand;
+import org.bowline.spi.shell.RequiresRole;
 import org.bowline.spi.shell.Table;
 import org.bowline.spi.shell.UsageException;
 
 /** {@code cluster:status}: shows the nodes of the group's cluster, and the hosts that are not in it. */
 @Service
+@RequiresRole(Role.VIEWER)
 @Command(
         scope = "cluster",
         name = "status",

@@ -12,9 +12,11 @@ import org.bowline.api.cluster.Clusters;
 import org.bowline.api.identity.HostId;
 import org.bowline.api.pairing.HostRow;
 import org.bowline.shell.command.Completers;
+import org.bowline.spi.rest.Role;
 import org.bowline.spi.shell.BowlineCommand;
 import org.bowline.spi.shell.CommandOutput;
 import org.bowline.spi.shell.LogCommand;
+import org.bowline.spi.shell.RequiresRole;
 import org.bowline.spi.shell.UsageException;
 
 /** The commands that inspect one node of the cluster. */
@@ -23,6 +25,7 @@ public final class NodeCommands {
 
     /** {@code cluster:logs}: prints the output of a node's programs. */
     @Service
+    @RequiresRole(Role.OPERATOR)
     @Command(scope = "cluster", name = "logs", description = "Prints the output of a node's programs.")
     public static final class LogsCommand extends LogCommand {
         @Argument(name = "host", description = "The node's name, address or id. Defaults to this host.", multiValued = true)
@@ -39,6 +42,7 @@ public final class NodeCommands {
 
     /** {@code cluster:credentials}: prints the credentials that a deployer needs to access a node's workload. */
     @Service
+    @RequiresRole(Role.DEPLOYER)
     @Command(
             scope = "cluster",
             name = "credentials",

@@ -28,6 +28,13 @@ import org.bowline.spi.shell.WordCompleter;
 public final class Completers {
     private Completers() {}
 
+/** Offers the names. Digests are offered only if no name begins with the typed text. */
+private static Stream<String> namesOrDigests(CommandLine line, Stream<String> names, Stream<Digest> digests) {
+String typed = Objects.requireNonNullElse(line.getCursorArgument(), "");
+List<String> matching = names.filter(name -> !name.isEmpty() && name.regionMatches(true, 0, typed, 0, typed.length())).toList();
+return matching.isEmpty() ? digests.map(Digest::value) : matching.stream();
+}
+
     /** Completes a comma-separated list of hosts that can join the cluster. */
     @Service
     public static final class FreeHostNames extends WordCompleter {

@@ -22,8 +22,10 @@ import org.bowline.api.content.CatalogItem;
 import org.bowline.api.content.ContentItem;
 import org.bowline.api.content.Digest;
 import org.bowline.api.content.Uploads;
+import org.bowline.spi.rest.Role;
 import org.bowline.spi.shell.CommandOutput;
 import org.bowline.spi.shell.DetailCommand;
+import org.bowline.spi.shell.RequiresRole;
 import org.bowline.spi.shell.UsageException;
 import org.jspecify.annotations.Nullable;
 
@@ -32,6 +34,7 @@ import org.jspecify.annotations.Nullable;
  * does not pass through the shell. The client sends a file only if the agent cannot read it.
  */
 @Service
+@RequiresRole(Role.OPERATOR)
 @Command(
         scope = "content",
         name = "add",

@@ -27,13 +27,16 @@ import org.bowline.api.content.ContentStore;
 import org.bowline.base.file.AtomicFiles;
 import org.bowline.base.hash.Sha256;
 import org.bowline.shell.command.Completers;
+import org.bowline.spi.rest.Role;
 import org.bowline.spi.shell.BowlineCommand;
 import org.bowline.spi.shell.CommandOutput;
+import org.bowline.spi.shell.RequiresRole;
 import org.bowline.spi.shell.UsageException;
 import org.jspecify.annotations.Nullable;
 
 /** {@code content:get}: copies content out of this host's store. The agent writes the files directly. */
 @Service
+@RequiresRole(Role.OPERATOR)
 @Command(scope = "content", name = "get", description = "Downloads content to a file, a directory or standard output.")
 public final class ContentGetCommand extends BowlineCommand {
     /** The values that {@code -o} takes in other commands, where it selects the output format. */

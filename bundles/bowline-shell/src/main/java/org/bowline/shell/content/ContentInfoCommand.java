@@ -17,12 +17,15 @@ import org.bowline.api.content.ContentStore;
 import org.bowline.api.content.Image;
 import org.bowline.api.content.Images;
 import org.bowline.shell.command.Completers;
+import org.bowline.spi.rest.Role;
 import org.bowline.spi.shell.CommandOutput;
 import org.bowline.spi.shell.DetailCommand;
 import org.bowline.spi.shell.LinkedHosts;
+import org.bowline.spi.shell.RequiresRole;
 
 /** {@code content:info}: shows a content item and its sync state on each host. */
 @Service
+@RequiresRole(Role.VIEWER)
 @Command(scope = "content", name = "info", description = "Shows a content item and its sync state on each host.")
 public final class ContentInfoCommand extends DetailCommand {
     @Argument(name = "content", description = "The name or digest of the content item.", multiValued = true)

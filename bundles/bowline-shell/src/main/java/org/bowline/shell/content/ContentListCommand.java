@@ -5,14 +5,17 @@ import org.apache.karaf.shell.api.action.Command;
 import org.apache.karaf.shell.api.action.lifecycle.Service;
 import org.bowline.api.content.Catalog;
 import org.bowline.api.content.ContentItem;
+import org.bowline.spi.rest.Role;
 import org.bowline.spi.shell.ColouredText;
 import org.bowline.spi.shell.CommandOutput;
 import org.bowline.spi.shell.LinkedHosts;
 import org.bowline.spi.shell.ListingCommand;
+import org.bowline.spi.shell.RequiresRole;
 import org.bowline.spi.shell.Table;
 
 /** {@code content:list}: lists the content items in the catalog. */
 @Service
+@RequiresRole(Role.VIEWER)
 @Command(scope = "content", name = "list", description = "Lists the group's content items.")
 public final class ContentListCommand extends ListingCommand {
     @Override

@@ -12,13 +12,16 @@ import org.apache.karaf.shell.api.action.lifecycle.Service;
 import org.bowline.api.content.Catalog;
 import org.bowline.api.content.CatalogItem;
 import org.bowline.shell.command.Completers;
+import org.bowline.spi.rest.Role;
 import org.bowline.spi.shell.BowlineCommand;
 import org.bowline.spi.shell.CommandOutput;
+import org.bowline.spi.shell.RequiresRole;
 import org.bowline.spi.shell.UsageException;
 import org.jspecify.annotations.Nullable;
 
 /** {@code content:remove}: removes a content item or a folder from all hosts. */
 @Service
+@RequiresRole(Role.OPERATOR)
 @Command(
         scope = "content",
         name = "remove",

@@ -13,13 +13,16 @@ import org.bowline.api.content.Catalog;
 import org.bowline.api.content.CatalogItem;
 import org.bowline.api.content.Digest;
 import org.bowline.shell.command.Completers;
+import org.bowline.spi.rest.Role;
 import org.bowline.spi.shell.CommandOutput;
 import org.bowline.spi.shell.LinkedHosts;
 import org.bowline.spi.shell.ListingCommand;
+import org.bowline.spi.shell.RequiresRole;
 import org.bowline.spi.shell.Table;
 
 /** {@code content:sync}: shows the sync state of each content item on each host. */
 @Service
+@RequiresRole(Role.VIEWER)
 @Command(scope = "content", name = "sync", description = "Shows the sync state of the content on each host.")
 public final class ContentSyncCommand extends ListingCommand {
     @Argument(name = "content", description = "The name or digest of a content item. Defaults to all content.", multiValued = true)
@@ -41,6 +44,7 @@ public final class ContentSyncCommand extends ListingCommand {
                 : Optional.of(ContentLookup.find(catalog, query).digest());
         Duration limit = waitTime(wait);
         if (retry) {
+require(Role.OPERATOR);
             catalog.retryNow();
         }
         boolean done = limit.isZero() || ConditionWait.until(catalog::watch, () -> isSynced(catalog, only), limit);

@@ -11,24 +11,27 @@ import org.bowline.api.RefusedException;
 import org.bowline.api.audit.AuditEvent;
 import org.bowline.api.content.Uploads;
 import org.bowline.api.content.Uploads.Upload;
+import org.bowline.spi.rest.Role;
 import org.bowline.spi.shell.CommandOutput;
 import org.bowline.spi.shell.ListingCommand;
+import org.bowline.spi.shell.RequiresRole;
 import org.bowline.spi.shell.Table;
 import org.jspecify.annotations.Nullable;
 
 /** {@code content:uploads}: lists the unfinished uploads on this host, or cancels one. */
 @Service
+@RequiresRole(Role.OPERATOR)
 @Command(scope = "content", name = "uploads", description = "Lists unfinished uploads, or cancels one.")
 public final class UploadsCommand extends ListingCommand {
-    @Option(name = "--drop", description = "Cancels the upload with this id or id prefix.")
+    @Option(name = "--drop", description = "Cancels the upload with this id or id prefix. Requires an admin.")
     @Nullable
     String drop;
 
     /** An upload, in the same form as in the REST API. */
     private record Row(String id, String name, long offset, OptionalLong length, String by, OptionalLong sending) {
-        static Row of(Upload upload) {
-            return new Row(
-                    upload.id(),
+        /** Only admins see the whole id, because anyone who knows it can write to the upload. */
+static Row of(Upload upload, Role role) {
+return new Row(role.covers(Role.ADMIN) ? upload.id() : "%.8s".formatted(upload.id()),
                     upload.name(),
                     upload.offset(),
                     upload.length(),
@@ -41,6 +44,7 @@ public final class UploadsCommand extends ListingCommand {
     protected int run(CommandOutput out) throws Exception {
         Uploads uploads = service(Uploads.class);
         if (drop != null) {
+require(Role.ADMIN); // a prefix is enough here, whereas the REST API needs the whole id
             Upload upload = one(uploads, drop);
             uploads.cancel(upload.id());
             services().record(AuditEvent.done(out.actor(), "content.cancel", "", upload.name()));
@@ -51,7 +55,7 @@ public final class UploadsCommand extends ListingCommand {
         }
         List<Row> rows = uploads.all().stream()
                 .sorted(Comparator.comparing(Upload::name).thenComparing(Upload::id))
-                .map(Row::of)
+                .map(upload -> Row.of(upload, role()))
                 .toList();
         Table<Row> table = new Table<Row>()
                 .column("id", row -> "%.8s".formatted(row.id()))

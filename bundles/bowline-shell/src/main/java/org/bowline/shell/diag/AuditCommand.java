@@ -12,16 +12,19 @@ import org.bowline.api.audit.AuditEvent;
 import org.bowline.api.audit.AuditLine;
 import org.bowline.api.audit.AuditSearch;
 import org.bowline.api.pairing.HostRow;
+import org.bowline.spi.rest.Role;
 import org.bowline.spi.shell.ColouredText;
 import org.bowline.spi.shell.CommandOutput;
 import org.bowline.spi.shell.LinkedHosts;
 import org.bowline.spi.shell.ListingCommand;
+import org.bowline.spi.shell.RequiresRole;
 import org.bowline.spi.shell.Table;
 import org.bowline.spi.shell.UsageException;
 import org.jspecify.annotations.Nullable;
 
 /** {@code diag:audit}: shows the audit log of this host or of the whole group. */
 @Service
+@RequiresRole(Role.OPERATOR)
 @Command(
         scope = "diag",
         name = "audit",

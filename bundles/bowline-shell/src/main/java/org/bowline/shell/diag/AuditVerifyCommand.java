@@ -8,14 +8,17 @@ import org.apache.karaf.shell.api.action.Option;
 import org.apache.karaf.shell.api.action.lifecycle.Service;
 import org.bowline.api.audit.Audit;
 import org.bowline.api.pairing.HostRow;
+import org.bowline.spi.rest.Role;
 import org.bowline.spi.shell.CommandOutput;
 import org.bowline.spi.shell.ListingCommand;
+import org.bowline.spi.shell.RequiresRole;
 import org.bowline.spi.shell.Table;
 import org.bowline.spi.shell.UsageException;
 import org.bowline.spi.shell.WordCompleter;
 
 /** {@code diag:audit-verify}: reads complete audit logs and checks their integrity. */
 @Service
+@RequiresRole(Role.OPERATOR)
 @Command(
         scope = "diag",
         name = "audit-verify",

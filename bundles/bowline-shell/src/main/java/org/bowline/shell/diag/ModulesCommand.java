@@ -12,14 +12,17 @@ import org.bowline.api.update.Inventory;
 import org.bowline.api.update.Inventory.BundleRow;
 import org.bowline.api.update.Inventory.ComponentRow;
 import org.bowline.api.update.Updates;
+import org.bowline.spi.rest.Role;
 import org.bowline.spi.shell.ColouredText;
 import org.bowline.spi.shell.CommandOutput;
 import org.bowline.spi.shell.ListingCommand;
+import org.bowline.spi.shell.RequiresRole;
 import org.bowline.spi.shell.Table;
 import org.bowline.spi.shell.WordCompleter;
 
 /** {@code diag:modules}: lists the modules of a host's agent, or their components. */
 @Service
+@RequiresRole(Role.VIEWER)
 @Command(
         scope = "diag",
         name = "modules",

@@ -10,14 +10,17 @@ import org.bowline.api.RefusedException;
 import org.bowline.api.pairing.HostRow;
 import org.bowline.api.pairing.Pairing;
 import org.bowline.api.pairing.ReachabilityCheck;
+import org.bowline.spi.rest.Role;
 import org.bowline.spi.shell.ColouredText;
 import org.bowline.spi.shell.CommandOutput;
 import org.bowline.spi.shell.ListingCommand;
+import org.bowline.spi.shell.RequiresRole;
 import org.bowline.spi.shell.Table;
 import org.bowline.spi.shell.WordCompleter;
 
 /** {@code diag:ping}: tries to connect to each address of a linked host. */
 @Service
+@RequiresRole(Role.OPERATOR)
 @Command(
         scope = "diag",
         name = "ping",

@@ -8,13 +8,16 @@ import org.apache.karaf.shell.api.action.Command;
 import org.apache.karaf.shell.api.action.lifecycle.Service;
 import org.bowline.api.pairing.HostRow;
 import org.bowline.api.peers.ClockDifference;
+import org.bowline.spi.rest.Role;
 import org.bowline.spi.shell.ColouredText;
 import org.bowline.spi.shell.CommandOutput;
 import org.bowline.spi.shell.ListingCommand;
+import org.bowline.spi.shell.RequiresRole;
 import org.bowline.spi.shell.Table;
 
 /** {@code link:hosts}: lists the linked hosts. Every host shows the same table. */
 @Service
+@RequiresRole(Role.VIEWER)
 @Command(scope = "link", name = "hosts", description = "Lists the linked hosts.")
 public final class HostsCommand extends ListingCommand {
     @Override

@@ -16,13 +16,16 @@ import org.bowline.api.operation.Operation.Status;
 import org.bowline.api.pairing.LinkPreview;
 import org.bowline.api.pairing.LinkView;
 import org.bowline.api.pairing.Pairing;
+import org.bowline.spi.rest.Role;
 import org.bowline.spi.shell.BowlineCommand;
 import org.bowline.spi.shell.ColouredText;
 import org.bowline.spi.shell.CommandOutput;
+import org.bowline.spi.shell.RequiresRole;
 import org.bowline.spi.shell.UsageException;
 
 /** {@code link:join}: the shell's equivalent of "Link this device to another". Takes the leader's pairing token. */
 @Service
+@RequiresRole(Role.ADMIN)
 @Command(scope = "link", name = "join", description = "Links this host to a leader, using the leader's pairing token.")
 public final class JoinCommand extends BowlineCommand {
     /** The refusals that occur when only the first lines of a token have been read. */
@@ -41,7 +44,7 @@ public final class JoinCommand extends BowlineCommand {
     @Argument(
             name = "token",
             description =
-                    "The pairing token. Omit it to keep it out of the process list; you are then prompted for it, or it is read from standard input.",
+                    "The pairing token. Omit it to keep it out of the process list;" + " you are then prompted for it, or it is read from standard input.",
             censor = true,
             multiValued = true)
     List<String> words;

@@ -15,11 +15,14 @@ import org.bowline.api.pairing.LeaderView;
 import org.bowline.api.pairing.LinkView;
 import org.bowline.api.pairing.Pairing;
 import org.bowline.spi.rest.ApiJson;
+import org.bowline.spi.rest.Role;
 import org.bowline.spi.shell.CommandOutput;
 import org.bowline.spi.shell.DetailCommand;
+import org.bowline.spi.shell.RequiresRole;
 
 /** {@code link:status}: shows whether this host is a leader or a follower, and the links in progress. */
 @Service
+@RequiresRole(Role.VIEWER)
 @Command(
         scope = "link",
         name = "status",
@@ -101,8 +104,8 @@ public final class LinkStatusCommand extends DetailCommand {
                 challenge.members());
         out.line(
                 leads
-                        ? "This host is still a leader. Follow the other host (link:follow), take over again (link:takeover), or unlink it."
-                        : "Changes are refused until this host follows the other host (link:follow) or takes over (link:takeover).");
+                        ? "This host is still a leader. Follow the other host (link:follow)," + " take over again (link:takeover), or unlink it."
+                        : "Changes are refused until this host follows the other host (link:follow)" + " or takes over (link:takeover).");
         out.line("Follow only if you know who took over. Otherwise unlink that host and revoke your join tokens.");
     }
 

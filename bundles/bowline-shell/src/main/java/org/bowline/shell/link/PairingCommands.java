@@ -13,8 +13,10 @@ import org.bowline.api.identity.HostId;
 import org.bowline.api.pairing.ActionPlan;
 import org.bowline.api.pairing.HostRow;
 import org.bowline.api.pairing.Pairing;
+import org.bowline.spi.rest.Role;
 import org.bowline.spi.shell.CommandOutput;
 import org.bowline.spi.shell.ConfirmedCommand;
+import org.bowline.spi.shell.RequiresRole;
 import org.bowline.spi.shell.UsageException;
 import org.bowline.spi.shell.WordCompleter;
 import org.jspecify.annotations.Nullable;
@@ -42,6 +44,7 @@ public final class PairingCommands {
 
     /** {@code link:stop}: Stop token generation. */
     @Service
+    @RequiresRole(Role.OPERATOR)
     @Command(scope = "link", name = "stop", description = "Stops token generation, which makes this host standalone.")
     public static final class StopLeadingCommand extends PairingCommand {
         @Override
@@ -55,6 +58,7 @@ public final class PairingCommands {
 
     /** {@code link:takeover}: makes this host the leader after its leader was lost, or after another host took over. */
     @Service
+    @RequiresRole(Role.ADMIN)
     @Command(
             scope = "link",
             name = "takeover",
@@ -72,6 +76,7 @@ public final class PairingCommands {
 
     /** {@code link:follow}: a challenged leader follows the host that has taken over its group. */
     @Service
+    @RequiresRole(Role.ADMIN)
     @Command(scope = "link", name = "follow", description = "Makes this former leader follow the host that took over.")
     public static final class FollowCommand extends PairingCommand {
         @Override
@@ -85,6 +90,7 @@ public final class PairingCommands {
 
     /** {@code link:new-identity}: turns a machine with a cloned disk into a separate host. */
     @Service
+    @RequiresRole(Role.ADMIN)
     @Command(
             scope = "link",
             name = "new-identity",
@@ -105,6 +111,7 @@ public final class PairingCommands {
      * is permanently unreachable.
      */
     @Service
+    @RequiresRole(Role.OPERATOR)
     @Command(
             scope = "link",
             name = "unlink",

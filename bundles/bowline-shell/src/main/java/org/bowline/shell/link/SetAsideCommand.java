@@ -22,14 +22,17 @@ import org.bowline.api.group.SetAsideChanges;
 import org.bowline.api.group.Slice;
 import org.bowline.shell.command.Completers;
 import org.bowline.spi.rest.ApiJson;
+import org.bowline.spi.rest.Role;
 import org.bowline.spi.shell.CommandOutput;
 import org.bowline.spi.shell.LinkedHosts;
 import org.bowline.spi.shell.ListingCommand;
+import org.bowline.spi.shell.RequiresRole;
 import org.bowline.spi.shell.Table;
 import org.jspecify.annotations.Nullable;
 
 /** {@code link:aside}: lists or deletes the changes that this host set aside after a takeover. */
 @Service
+@RequiresRole(Role.ADMIN)
 @Command(scope = "link", name = "aside", description = "Lists the changes that this host set aside after a takeover.")
 public final class SetAsideCommand extends ListingCommand {
     private static final SetAsideChanges.Item NOTHING =

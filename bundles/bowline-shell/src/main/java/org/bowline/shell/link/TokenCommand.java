@@ -6,15 +6,18 @@ import org.apache.karaf.shell.api.action.lifecycle.Service;
 import org.bowline.api.pairing.LeaderView;
 import org.bowline.api.pairing.Pairing;
 import org.bowline.api.pairing.TokenView;
+import org.bowline.spi.rest.Role;
 import org.bowline.spi.shell.ColouredText;
 import org.bowline.spi.shell.CommandOutput;
 import org.bowline.spi.shell.DetailCommand;
+import org.bowline.spi.shell.RequiresRole;
 
 /**
  * {@code link:token}: shows the pairing token that links another host to this one. Like "Generate token" in the Local
  * UI, it makes a standalone host a leader.
  */
 @Service
+@RequiresRole(Role.OPERATOR)
 @Command(
         scope = "link",
         name = "token",

@@ -12,13 +12,16 @@ import org.bowline.api.audit.AuditEvent;
 import org.bowline.api.peers.Transports;
 import org.bowline.api.peers.Transports.InUse;
 import org.bowline.shell.command.Completers;
+import org.bowline.spi.rest.Role;
 import org.bowline.spi.shell.CommandOutput;
 import org.bowline.spi.shell.LinkedHosts;
 import org.bowline.spi.shell.ListingCommand;
+import org.bowline.spi.shell.RequiresRole;
 import org.bowline.spi.shell.Table;
 
 /** {@code link:transport}: shows the transports that connect this host to others, or sets the preferred one. */
 @Service
+@RequiresRole(Role.VIEWER)
 @Command(
         scope = "link",
         name = "transport",
@@ -38,6 +41,7 @@ public final class TransportCommand extends ListingCommand {
         String preferred = argument(words, "transport");
         Transports transports = service(Transports.class);
         if (preferred != null) {
+require(Role.ADMIN);
             prefer(transports, preferred, out.actor());
         }
         Transports.View view = transports.view();

@@ -12,15 +12,20 @@ import org.apache.karaf.shell.api.action.Completion;
 import org.apache.karaf.shell.api.action.Option;
 import org.apache.karaf.shell.api.action.lifecycle.Service;
 import org.bowline.api.ConditionWait;
+import org.bowline.api.cluster.ClusterChange;
+import org.bowline.api.cluster.Clusters;
 import org.bowline.api.identity.HostId;
 import org.bowline.api.operation.Operation;
 import org.bowline.api.operation.Operation.Status;
 import org.bowline.shell.command.Completers;
+import org.bowline.spi.rest.ClusterRoles;
+import org.bowline.spi.rest.Role;
 import org.bowline.spi.shell.BowlineCommand;
 import org.bowline.spi.shell.ColouredText;
 import org.bowline.spi.shell.CommandOutput;
 import org.bowline.spi.shell.DetailCommand;
 import org.bowline.spi.shell.ListingCommand;
+import org.bowline.spi.shell.RequiresRole;
 import org.bowline.spi.shell.Table;
 
 /** The commands for operations, which are actions that continue in the background after the request has returned. */
@@ -29,6 +34,7 @@ public final class OperationCommands {
 
     /** {@code op:list}: lists running and recently finished operations. */
     @Service
+    @RequiresRole(Role.VIEWER)
     @Command(scope = "op", name = "list", description = "Lists running and recent operations: links, rollouts and cluster changes.")
     public static final class ListOperationsCommand extends ListingCommand {
         @Override
@@ -61,6 +67,7 @@ public final class OperationCommands {
 
     /** {@code op:show}: shows an operation and its steps. */
     @Service
+    @RequiresRole(Role.VIEWER)
     @Command(scope = "op", name = "show", description = "Shows an operation and its steps.")
     public static final class ShowOperationCommand extends DetailCommand {
         @Argument(name = "operation", description = "The operation id from op:list.", multiValued = true)
@@ -89,6 +96,7 @@ public final class OperationCommands {
 
     /** {@code op:cancel}: cancels a running operation. */
     @Service
+    @RequiresRole(Role.DEPLOYER)
     @Command(scope = "op", name = "cancel", description = "Cancels an operation. Shows the consequences and asks for confirmation first.")
     public static final class CancelOperationCommand extends BowlineCommand {
         @Argument(name = "operation", description = "The operation id from op:list.", multiValued = true)
@@ -105,7 +113,10 @@ public final class OperationCommands {
             Optional<String> effect = found.operation().cancelling();
             effect.ifPresent(out::line);
             out.confirm(yes || effect.isEmpty(), "Cancel " + found.operation().title() + "?");
-            found.module().cancel(id, out.actor());
+            if (found.module() instanceof Clusters clusters) { // cancelling the creation deletes the cluster
+ClusterRoles.require(role(), new ClusterChange.Delete(), clusters.view());
+}
+found.module().cancel(id, out.actor());
             out.line("Cancelled. Any cleanup continues in the background; see op:list.");
             return OK;
         }
@@ -113,6 +124,7 @@ public final class OperationCommands {
 
     /** {@code op:watch}: follows an operation until it finishes or needs a decision from the user. */
     @Service
+    @RequiresRole(Role.VIEWER)
     @Command(
             scope = "op",
             name = "watch",

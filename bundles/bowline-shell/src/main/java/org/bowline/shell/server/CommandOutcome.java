@@ -4,6 +4,7 @@ import java.io.EOFException;
 import java.lang.reflect.InvocationTargetException;
 import java.util.Objects;
 import java.util.concurrent.CancellationException;
+import org.apache.felix.service.command.Process;
 import org.apache.karaf.shell.support.CommandException;
 import org.bowline.api.Refusal;
 import org.bowline.api.RefusedException;
@@ -20,6 +21,16 @@ record CommandOutcome(int code, String message) {
     static final int USAGE = 2;
     static final int NOT_FOUND = 127; // the same code as in POSIX shells
     static final int INTERRUPTED = 130;
+
+static final CommandOutcome LOCAL_ONLY = new CommandOutcome(USAGE, """
+            With --host, you can run only help or a single command of Bowline or a plug-in.
+            Karaf's commands, pipes and scripts are available only in that host's local shell.""");
+
+/** Prints the message and sets the exit code. Must be called from within a running command. */
+void report() {
+System.err.println(message);
+Process.Utils.current().error(code);
+}
 
     /** Returns the outcome of a command that completed. An integer result is the exit code. */
     static CommandOutcome of(Object result) {

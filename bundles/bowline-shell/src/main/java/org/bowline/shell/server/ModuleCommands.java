@@ -2,16 +2,17 @@ package org.bowline.shell.server;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.apache.felix.service.command.CommandSession;
 import org.apache.felix.service.command.Function;
-import org.apache.felix.service.command.Process;
 import org.apache.karaf.shell.api.console.Command;
 import org.apache.karaf.shell.api.console.Registry;
 import org.apache.karaf.shell.api.console.Session;
 import org.bowline.api.ConditionWait;
 import org.bowline.api.StartupProblem;
+import org.bowline.spi.rest.Role;
 import org.bowline.spi.shell.BowlineCommand;
 import org.bowline.spi.shell.ServiceLookup;
 import org.jspecify.annotations.Nullable;
@@ -35,14 +36,13 @@ record ModuleCommands(Registry registry, ServiceLookup services, long startupDea
         ConditionWait.until(changed -> () -> {}, () -> !isMissing(word), Duration.ofNanos(startupDeadline - System.nanoTime()));
     }
 
-    /**
-     * Whether a client on another machine may run the command. Karaf's own commands and its language would let it call
-     * any method and read any file.
+/**
+     * Returns the named command if it is available to remote clients. Karaf's own commands are not, because they can call any method and read any file.
      */
-    boolean isRemote(String word) {
-        List<Command> commands = named(word);
-        return !commands.isEmpty() && commands.stream().allMatch(ModuleCommands::isBowlineCommand);
-    }
+Optional<Command> findRemote(String word) {
+List<Command> commands = named(word);
+return commands.stream().allMatch(ModuleCommands::isBowlineCommand) ? commands.stream().findFirst() : Optional.empty();
+}
 
     private List<Command> named(String word) {
         return registry.getCommands().stream()
@@ -50,15 +50,18 @@ record ModuleCommands(Registry registry, ServiceLookup services, long startupDea
                 .toList();
     }
 
-    /** Uses reflection, because Karaf does not export the class with which it wraps an action. */
-    private static boolean isBowlineCommand(Command command) {
-        try {
-            return command.getClass().getMethod("getActionClass").invoke(command) instanceof Class<?> action
-                    && BowlineCommand.class.isAssignableFrom(action);
-        } catch (ReflectiveOperationException e) {
-            return false; // not an action, for example a gogo command
-        }
-    }
+/** Whether the command belongs to Bowline or a plug-in, rather than to Karaf. */
+static boolean isBowlineCommand(Command command) { return requiredRole(command).isPresent(); }
+
+/** Returns the role that a command of Bowline or a plug-in requires; empty for any other command. */
+static Optional<Role> requiredRole(Command command) {
+try {
+// Karaf does not export the class that wraps an action, so this needs reflection.
+return command.getClass().getMethod("getActionClass").invoke(command) instanceof Class<?> action && BowlineCommand.class.isAssignableFrom(action) ? Optional.of(BowlineCommand.requiredRole(action)) : Optional.empty();
+} catch (ReflectiveOperationException e) {
+return Optional.empty(); // not an action, for example a gogo command
+}
+}
 
     /** Whether commands may be missing because a module is being replaced, or is not running. */
     private boolean isIncomplete() {
@@ -76,9 +79,7 @@ record ModuleCommands(Registry registry, ServiceLookup services, long startupDea
     }
 
     private @Nullable Object refuse(CommandSession shell, List<Object> words) {
-        CommandOutcome outcome = missing(String.valueOf(words.get(0)));
-        System.err.println(outcome.message());
-        Process.Utils.current().error(outcome.code());
+        missing(String.valueOf(words.get(0))).report();
         return null;
     }
 

@@ -12,15 +12,19 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicReference;
 import org.apache.karaf.shell.api.console.SessionFactory;
+import org.bowline.api.RefusedException;
 import org.bowline.api.identity.Host;
 import org.bowline.api.rest.RemoteShell;
 import org.bowline.base.shell.ShellFrame;
 import org.bowline.base.thread.NamedThreads;
+import org.bowline.spi.rest.Role;
 import org.bowline.spi.shell.ServiceLookup;
 import org.jspecify.annotations.Nullable;
 import org.osgi.framework.BundleContext;
@@ -60,7 +64,8 @@ public final class ShellServer implements RemoteShell {
     private static final Logger LOG = LoggerFactory.getLogger(ShellServer.class);
     private static final int MAX_CLIENTS = 16; // a session costs about five threads
     private static final int MAX_REMOTE = 8; // in addition to local clients; each also occupies a web server thread
-    private static final Duration STARTUP = Duration.ofSeconds(10); // how long to wait for a missing command
+    private static final int RESERVED_FOR_ADMINS = 2; // of the remote slots, so that viewers cannot lock admins out
+private static final Duration STARTUP = Duration.ofSeconds(10); // how long to wait for a missing command
     private static final Duration SHUTDOWN_TIMEOUT = Duration.ofSeconds(3);
 
     private final SessionFactory factory;
@@ -160,14 +165,16 @@ public final class ShellServer implements RemoteShell {
     }
 
     @Override
-    public void serve(InputStream in, OutputStream out, String user, String source) {
+    public Optional<RefusedException> serve(InputStream in, OutputStream out, String user, String role, String source) {
+AtomicReference<RefusedException> forbidden = new AtomicReference<>();
         StreamChannel channel = new StreamChannel(in, out);
-        ShellUser client = new ShellUser(user, "The API token " + user + " from " + source, true, commands.services());
+        ShellUser client = new ShellUser(user, "The API token " + user + " from " + source, true, Role.ofWord(role), forbidden::set, commands.services());
         ClientConnection connection = new ClientConnection(
                 channel, (hello, writer) -> new SingleCommandSession(factory, commands, client, hello, writer));
-        try {
-            if (remote.incrementAndGet() > MAX_REMOTE) {
-                refuse(channel, MAX_REMOTE);
+        int limit = client.role() == Role.ADMIN ? MAX_REMOTE : MAX_REMOTE - RESERVED_FOR_ADMINS;
+try {
+if (remote.incrementAndGet() > limit) {
+refuse(channel, limit);
             } else {
                 connections.add(connection);
                 connection.serve();
@@ -176,7 +183,8 @@ public final class ShellServer implements RemoteShell {
             connections.remove(connection);
             remote.decrementAndGet();
             channel.release();
-        }
+}
+return Optional.ofNullable(forbidden.get());
     }
 
     private static void refuse(ByteChannel client, int limit) {

@@ -7,24 +7,29 @@ import java.security.PrivilegedActionException;
 import java.security.PrivilegedExceptionAction;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Consumer;
 import javax.security.auth.Subject;
 import jdk.net.ExtendedSocketOptions;
 import org.apache.karaf.jaas.boot.principal.RolePrincipal;
 import org.apache.karaf.jaas.boot.principal.UserPrincipal;
 import org.bowline.api.Actor;
 import org.bowline.api.Refusal;
+import org.bowline.api.RefusedException;
 import org.bowline.api.audit.AuditEvent;
+import org.bowline.spi.rest.Role;
 import org.bowline.spi.shell.ServiceLookup;
 
 /**
- * Who uses the shell, always as an admin. Whoever may open the socket owns the agent's files, and need not sign in.
+ * The user of a shell session. A local user owns the agent's files, and is therefore an admin without signing in.
  *
- * @param name as the actor of changes
- * @param description begins a sentence of the audit log
+ * @param name the actor name that is recorded with changes
+ * @param description the subject of the sentences in the audit log
  * @param remote whether the client is on another machine
- * @param services where the audit log is found
+ * @param role what the user is allowed to do
+ * @param onForbidden called when the user is not allowed to run a command
+ * @param services used to find the audit log
  */
-record ShellUser(String name, String description, boolean remote, ServiceLookup services) {
+record ShellUser(String name, String description, boolean remote, Role role, Consumer<RefusedException> onForbidden, ServiceLookup services) {
     private static final String NAME = "local";
     private static final Set<Principal> ADMIN = Set.of(
             new UserPrincipal(NAME),
@@ -35,10 +40,10 @@ record ShellUser(String name, String description, boolean remote, ServiceLookup 
 
     static ShellUser at(SocketChannel socket, ServiceLookup services) throws IOException {
         String user = socket.getOption(ExtendedSocketOptions.SO_PEERCRED).user().getName();
-        return new ShellUser(NAME, "The machine's user " + user, false, services);
+        return new ShellUser(NAME, "The system user " + user, false, Role.ADMIN, refusal -> {}, services);
     }
 
-    /** Does something as the admin; threads that start inside inherit that. */
+    /** Runs an action with Karaf's admin roles, which new threads inherit. Bowline's commands check {@link #role} instead. */
     static <T> T asAdmin(PrivilegedExceptionAction<T> action) throws IOException {
         try {
             return Subject.doAs(new Subject(true, ADMIN, Set.of(), Set.of()), action);
@@ -47,23 +52,13 @@ record ShellUser(String name, String description, boolean remote, ServiceLookup 
         }
     }
 
-    /** Records a line that is run without a session, by the commands that it names. */
+    /** Audits a non-interactive command line. Records only the command names, never the arguments. */
     void recordRun(List<String> commands) {
-        String names = commands.isEmpty() ? "a line without a command" : String.join(", ", commands);
-        record("shell.run", String.join(" ", commands), "runs " + names);
+        String names = commands.isEmpty() ? "an unknown command" : String.join(", ", commands);
+        record("shell.run", String.join(" ", commands), "ran " + names);
     }
 
-    /** Records that a client on another machine wanted more than one of Bowline's commands. */
-    void recordRefusal() {
-        services.record(AuditEvent.refused(
-                new Actor(name, "shell"),
-                "shell.run",
-                "",
-                Refusal.FORBIDDEN.code(),
-                description + " may run only Bowline's commands."));
-    }
-
-    /** @param what continues the sentence that {@link #description} begins */
+    /** @param what the rest of the sentence that begins with {@link #description} */
     void record(String action, String subject, String what) {
         services.record(AuditEvent.done(new Actor(name, "shell"), action, subject, description + " " + what + "."));
     }

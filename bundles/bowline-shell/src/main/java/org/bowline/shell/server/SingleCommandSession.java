@@ -7,16 +7,22 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.OutputStreamWriter;
 import java.io.PrintStream;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import org.apache.felix.service.command.CommandSession;
 import org.apache.felix.service.command.Converter;
+import org.apache.felix.service.command.Function;
 import org.apache.felix.service.command.Job;
+import org.apache.karaf.shell.api.console.Command;
 import org.apache.karaf.shell.api.console.Session;
 import org.apache.karaf.shell.api.console.SessionFactory;
+import org.bowline.api.Refusal;
+import org.bowline.api.RefusedException;
 import org.bowline.base.shell.ShellFrame;
+import org.bowline.spi.rest.Role;
 import org.jline.utils.AnsiWriter;
 import org.jline.utils.WriterOutputStream;
 import org.slf4j.Logger;
@@ -30,12 +36,8 @@ final class SingleCommandSession implements ClientSession {
     private static final Pattern NEED_TERMINAL =
             Pattern.compile("(shell:)?(clear|complete|history|keymap|less|ls|more|setopt|tmux|ttop|unsetopt|widget)");
 
-    /** Karaf's {@code help} says nothing about a command if the session has no terminal. */
-    private static final Pattern HELP_OF_COMMAND = Pattern.compile("^help ([\\w-]+:[\\w-]+)$");
-
-    private static final CommandOutcome LOCAL_ONLY = new CommandOutcome(CommandOutcome.USAGE, """
-            With --host, name one of the commands of Bowline or its plug-ins, or help.
-            Karaf's own commands, pipes and scripts run only in the shell of that host.""");
+    /** The session variable that holds the command of a remote client. */
+    private static final String REMOTE_COMMAND = "remoteCommand";
 
     private final ShellUser client;
     private final ClientHello hello;
@@ -92,18 +94,9 @@ final class SingleCommandSession implements ClientSession {
     private CommandOutcome checkAndExecute() throws InterruptedException {
         List<String> words = hello.interactive() ? List.of("") : hello.command();
         commands.await(words.get(0));
-        if (client.remote()) {
-            for (String name : words.get(0).equals("help") ? words.subList(1, words.size()) : words.subList(0, 1)) {
-                if (commands.isMissing(name)) {
-                    client.recordRun(List.of());
-                    return commands.missing(name);
-                }
-                if (!commands.isRemote(name)) {
-                    client.recordRefusal();
-                    return LOCAL_ONLY;
-                }
-            }
-        }
+if (client.remote()) {
+return executeRemote(words.get(0), new ArrayList<>(words.subList(1, words.size())));
+}
         List<String> names = hello.commandNames(session.getRegistry());
         client.recordRun(names);
         return names.stream()
@@ -111,9 +104,38 @@ final class SingleCommandSession implements ClientSession {
                 .findFirst()
                 .map(name -> new CommandOutcome(
                         CommandOutcome.USAGE,
-                        name + " needs a terminal.\nRun bowline without arguments to open the shell, and run the command there."))
-                .orElseGet(this::execute);
-    }
+                        name + " needs a terminal.\nRun bowline without arguments to open the shell," + " and run the command there."))
+                .orElseGet(() -> execute(hello.line()));
+}
+
+/**
+ * Runs the command of a remote client, which checks the client's role itself. The words are passed directly to the command and never reach gogo's parser, so no quoting mistake can give access to Karaf's scripting language.
+ */
+private CommandOutcome executeRemote(String name, List<Object> arguments) {
+if (name.equals("help")) {
+return invoke((same, none) -> new ShellHelp(session, commands, this).execute(shell, arguments));
+}
+if (commands.isMissing(name)) {
+return commands.missing(name);
+}
+Optional<Command> command = commands.findRemote(name);
+if (command.isEmpty()) {
+onForbidden(new RefusedException(Refusal.FORBIDDEN, "Karaf's commands, pipes and scripts are not available with --host"));
+return CommandOutcome.LOCAL_ONLY;
+}
+// A viewer's reads are not audited, as in the REST API, so that they cannot push other entries out of the log.
+Role needed = ModuleCommands.requiredRole(command.get()).orElseThrow();
+if (role() != Role.VIEWER && role().covers(needed)) {
+client.recordRun(List.of(name));
+}
+return invoke((same, none) -> command.get().execute(session, arguments));
+}
+
+/** Runs a function as a gogo job, which provides the standard streams, the exit code and interruption. */
+private CommandOutcome invoke(Function function) {
+session.put(REMOTE_COMMAND, function);
+return execute(REMOTE_COMMAND);
+}
 
     /** Records a job's exit code, which gogo discards, for the whole line and for a group or function in it. */
     private void onJobChanged(Job job, Job.Status before, Job.Status now) {
@@ -131,9 +153,9 @@ final class SingleCommandSession implements ClientSession {
         }
     }
 
-    private CommandOutcome execute() {
+    private CommandOutcome execute(String line) {
         try {
-            Object result = shell.execute(HELP_OF_COMMAND.matcher(hello.line()).replaceFirst("$1 --help"));
+            Object result = shell.execute(line);
             if (result != null && !(result instanceof Integer)) {
                 out.println(shell.format(result, Converter.INSPECT));
             }
@@ -172,7 +194,13 @@ final class SingleCommandSession implements ClientSession {
     }
 
     @Override
-    public Optional<OutputStream> binary() {
+public Role role() { return client.role(); }
+
+@Override
+public void onForbidden(RefusedException refusal) { client.onForbidden().accept(refusal); }
+
+@Override
+public Optional<OutputStream> binary() {
         return Optional.of(binary);
     }
 

@@ -14,12 +14,15 @@ import org.apache.karaf.shell.api.action.Option;
 import org.apache.karaf.shell.api.action.lifecycle.Service;
 import org.apache.karaf.shell.support.completers.FileCompleter;
 import org.bowline.api.rest.SiteCertificate;
+import org.bowline.spi.rest.Role;
 import org.bowline.spi.shell.CommandOutput;
 import org.bowline.spi.shell.DetailCommand;
+import org.bowline.spi.shell.RequiresRole;
 import org.bowline.spi.shell.UsageException;
 
 /** {@code site:certificate}: shows, installs or removes the certificate of the Local UI and the REST API. */
 @Service
+@RequiresRole(Role.VIEWER)
 @Command(
         scope = "site",
         name = "certificate",
@@ -40,7 +43,10 @@ public final class CertificateCommand extends DetailCommand {
 
     @Override
     protected int run(CommandOutput out) throws Exception {
-        if (Stream.of(!words.isEmpty(), piped, remove).filter(given -> given).count() > 1) {
+        if (!words.isEmpty() || piped || remove) {
+require(Role.ADMIN);
+}
+if (Stream.of(!words.isEmpty(), piped, remove).filter(given -> given).count() > 1) {
             throw new UsageException("Specify only one of: files, --stdin or --remove.");
         }
         if (piped && out.answers()) {

@@ -11,14 +11,17 @@ import org.bowline.api.settings.Setting.OnHost;
 import org.bowline.api.settings.Setting.State;
 import org.bowline.api.settings.Settings;
 import org.bowline.shell.command.Completers;
+import org.bowline.spi.rest.Role;
 import org.bowline.spi.shell.ColouredText;
 import org.bowline.spi.shell.CommandOutput;
 import org.bowline.spi.shell.ListingCommand;
+import org.bowline.spi.shell.RequiresRole;
 import org.bowline.spi.shell.Table;
 import org.jspecify.annotations.Nullable;
 
 /** {@code site:config-get}: lists all settings with their values, or shows one setting in detail. */
 @Service
+@RequiresRole(Role.VIEWER)
 @Command(
         scope = "site",
         name = "config-get",

@@ -17,11 +17,14 @@ import org.bowline.api.settings.Setting;
 import org.bowline.api.settings.SettingPlan;
 import org.bowline.api.settings.Settings;
 import org.bowline.shell.command.Completers;
+import org.bowline.spi.rest.Role;
 import org.bowline.spi.shell.CommandOutput;
+import org.bowline.spi.shell.RequiresRole;
 import org.bowline.spi.shell.UsageException;
 
 /** {@code site:config-set}: changes a setting of the group or of this host. */
 @Service
+@RequiresRole(Role.ADMIN)
 @Command(
         scope = "site",
         name = "config-set",

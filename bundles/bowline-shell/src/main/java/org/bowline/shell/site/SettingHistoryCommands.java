@@ -17,8 +17,10 @@ import org.bowline.api.settings.SettingChange;
 import org.bowline.api.settings.SettingPlan;
 import org.bowline.api.settings.Settings;
 import org.bowline.shell.command.Completers;
+import org.bowline.spi.rest.Role;
 import org.bowline.spi.shell.CommandOutput;
 import org.bowline.spi.shell.ListingCommand;
+import org.bowline.spi.shell.RequiresRole;
 import org.bowline.spi.shell.Table;
 
 /** The commands that list and revert changes to settings. */
@@ -27,6 +29,7 @@ public final class SettingHistoryCommands {
 
     /** {@code site:history}: who changed which setting, where and when, and which hosts have applied it. */
     @Service
+    @RequiresRole(Role.VIEWER)
     @Command(scope = "site", name = "history", description = "Lists the changes to settings, newest first.")
     public static final class SettingHistoryCommand extends ListingCommand {
         /**
@@ -77,6 +80,7 @@ public final class SettingHistoryCommands {
 
     /** {@code site:revert}: reverts a change to a setting. */
     @Service
+    @RequiresRole(Role.ADMIN)
     @Command(scope = "site", name = "revert", description = "Reverts a change to a setting.")
     public static final class RevertCommand extends SettingChangeCommand {
         @Argument(name = "change", description = "The change id from site:history.", multiValued = true)

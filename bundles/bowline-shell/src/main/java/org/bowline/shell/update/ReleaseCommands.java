@@ -14,10 +14,12 @@ import org.bowline.api.update.UpdatePlan;
 import org.bowline.api.update.Updates;
 import org.bowline.api.update.UpdatesView;
 import org.bowline.shell.command.Completers;
+import org.bowline.spi.rest.Role;
 import org.bowline.spi.shell.ColouredText;
 import org.bowline.spi.shell.CommandOutput;
 import org.bowline.spi.shell.DetailCommand;
 import org.bowline.spi.shell.ListingCommand;
+import org.bowline.spi.shell.RequiresRole;
 import org.bowline.spi.shell.Table;
 
 /** The commands that show releases. */
@@ -26,6 +28,7 @@ public final class ReleaseCommands {
 
     /** {@code update:list}: lists the releases in the catalog, and whether this host accepts them. */
     @Service
+    @RequiresRole(Role.VIEWER)
     @Command(
             scope = "update",
             name = "list",
@@ -66,6 +69,7 @@ public final class ReleaseCommands {
 
     /** {@code update:check}: shows what rolling out a release would do, and whether it is allowed. */
     @Service
+    @RequiresRole(Role.DEPLOYER)
     @Command(
             scope = "update",
             name = "check",
@@ -90,6 +94,7 @@ public final class ReleaseCommands {
 
     /** {@code update:history}: lists past rollouts with their requester, signers and outcome. */
     @Service
+    @RequiresRole(Role.VIEWER)
     @Command(
             scope = "update",
             name = "history",

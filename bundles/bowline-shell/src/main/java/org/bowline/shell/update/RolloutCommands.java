@@ -19,8 +19,10 @@ import org.bowline.api.update.UpdatePlan;
 import org.bowline.api.update.Updates;
 import org.bowline.shell.command.Completers;
 import org.bowline.shell.command.WaitingCommand;
+import org.bowline.spi.rest.Role;
 import org.bowline.spi.shell.BowlineCommand;
 import org.bowline.spi.shell.CommandOutput;
+import org.bowline.spi.shell.RequiresRole;
 import org.bowline.spi.shell.UsageException;
 import org.bowline.spi.shell.WordCompleter;
 
@@ -48,6 +50,7 @@ public final class RolloutCommands {
 
     /** {@code update:apply}: rolls out a release to all hosts. */
     @Service
+    @RequiresRole(Role.DEPLOYER)
     @Command(scope = "update", name = "apply", description = "Rolls out a release to all hosts of the group.")
     public static final class ApplyCommand extends RolloutCommand {
         @Argument(
@@ -83,6 +86,7 @@ public final class RolloutCommands {
 
     /** {@code update:remove}: removes a plug-in from all hosts. */
     @Service
+    @RequiresRole(Role.DEPLOYER)
     @Command(scope = "update", name = "remove", description = "Removes a plug-in from all hosts of the group.")
     public static final class RemovePluginCommand extends RolloutCommand {
         @Argument(
@@ -104,6 +108,7 @@ public final class RolloutCommands {
 
     /** {@code update:rollback}: restores the versions that all hosts ran before the latest rollout. */
     @Service
+    @RequiresRole(Role.DEPLOYER)
     @Command(
             scope = "update",
             name = "rollback",
@@ -136,6 +141,7 @@ public final class RolloutCommands {
 
     /** {@code update:pause}: prevents further hosts from starting the update. */
     @Service
+    @RequiresRole(Role.DEPLOYER)
     @Command(scope = "update", name = "pause", description = "Pauses the rollout. Hosts that are already updating will finish.")
     public static final class PauseCommand extends BowlineCommand {
         @Override
@@ -148,6 +154,7 @@ public final class RolloutCommands {
 
     /** {@code update:resume}: resumes a paused or stopped rollout. */
     @Service
+    @RequiresRole(Role.DEPLOYER)
     @Command(scope = "update", name = "resume", description = "Resumes a paused or stopped rollout.")
     public static final class ResumeCommand extends BowlineCommand {
         @Override
@@ -160,6 +167,7 @@ public final class RolloutCommands {
 
     /** {@code update:freeze}: blocks rollouts. */
     @Service
+    @RequiresRole(Role.ADMIN)
     @Command(scope = "update", name = "freeze", description = "Blocks all rollouts until you run update:unfreeze.")
     public static final class FreezeCommand extends BowlineCommand {
         @Argument(name = "reason", description = "The reason for the freeze, which is shown to other users.", multiValued = true)
@@ -179,6 +187,7 @@ public final class RolloutCommands {
 
     /** {@code update:unfreeze}: allows rollouts again. */
     @Service
+    @RequiresRole(Role.ADMIN)
     @Command(scope = "update", name = "unfreeze", description = "Allows rollouts again.")
     public static final class UnfreezeCommand extends BowlineCommand {
         @Override

@@ -18,13 +18,16 @@ import org.bowline.api.update.RolloutView;
 import org.bowline.api.update.Updates;
 import org.bowline.api.update.UpdatesView;
 import org.bowline.api.update.UpdatesView.HostState;
+import org.bowline.spi.rest.Role;
 import org.bowline.spi.shell.ColouredText;
 import org.bowline.spi.shell.CommandOutput;
 import org.bowline.spi.shell.ListingCommand;
+import org.bowline.spi.shell.RequiresRole;
 import org.bowline.spi.shell.Table;
 
 /** {@code update:status}: shows the latest rollout and the versions on each host. */
 @Service
+@RequiresRole(Role.VIEWER)
 @Command(scope = "update", name = "status", description = "Shows the latest rollout and the versions on each host.")
 public final class UpdateStatusCommand extends ListingCommand {
     /** How long to wait for an agent that has just started to load its group's state. */

@@ -13,10 +13,12 @@ import org.bowline.api.rest.Accounts;
 import org.bowline.api.rest.Accounts.NewToken;
 import org.bowline.api.rest.Accounts.TokenRow;
 import org.bowline.shell.command.Completers;
+import org.bowline.spi.rest.Role;
 import org.bowline.spi.shell.BowlineCommand;
 import org.bowline.spi.shell.CommandOutput;
 import org.bowline.spi.shell.DetailCommand;
 import org.bowline.spi.shell.ListingCommand;
+import org.bowline.spi.shell.RequiresRole;
 import org.bowline.spi.shell.Table;
 
 /** The commands that list, create and revoke API tokens. */
@@ -25,6 +27,7 @@ public final class ApiTokenCommands {
 
     /** {@code user:tokens}. */
     @Service
+    @RequiresRole(Role.ADMIN)
     @Command(scope = "user", name = "tokens", description = "Lists the API tokens of this host.")
     public static final class ListTokens extends ListingCommand {
         @Override
@@ -44,6 +47,7 @@ public final class ApiTokenCommands {
 
     /** {@code user:token-add}: prints only the token on standard output, so that a script can capture it. */
     @Service
+    @RequiresRole(Role.ADMIN)
     @Command(scope = "user", name = "token-add", description = "Creates an API token for this host. The token is shown only once.")
     public static final class AddToken extends DetailCommand {
         @Argument(name = "name", description = "A name that identifies the token in the audit log.", multiValued = true)
@@ -75,6 +79,7 @@ public final class ApiTokenCommands {
 
     /** {@code user:token-revoke}. */
     @Service
+    @RequiresRole(Role.ADMIN)
     @Command(scope = "user", name = "token-revoke", description = "Revokes an API token.")
     public static final class RevokeToken extends BowlineCommand {
         @Argument(name = "id", description = "The token id from user:tokens.", multiValued = true)

@@ -8,9 +8,11 @@ import org.apache.karaf.shell.api.action.lifecycle.Service;
 import org.bowline.api.rest.Accounts;
 import org.bowline.api.rest.Accounts.SessionRow;
 import org.bowline.shell.command.Completers;
+import org.bowline.spi.rest.Role;
 import org.bowline.spi.shell.BowlineCommand;
 import org.bowline.spi.shell.CommandOutput;
 import org.bowline.spi.shell.ListingCommand;
+import org.bowline.spi.shell.RequiresRole;
 import org.bowline.spi.shell.Table;
 
 /** The commands that list and end the sessions of the Local UI. */
@@ -19,6 +21,7 @@ public final class SessionCommands {
 
     /** {@code user:sessions}. */
     @Service
+    @RequiresRole(Role.ADMIN)
     @Command(scope = "user", name = "sessions", description = "Lists the active sessions of this host's Local UI.")
     public static final class ListSessions extends ListingCommand {
         @Override
@@ -36,6 +39,7 @@ public final class SessionCommands {
 
     /** {@code user:sign-out}. */
     @Service
+    @RequiresRole(Role.ADMIN)
     @Command(scope = "user", name = "sign-out", description = "Ends a Local UI session.")
     public static final class EndSession extends BowlineCommand {
         @Argument(name = "id", description = "The session id from user:sessions.", multiValued = true)

@@ -14,9 +14,11 @@ import org.bowline.api.RefusedException;
 import org.bowline.api.rest.Accounts;
 import org.bowline.api.rest.Accounts.UserRow;
 import org.bowline.shell.command.Completers;
+import org.bowline.spi.rest.Role;
 import org.bowline.spi.shell.BowlineCommand;
 import org.bowline.spi.shell.CommandOutput;
 import org.bowline.spi.shell.ListingCommand;
+import org.bowline.spi.shell.RequiresRole;
 import org.bowline.spi.shell.Table;
 import org.bowline.spi.shell.UsageException;
 
@@ -26,6 +28,7 @@ public final class UserCommands {
 
     /** {@code user:list}. */
     @Service
+    @RequiresRole(Role.ADMIN)
     @Command(scope = "user", name = "list", description = "Lists the users who can sign in on this host.")
     public static final class ListUsers extends ListingCommand {
         @Override
@@ -42,6 +45,7 @@ public final class UserCommands {
 
     /** {@code user:add}. */
     @Service
+    @RequiresRole(Role.ADMIN)
     @Command(
             scope = "user",
             name = "add",
@@ -70,6 +74,7 @@ public final class UserCommands {
 
     /** {@code user:role}. */
     @Service
+    @RequiresRole(Role.ADMIN)
     @Command(scope = "user", name = "role", description = "Changes a user's role. Example: user:role ann operator")
     public static final class ChangeRole extends BowlineCommand {
         @Argument(
@@ -92,6 +97,7 @@ public final class UserCommands {
 
     /** {@code user:reset}. */
     @Service
+    @RequiresRole(Role.ADMIN)
     @Command(
             scope = "user",
             name = "reset",
@@ -110,7 +116,7 @@ public final class UserCommands {
                 accounts.resetPassword(name, password(out, name), out.actor());
             } catch (RefusedException e) {
                 if (Set.of(Refusal.USE_THE_LEADER, Refusal.MAJORITY_LOST).contains(e.refusal())) {
-                    out.warn("Changing a group user's password needs a leader. To sign in without one, add a user on this host: user:add NAME --role admin");
+                    out.warn("Changing a group user's password needs a leader. To sign in without one," + " add a user on this host: user:add NAME --role admin");
                 }
                 throw e;
             }
@@ -135,6 +141,7 @@ public final class UserCommands {
 
     /** {@code user:remove}. */
     @Service
+    @RequiresRole(Role.ADMIN)
     @Command(scope = "user", name = "remove", description = "Removes a user. The last admin cannot be removed.")
     public static final class RemoveUser extends BowlineCommand {
         @Argument(name = "name", description = "The user name.", multiValued = true)

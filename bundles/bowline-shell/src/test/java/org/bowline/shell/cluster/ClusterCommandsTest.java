@@ -71,18 +71,18 @@ class ClusterCommandsTest {
     }
 
     @Test
-    void statusWithoutAClusterTellsWhatCouldBeMade() throws Exception {
+    void statusWithoutAClusterListsProvidersAndFreeHosts() throws Exception {
         Ran ran = run("cluster:status");
 
         assertThat(ran.code()).as(ran.error()).isZero();
         assertThat(ran.out())
-                .startsWith("There is no cluster. One could run: roles-only, etcd 3.4 (0d0d0d0d0d0d).\n")
+                .startsWith("There is no cluster. Available providers: roles-only, etcd 3.4 (0d0d0d0d0d0d).\n")
                 .contains("alpha  192.0.2.1        free")
                 .contains("The host has not synced all content yet: gamma has 40 % of it.");
     }
 
     @Test
-    void statusShowsEachNodeAndIsNoSuccessWhileOneFails() throws Exception {
+    void statusShowsEachNodeAndExitsWith9IfOneHasFailed() throws Exception {
         clusters.change(PAIR, LOCAL);
         clusters.stands(State.RUNNING, NodeState.FAILED, "Port 2379 is taken");
 
@@ -91,7 +91,7 @@ class ClusterCommandsTest {
         assertThat(ran.code()).isEqualTo(9);
         assertThat(ran.out()).startsWith("""
                         demo: running, Roles only, since 2026-11-25T04:30:00Z
-                        Any control-plane node is leader now: alpha
+                        Leaders (all control-plane nodes): alpha
                         HOST   ROLE           STATE    PROBLEM
                         alpha  control-plane  running \s
                         beta   worker         failed   Port 2379 is taken. Look at its log.
@@ -105,7 +105,7 @@ class ClusterCommandsTest {
     }
 
     @Test
-    void upgradeRollbackAndRestartAreOrdered() throws Exception {
+    void upgradeRollbackAndRestartSubmitTheirChanges() throws Exception {
         clusters.change(PAIR, LOCAL);
 
         run("cluster:upgrade etcd.tar --workers-first -y");
@@ -125,14 +125,14 @@ class ClusterCommandsTest {
     }
 
     @Test
-    void logsAndCredentialsArePrintedAsTheyAre() throws Exception {
+    void logsAndCredentialsArePrintedUnchanged() throws Exception {
         assertThat(run("cluster:logs beta -n 2").out()).isEqualTo("two\nthree\n");
         assertThat(run("cluster:credentials").out()).isEqualTo("kind: Config\n");
         assertThat(run("cluster:credentials beta").code()).isEqualTo(4);
     }
 
     @Test
-    void planShowsAllThatIsMissingAndNeverAsks() throws Exception {
+    void planListsAllUnmetRequirementsAndChangesNothing() throws Exception {
         String line = " demo --control-plane alpha --worker beta,gamma --provider roles-only";
         Ran good = run("cluster:plan" + line);
         clusters.missing = List.of(
@@ -145,7 +145,7 @@ class ClusterCommandsTest {
                         alpha: Becomes control-plane
                         beta: Becomes worker
                         gamma: Becomes worker
-                        Stays: All hosts stay linked.
+                        Unchanged: All hosts stay linked.
                         """);
         assertThat(bad.code()).isEqualTo(5);
         assertThat(bad.out())
@@ -155,13 +155,13 @@ class ClusterCommandsTest {
     }
 
     @Test
-    void createShowsThePlanAsksAndIsDoneAsWhoAsked() throws Exception {
+    void createShowsThePlanAndRunsAsTheCallerOnceConfirmed() throws Exception {
         String line = "cluster:create demo --control-plane alpha --worker 192.0.2.2 --provider ";
         pairing.rows = pairing.rows.subList(0, 2);
 
         Ran asked = run(line + "roles-only");
         assertThat(asked.code()).isEqualTo(2);
-        assertThat(asked.error()).contains("Create the cluster demo of 2 hosts?");
+        assertThat(asked.error()).contains("demo with 2 hosts?");
         assertThat(run(line + "roles-only --dry-run").code()).isZero();
         assertThat(clusters.orders).isEmpty();
         Ran ran = run(line + "roles-only -y");
@@ -169,12 +169,12 @@ class ClusterCommandsTest {
         assertThat(ran.code()).as(ran.error()).isZero();
         assertThat(ran.out())
                 .startsWith("alpha: Becomes control-plane\n")
-                .endsWith("demo is being created. It goes on by itself: look at cluster:status.\n");
+                .endsWith("cluster:status.\n");
         assertThat(clusters.orders).containsExactly(new Given(PAIR, LOCAL));
     }
 
     @Test
-    void withoutHostsThisOneClustersAlone() throws Exception {
+    void createWithoutHostsMakesASingleNodeCluster() throws Exception {
         assertThat(run("cluster:create demo --provider etcd.tar -y").code()).isZero();
 
         assertThat(orders())
@@ -186,19 +186,19 @@ class ClusterCommandsTest {
     }
 
     @Test
-    void whatIsRunIsFoundByNameOrDigest() throws Exception {
+    void theProviderIsFoundByNameOrDigest() throws Exception {
         content.items = List.of(content.items.get(0), FakeContent.item("notes", 1, FakeContent.digest("e")));
         for (String provider : List.of("etcd.tar", "0d0d0d", FakeClusters.PROVIDER.value())) {
             assertThat(run("cluster:plan demo --provider " + provider).code()).isZero();
         }
         assertThat(run("cluster:plan demo").error())
-                .contains("Run what? Say it with --provider: roles-only, etcd 3.4 (0d0d0d0d0d0d).");
+                .contains("--provider: roles-only, etcd 3.4 (0d0d0d0d0d0d).");
         assertThat(run("cluster:plan demo --provider nginx").error()).contains("No such content");
         Ran notes = run("cluster:plan demo --provider notes");
         assertThat(notes.code()).isEqualTo(4);
         assertThat(notes.error())
-                .startsWith("No such provider or driver: notes is none of")
-                .contains("an uncompressed tar whose first member is provider.yaml.");
+                .startsWith(Refusal.PROVIDER_UNKNOWN.title() + ": notes ")
+                .contains("provider.yaml");
     }
 
     @Test
@@ -224,7 +224,7 @@ class ClusterCommandsTest {
     }
 
     @Test
-    void anOptionThatIsRepeatedNamesOneMoreHostInFrontOfAnArgumentAndBehindIt() throws Exception {
+    void aRepeatedOptionAddsHostsBeforeAndAfterTheArgument() throws Exception {
         ClusterChange.Create trio = new ClusterChange.Create(
                 "demo",
                 "roles-only",
@@ -246,18 +246,18 @@ class ClusterCommandsTest {
     }
 
     @Test
-    void anOrderThatNamesNoHostOrOneTwiceIsToldHowItGoesRight() throws Exception {
-        assertThat(run("cluster:add -y").error()).contains("Name them with --control-plane or");
+    void aMissingOrDuplicateHostIsAUsageError() throws Exception {
+        assertThat(run("cluster:add -y").error()).contains("--control-plane or --worker");
         assertThat(run("cluster:add --control-plane beta --worker beta -y").error())
-                .contains("beta is there twice: one role for each host.");
-        assertThat(run("cluster:replace beta").error()).contains("Say it with --by.");
+                .contains("beta is listed twice");
+        assertThat(run("cluster:replace beta").error()).contains("--by");
         assertThat(run("cluster:remove").code()).isEqualTo(2);
         assertThat(run("cluster:remove delta -y").code()).isEqualTo(4);
         assertThat(clusters.orders).isEmpty();
     }
 
     @Test
-    void waitingEndsWhenAllHaveJoinedAndTellsEachStep() throws Exception {
+    void waitPrintsProgressUntilAllNodesHaveJoined() throws Exception {
         CompletableFuture<Ran> running = create("30");
         await().until(() -> !clusters.watchers.isEmpty());
 
@@ -283,28 +283,28 @@ class ClusterCommandsTest {
     }
 
     @Test
-    void waitingTooLongIsTheTimeoutCode() throws Exception {
+    void waitExitsWith8OnTimeout() throws Exception {
         Ran ran = create("1").get(AwaitDefaults.LIMIT.toSeconds(), TimeUnit.SECONDS);
 
         assertThat(ran.code()).isEqualTo(8);
-        assertThat(ran.error()).endsWith("It still goes on: look at cluster:status.\n");
+        assertThat(ran.error()).endsWith("cluster:status.\n");
         clusters.ends();
         assertThat(run("cluster:status --wait 5").error()).contains("its hosts are Ready");
     }
 
     @Test
-    void aHostThatIsAwayIsNotSaidToBeReady() throws Exception {
+    void anUnreachableHostIsNotReportedAsReady() throws Exception {
         HostRow beta = FakePairing.row(FakeClusters.BETA, "beta", false, false);
         pairing.rows = List.of(pairing.rows.get(0), FakePairing.deleting(beta));
 
         Ran ran = run("cluster:status --wait 5");
 
         assertThat(ran.code()).isEqualTo(9);
-        assertThat(ran.error()).contains("cannot be reached: beta.").doesNotContain("are Ready");
+        assertThat(ran.error()).contains("not Ready yet: beta.").doesNotContain("are Ready");
     }
 
     @Test
-    void tabCompletesHostsBehindCommasNodesAndProviders() throws Exception {
+    void tabCompletesHostListsNodesAndProviders() throws Exception {
         assertThat(shell.completed("cluster:create demo --control-plane alpha,b"))
                 .contains("--control-plane alpha,beta");
         assertThat(shell.completed("cluster:plan demo --provider et")).contains("provider etcd.tar");
@@ -313,7 +313,7 @@ class ClusterCommandsTest {
     }
 
     @Test
-    void everyCommandSaysThatItsModuleIsAway(@TempDir Path other) throws Exception {
+    void commandsExitWith7WhileTheModuleIsUnavailable(@TempDir Path other) throws Exception {
         shell.close();
         shell = new TestShell(other);
         shell.install(COMMANDS, pairing);

@@ -64,7 +64,7 @@ class ContentCommandsTest {
     }
 
     @Test
-    void listShowsHowManyHostsHoldEach() throws Exception {
+    void listShowsHowManyHostsHaveEachItem() throws Exception {
         assertThat(shell.run("", "content:list", "-c", "name,revision,size,synced")
                         .out())
                 .isEqualTo("""
@@ -81,18 +81,18 @@ class ContentCommandsTest {
     }
 
     @Test
-    void infoTakesTheNewestOfANameOrTheBeginningOfADigest() throws Exception {
+    void infoAcceptsANameOrADigestPrefix() throws Exception {
         assertThat(shell.run("", "content:info", "app.tar").out()).contains("revision 2");
         assertThat(shell.run("", "content:info", "aaaaaa").out())
                 .contains("revision 1")
                 .contains("alpha  Synced");
         Ran ran = shell.run("", "content:info", "nothing");
         assertThat(ran.code()).isEqualTo(4);
-        assertThat(ran.error()).startsWith("No such content: There is no nothing in content:list.");
+        assertThat(ran.error()).contains("nothing is not in the catalog");
     }
 
     @Test
-    void syncShowsEveryCellAndRetries() throws Exception {
+    void syncShowsEveryItemOnEveryHostAndRetries() throws Exception {
         Ran ran = shell.run("", "content:sync", "--retry", "-o", "json");
 
         assertThat(json(ran).get("items")).hasSize(4);
@@ -102,7 +102,7 @@ class ContentCommandsTest {
     }
 
     @Test
-    void waitingForSyncEndsInTimeOrWithTheTimeoutCode() throws Exception {
+    void syncWaitsUntilSyncedOrExitsWith8() throws Exception {
         assertThat(shell.run("", "content:sync", "--wait", "5", "aaaaaa").code())
                 .isZero();
         assertThat(shell.run("", "content:sync", "--wait", "soon").code()).isEqualTo(2);
@@ -113,22 +113,22 @@ class ContentCommandsTest {
     }
 
     @Test
-    void aLinkedHostThatWasNotHeardOfDoesNotHoldTheContent() throws Exception {
-        HostId silent = new HostId("c".repeat(HostId.LENGTH));
+    void aHostThatHasNotReportedDoesNotCountAsSynced() throws Exception {
+        HostId unreported = new HostId("c".repeat(HostId.LENGTH));
         List<HostRow> rows = new ArrayList<>(pairing.rows);
-        rows.add(FakePairing.row(silent, "gamma", false, false));
+        rows.add(FakePairing.row(unreported, "gamma", false, false));
         pairing.rows = rows;
 
         Ran ran = shell.run("", "content:sync", "aaaaaa", "--wait", "1");
 
         assertThat(ran.code()).isEqualTo(8);
-        assertThat(ran.error()).isEqualTo("gamma has not told yet what it holds.\n");
+        assertThat(ran.error()).startsWith("gamma has not reported");
         assertThat(shell.run("", "content:list", "-c", "synced", "--no-format").out())
                 .isEqualTo("2/3\n1/3\n");
     }
 
     @Test
-    void addReadsAFileOfTheAgentsMachine() throws Exception {
+    void addReadsAFileOnTheAgentsMachine() throws Exception {
         Path file = Files.writeString(base.resolve("bundle.bin"), "12345");
 
         Ran ran = shell.run("", "content:add", file.toString(), "--name", "big one");
@@ -139,7 +139,7 @@ class ContentCommandsTest {
     }
 
     @Test
-    void addTakesAllFilesOfAFolderInOneAct() throws Exception {
+    void addUploadsAllFilesInADirectoryAtOnce() throws Exception {
         Path folder = base.resolve("maps");
         Files.writeString(Files.createDirectories(folder.resolve("north")).resolve("b.txt"), "bb");
         Files.writeString(folder.resolve("a.txt"), "a");
@@ -147,27 +147,27 @@ class ContentCommandsTest {
         Ran dry = shell.run("", "content:add", folder.toString(), "--dry-run", "--name", "sea");
         Ran ran = shell.run("", "content:add", folder.toString());
 
-        assertThat(dry.out()).isEqualTo("2 files, 3 B, would be added below sea/.\n");
-        assertThat(ran.out()).isEqualTo("Added 2 files, 3 B, below maps/.\n");
+        assertThat(dry.out()).isEqualTo("2 files, 3 B, would be added to the folder sea/.\n");
+        assertThat(ran.out()).isEqualTo("Added 2 files, 3 B, to the folder maps/.\n");
         assertThat(content.acts).containsExactly("cancelled", "added a as maps/a.txt", "added bb as maps/north/b.txt");
     }
 
     @Test
-    void addRefusesAFolderWithoutFilesOrWithOneThatCannotBeRead() throws Exception {
+    void addRejectsAnEmptyDirectoryOrOneWithAnUnreadableFile() throws Exception {
         Path folder = Files.createDirectories(base.resolve("maps"));
-        assertThat(shell.run("", "content:add", folder.toString()).error()).contains("There is no file in");
+        assertThat(shell.run("", "content:add", folder.toString()).error()).contains("contains no files");
 
         Files.writeString(folder.resolve("a.txt"), "a");
         Files.createSymbolicLink(folder.resolve("gone"), base.resolve("nowhere"));
         Ran ran = shell.run("", "content:add", folder.toString());
 
         assertThat(ran.code()).isEqualTo(2);
-        assertThat(ran.error()).contains("cannot read a file " + folder.resolve("gone"));
+        assertThat(ran.error()).contains("cannot read " + folder.resolve("gone"));
         assertThat(content.acts).isEmpty();
     }
 
     @Test
-    void aFileThatChangesWhileItsFolderIsReadFailsTheUpload() throws Exception {
+    void theUploadFailsIfAFileChangesWhileItIsRead() throws Exception {
         Path file = Files.createDirectories(base.resolve("maps")).resolve("a.txt");
         for (String changed : List.of("a", "aaa")) {
             Files.writeString(file, "aa");
@@ -175,13 +175,13 @@ class ContentCommandsTest {
                     FolderArchive.of(base.resolve("maps"), "maps").open()) {
                 Files.writeString(file, changed);
 
-                assertThatThrownBy(archive::readAllBytes).hasMessageContaining("a.txt has changed");
+                assertThatThrownBy(archive::readAllBytes).hasMessageContaining("a.txt changed");
             }
         }
     }
 
     @Test
-    void addThatIsRefusedSaysWhy() throws Exception {
+    void addReportsWhyAnUploadWasRefused() throws Exception {
         Path file = Files.writeString(base.resolve("bundle.bin"), "12345");
         content.full = true;
 
@@ -192,18 +192,18 @@ class ContentCommandsTest {
     }
 
     @Test
-    void addNamesTheHostsWithoutSpace() throws Exception {
+    void addWarnsAboutHostsWithoutEnoughSpace() throws Exception {
         Path file = Files.writeString(base.resolve("bundle.bin"), "12345");
         content.shortages = List.of(new Catalog.Shortage(FakePairing.OTHER, "beta", 5, 2));
 
-        String said = "beta has no space for it: it needs 5 B, has 2 B.";
-        assertThat(shell.run("", "content:add", file.toString()).error()).contains(said);
+        String warning = "beta does not have enough disk space: 5 B needed, 2 B free.";
+        assertThat(shell.run("", "content:add", file.toString()).error()).contains(warning);
         assertThat(shell.run("", "content:add", file.toString(), "--dry-run").error())
-                .contains(said);
+                .contains(warning);
     }
 
     @Test
-    void uploadsThatHaveNotEndedAreListedAndDropped() throws Exception {
+    void unfinishedUploadsCanBeListedAndCancelled() throws Exception {
         content.create("big.tar", OptionalLong.of(4096), new Actor("ci", "rest"));
 
         assertThat(shell.run("", "content:uploads", "--no-format").out())
@@ -213,7 +213,7 @@ class ContentCommandsTest {
 
         assertThat(content.acts).containsExactly("cancelled");
         assertThat(audit.acts()).extracting(AuditEvent::action).contains("content.cancel");
-        assertThat(shell.run("", "content:uploads").out()).contains("No upload is under way.");
+        assertThat(shell.run("", "content:uploads").out()).contains("No uploads");
     }
 
     @Test
@@ -239,17 +239,17 @@ class ContentCommandsTest {
         assertThat(shell.run("", "content:list", "-c", "name", "--no-format").out())
                 .isEqualTo("one.tar\ntwo.tar\n");
         assertThat(shell.run("", "content:remove", "aaaaaa", "-y").error())
-                .contains("Say by --name which one goes: one.tar, two.tar");
+                .contains("--name: one.tar, two.tar");
         assertThat(shell.run("", "content:remove", "aaaaaa", "--name", "one.tar", "-y")
                         .out())
-                .contains("one.tar is removed");
+                .contains("Removed one.tar");
         assertThat(shell.run("", "content:remove", "two.tar", "-y").out())
-                .contains("stays there under its other names")
-                .contains("two.tar is removed");
+                .contains("under its other names")
+                .contains("Removed two.tar");
     }
 
     @Test
-    void aDryAddIsRefusedWhereTheUploadWouldBeAndLeavesNothing() throws Exception {
+    void aDryRunOfAddIsRefusedLikeTheUploadAndLeavesNothingBehind() throws Exception {
         String file = Files.writeString(base.resolve("bundle.bin"), "12345").toString();
 
         Ran good = shell.run("", "content:add", file, "--dry-run");
@@ -280,7 +280,7 @@ class ContentCommandsTest {
     }
 
     @Test
-    void removeAsksForTheDigestWhereANameHasRevisions() throws Exception {
+    void removeRequiresTheDigestIfANameHasSeveralRevisions() throws Exception {
         assertThat(shell.run("", "content:remove", "app.tar", "-y").code()).isEqualTo(2);
         assertThat(shell.run("", "content:remove", "aaaaaa", "--dry-run").code())
                 .isZero();
@@ -292,19 +292,19 @@ class ContentCommandsTest {
     }
 
     @Test
-    void aFolderIsRemovedOnlyByItsNameWithASlash() throws Exception {
+    void removingAFolderRequiresATrailingSlash() throws Exception {
         content.items = List.of(
                 FakeContent.item("maps.txt", 1, FakeContent.digest("a")),
                 FakeContent.item("maps/1", 1, FakeContent.digest("b")),
                 FakeContent.item("maps/north/2", 1, FakeContent.digest("c")));
 
-        assertThat(shell.run("", "content:remove", "maps", "-y").error()).contains("but a folder maps/");
+        assertThat(shell.run("", "content:remove", "maps", "-y").error()).contains("the folder maps/");
         assertThat(shell.run("", "content:remove", "map/", "-y").code()).isEqualTo(4);
         assertThat(shell.run("", "content:remove", "maps/", "--dry-run").out())
-                .isEqualTo("maps/, 2 files, 8.0 KiB: it goes from 2 hosts.\n");
+                .isEqualTo("maps/ (2 files, 8.0 KiB) will be removed from 2 hosts.\n");
         assertThat(content.acts).isEmpty();
 
-        assertThat(shell.run("", "content:remove", "maps/", "-y").out()).contains("maps/ is removed.");
+        assertThat(shell.run("", "content:remove", "maps/", "-y").out()).contains("Removed maps/.");
 
         assertThat(content.acts).containsExactly("retire maps/ by local");
     }

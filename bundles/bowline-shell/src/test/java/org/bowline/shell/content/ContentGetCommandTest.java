@@ -29,9 +29,9 @@ class ContentGetCommandTest {
         shell = new TestShell(base);
         shell.install(TestShell.commands("content"), content, store);
         content.items = List.of(
-                held("maps/a.txt", 2, "new"),
-                held("maps/a.txt", 1, "old"),
-                held("maps/north/b.txt", 1, "b"),
+                stored("maps/a.txt", 2, "new"),
+                stored("maps/a.txt", 1, "old"),
+                stored("maps/north/b.txt", 1, "b"),
                 FakeContent.item("coming", 1, FakeContent.digest("c")));
     }
 
@@ -40,7 +40,7 @@ class ContentGetCommandTest {
         shell.close();
     }
 
-    private CatalogItem held(String name, int revision, String text) {
+    private CatalogItem stored(String name, int revision, String text) {
         return FakeContent.item(name, revision, store.put(text.getBytes(StandardCharsets.UTF_8)));
     }
 
@@ -49,19 +49,19 @@ class ContentGetCommandTest {
     }
 
     @Test
-    void aNameIsItsNewestRevisionAndADigestIsAny() throws Exception {
+    void aNameSelectsTheNewestRevisionAndADigestSelectsAnyRevision() throws Exception {
         String old = content.items.get(1).digest().hex().substring(0, 8);
 
         assertThat(shell.run("", "content:get", "maps/a.txt")).isEqualTo(new Ran(0, "new", ""));
         assertThat(get(old, folder).out()).startsWith("Wrote " + folder.resolve("a.txt"));
         assertThat(folder.resolve("a.txt")).hasContent("old");
-        assertThat(get("maps/", folder.resolve("all")).out()).startsWith("Wrote 2 files below");
+        assertThat(get("maps/", folder.resolve("all")).out()).startsWith("Wrote 2 files");
         assertThat(folder.resolve("all/a.txt")).hasContent("new");
         assertThat(folder.resolve("all/north/b.txt")).hasContent("b");
     }
 
     @Test
-    void onlyAPlainFileIsReplacedAndOnlyWhenThatIsSaid() throws Exception {
+    void onlyRegularFilesAreOverwrittenAndOnlyAfterConfirmation() throws Exception {
         Path own = Files.writeString(folder.resolve("own"), "mine");
         Path link = Files.createSymbolicLink(folder.resolve("link"), own);
 
@@ -78,10 +78,10 @@ class ContentGetCommandTest {
     }
 
     @Test
-    void whatIsDamagedOrNotHereLeavesNoFile() throws Exception {
+    void damagedOrUnsyncedContentLeavesNoFileBehind() throws Exception {
         store.spoil(content.items.get(0).digest(), new byte[] {'x'});
 
-        assertThat(get("maps/a.txt", folder).error()).contains("was not written", "are not those of sha256:");
+        assertThat(get("maps/a.txt", folder).error()).contains("Cannot write", "digest sha256:");
         assertThat(shell.run("", "content:get", "maps/a.txt").code()).isEqualTo(5);
         assertThat(get("coming", folder).error()).contains("Synced on this host");
         assertThat(shell.run("", "content:get", "maps/a.txt", "-o", "json").error())
@@ -90,10 +90,10 @@ class ContentGetCommandTest {
     }
 
     @Test
-    void aNameNeverLeadsOutOfTheFolder() throws Exception {
-        content.items = List.of(held("maps/../out", 1, "x"));
+    void aNameCannotEscapeTheTargetDirectory() throws Exception {
+        content.items = List.of(stored("maps/../out", 1, "x"));
 
-        assertThat(get("maps/", folder.resolve("in")).error()).contains("leads out of the folder");
+        assertThat(get("maps/", folder.resolve("in")).error()).contains("outside the target directory");
         assertThat(folder).isEmptyDirectory();
     }
 }

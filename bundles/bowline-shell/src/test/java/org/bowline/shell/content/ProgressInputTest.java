@@ -16,10 +16,10 @@ class ProgressInputTest {
     private long now;
 
     @Test
-    void aTerminalHasABarThatIsWipedAtTheEnd() throws IOException {
+    void aTerminalShowsABarThatIsClearedAtTheEnd() throws IOException {
         try (InputStream in = progress(true, 2 << 20)) {
             in.read();
-            pass(Duration.ofSeconds(1));
+            advance(Duration.ofSeconds(1));
             in.read(new byte[(1 << 20) - 1]);
         }
 
@@ -28,10 +28,10 @@ class ProgressInputTest {
     }
 
     @Test
-    void elsewhereThereIsALineEveryFiveSeconds() throws IOException {
+    void withoutATerminalALineIsPrintedEveryFiveSeconds() throws IOException {
         try (InputStream in = progress(false, 11)) {
             for (int second = 1; second <= 11; second++) {
-                pass(Duration.ofSeconds(1));
+                advance(Duration.ofSeconds(1));
                 in.read();
             }
         }
@@ -47,7 +47,7 @@ class ProgressInputTest {
         return new ProgressInput(new ByteArrayInputStream(new byte[size]), "data", size, to, terminal, () -> now);
     }
 
-    private void pass(Duration time) {
+    private void advance(Duration time) {
         now += time.toNanos();
     }
 

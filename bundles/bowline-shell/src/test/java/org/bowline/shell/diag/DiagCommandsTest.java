@@ -26,9 +26,9 @@ class DiagCommandsTest {
     private static final List<Class<?>> COMMANDS = TestShell.commands("diag");
     private static final Actor ADA = new Actor("ada", "rest");
     private static final Actor BOB = new Actor("bob", "shell");
-    private static final ReachabilityCheck.Try ANSWERED =
+    private static final ReachabilityCheck.Try REACHABLE =
             new ReachabilityCheck.Try("192.0.2.2:5081", 3, Optional.empty());
-    private static final ReachabilityCheck.Try SILENT = new ReachabilityCheck.Try(
+    private static final ReachabilityCheck.Try UNREACHABLE = new ReachabilityCheck.Try(
             "198.51.100.2:5081", 2000, Optional.of(new Reason(Refusal.PEER_UNREACHABLE, "Timed out.")));
 
     private final FakePairing pairing = new FakePairing();
@@ -54,8 +54,8 @@ class DiagCommandsTest {
     }
 
     @Test
-    void pingTellsEachAddressAndOneAnswerIsEnough() throws Exception {
-        pairing.tries = List.of(SILENT, ANSWERED);
+    void pingReportsEachAddressAndSucceedsIfOneResponds() throws Exception {
+        pairing.tries = List.of(UNREACHABLE, REACHABLE);
 
         Ran ran = shell.run("", "diag:ping", "beta");
 
@@ -71,13 +71,13 @@ class DiagCommandsTest {
     }
 
     @Test
-    void pingOfWhomNothingIsHeardIsUnreachable() throws Exception {
-        pairing.tries = List.of(SILENT);
+    void pingFailsIfNoAddressResponds() throws Exception {
+        pairing.tries = List.of(UNREACHABLE);
 
         Ran ran = shell.run("", "diag:ping", "beta");
 
         assertThat(ran.code()).isEqualTo(7);
-        assertThat(ran.error()).startsWith("The host cannot be reached: beta answers on none of 1 addresses.");
+        assertThat(ran.error()).startsWith(Refusal.PEER_UNREACHABLE.title() + ": beta ");
         assertThat(shell.run("", "diag:ping", "gamma").code()).isEqualTo(4);
         assertThat(shell.run("", "diag:ping").code()).isEqualTo(2);
     }
@@ -88,7 +88,7 @@ class DiagCommandsTest {
     }
 
     @Test
-    void auditListsTheNewestFirstWithNamesForIds() throws Exception {
+    void auditListsTheNewestFirstAndShowsHostNames() throws Exception {
         assertThat(shell.run("", "diag:audit", "--no-format", "--most", "2").out())
                 .isEqualTo("""
                         2026-11-24T10:00:03Z\talpha\tada\tcontent.add\tone\tdone\tIt is here.
@@ -97,33 +97,33 @@ class DiagCommandsTest {
     }
 
     @Test
-    void auditTurnsPagesUntilEnoughIsFound() throws Exception {
-        assertThat(acts("--action", "link")).containsExactly("link.unlink", "link.join");
-        assertThat(acts("--action", "link.join")).containsExactly("link.join");
-        assertThat(acts("--action", "lin")).isEmpty();
-        assertThat(acts("--actor", "ada")).containsExactly("content.add", "link.unlink", "leader.start");
-        assertThat(acts("--actor", "ada", "--most", "1")).containsExactly("content.add");
-        assertThat(acts("--before", "2026-11-24T11:00:01+01:00")).containsExactly("leader.start");
-        assertThat(acts()).hasSize(4);
+    void auditReadsFurtherPagesUntilItHasEnoughMatches() throws Exception {
+        assertThat(actions("--action", "link")).containsExactly("link.unlink", "link.join");
+        assertThat(actions("--action", "link.join")).containsExactly("link.join");
+        assertThat(actions("--action", "lin")).isEmpty();
+        assertThat(actions("--actor", "ada")).containsExactly("content.add", "link.unlink", "leader.start");
+        assertThat(actions("--actor", "ada", "--most", "1")).containsExactly("content.add");
+        assertThat(actions("--before", "2026-11-24T11:00:01+01:00")).containsExactly("leader.start");
+        assertThat(actions()).hasSize(4);
     }
 
     @Test
-    void auditDoesNotLookThroughAllLogsForWhatIsRare() throws Exception {
+    void auditLimitsHowFarItSearchesForRareEntries() throws Exception {
         for (int count = 0; count < 9; count++) {
             audit.record(AuditEvent.done(ADA, "content.add", "more", "It is here."));
         }
 
         Ran ran = shell.run("", "diag:audit", "--all", "--action", "leader");
 
-        assertThat(ran.out()).isEqualTo("None was found yet.\n");
-        assertThat(ran.error()).isEqualTo("There may be older ones: go on with --before 2026-11-24T10:00:05Z\n");
+        assertThat(ran.out()).contains("found so far");
+        assertThat(ran.error()).endsWith("--before 2026-11-24T10:00:05Z\n");
         assertThat(shell.run("", "diag:audit", "--all", "--action", "leader", "--before", "2026-11-24T10:00:05Z")
                         .out())
                 .contains("leader.start");
     }
 
     @Test
-    void auditAsJsonIsAPageWithWhereToGoOn() throws Exception {
+    void auditAsJsonIncludesTheCursorOfTheNextPage() throws Exception {
         JsonNode page = json(shell.run("", "diag:audit", "--actor", "ada", "--most", "1", "-o", "json"));
 
         assertThat(page.at("/items/0/event/outcome").asText()).isEqualTo("done");
@@ -134,13 +134,13 @@ class DiagCommandsTest {
 
     @Test
     void aHostThatIsMissingFromTheMergedAuditIsNamed() throws Exception {
-        audit.otherIsAway = true;
+        audit.otherIsUnreachable = true;
 
         Ran ran = shell.run("", "diag:audit", "--all");
 
         assertThat(ran.code()).isEqualTo(9);
         assertThat(ran.out()).contains("content.add");
-        assertThat(ran.error()).isEqualTo("beta is missing: no answer in 5 s\n");
+        assertThat(ran.error()).endsWith("beta: no answer in 5 s\n");
         assertThat(shell.run("", "diag:audit").code()).isZero();
     }
 
@@ -163,42 +163,42 @@ class DiagCommandsTest {
     }
 
     @Test
-    void aWholeLogVerifiesAndAFaultyOneIsDonePartly() throws Exception {
-        Ran whole = shell.run("", "diag:audit-verify");
-        assertThat(whole.code()).isZero();
-        assertThat(whole.out()).endsWith("alpha  1-4    whole  \n");
+    void anIntactLogVerifiesAndADamagedLogExitsWith9() throws Exception {
+        Ran intact = shell.run("", "diag:audit-verify");
+        assertThat(intact.code()).isZero();
+        assertThat(intact.out()).endsWith("alpha  1-4    intact  \n");
         audit.faults.add("Line 3 does not name the hash of line 2.");
 
-        Ran faulty = shell.run("", "diag:audit-verify", "beta");
+        Ran damaged = shell.run("", "diag:audit-verify", "beta");
 
-        assertThat(faulty.code()).isEqualTo(9);
-        assertThat(faulty.out())
+        assertThat(damaged.code()).isEqualTo(9);
+        assertThat(damaged.out())
                 .contains("beta")
-                .contains("faulty")
+                .contains("damaged")
                 .contains("Line 3 does not name the hash of line 2.");
     }
 
     @Test
-    void verifyOfAllGoesOnPastAHostThatCannotBeAsked() throws Exception {
-        audit.otherIsAway = true;
+    void verifyingAllHostsContinuesPastAnUnreachableHost() throws Exception {
+        audit.otherIsUnreachable = true;
 
         Ran ran = shell.run("", "diag:audit-verify", "--all", "-o", "json");
 
         assertThat(ran.code()).isEqualTo(9);
-        JsonNode proofs = new ObjectMapper().readTree(ran.out()).get("items");
-        assertThat(proofs).hasSize(2);
-        assertThat(proofs.at("/0/unread").asText()).isEmpty();
-        assertThat(proofs.at("/1/unread").asText()).isEqualTo("The host cannot be reached: No answer in 5 s.");
+        JsonNode results = new ObjectMapper().readTree(ran.out()).get("items");
+        assertThat(results).hasSize(2);
+        assertThat(results.at("/0/unread").asText()).isEmpty();
+        assertThat(results.at("/1/unread").asText()).isEqualTo("The host cannot be reached: No answer in 5 s.");
         assertThat(shell.run("", "diag:audit-verify", "--all", "beta").code()).isEqualTo(2);
         assertThat(shell.run("", "diag:audit-verify", "gamma").code()).isEqualTo(4);
     }
 
     @Test
-    void pingWorksWhileTheAuditIsAwayAndAuditSaysSo(@TempDir Path other) throws Exception {
+    void onlyTheAuditCommandsFailWhileTheAuditModuleIsUnavailable(@TempDir Path other) throws Exception {
         shell.close();
         shell = new TestShell(other);
         shell.install(COMMANDS, pairing);
-        pairing.tries = List.of(ANSWERED);
+        pairing.tries = List.of(REACHABLE);
 
         assertThat(shell.run("", "diag:ping", "beta").code()).isZero();
         Ran ran = shell.run("", "diag:audit");
@@ -208,30 +208,30 @@ class DiagCommandsTest {
     }
 
     @Test
-    void bundlesListsOurOwnUnlessAllAreWanted() throws Exception {
-        assertThat(shell.run("", "diag:bundles").out()).isEqualTo("""
-                        ID  BUNDLE               VERSION  STATE   COMPONENTS  PROBLEM
+    void modulesListsOnlyBowlinesModulesByDefault() throws Exception {
+        assertThat(shell.run("", "diag:modules").out()).isEqualTo("""
+                        ID  MODULE               VERSION  STATE   COMPONENTS  PROBLEM
                         71  org.bowline.content  0.1.1    active  1/2         Shelf: disk full
                         """);
-        assertThat(shell.run("", "diag:bundles", "alpha", "--all", "--no-format")
+        assertThat(shell.run("", "diag:modules", "alpha", "--all", "--no-format")
                         .out())
                 .startsWith("0\torg.apache.felix.framework\t7.0.5\tactive");
-        assertThat(shell.run("", "diag:bundles", "--components", "--no-format").out())
+        assertThat(shell.run("", "diag:modules", "--components", "--no-format").out())
                 .contains("org.bowline.content\tShelf\tfailed\tdisk full\n");
-        assertThat(json(shell.run("", "diag:bundles", "-o", "json"))
+        assertThat(json(shell.run("", "diag:modules", "-o", "json"))
                         .at("/bundles/0/id")
                         .asInt(-1))
                 .isZero();
-        assertThat(shell.run("", "diag:bundles", "beta").code()).isEqualTo(7);
-        assertThat(shell.run("", "diag:bundles", "gamma").code()).isEqualTo(4);
+        assertThat(shell.run("", "diag:modules", "beta").code()).isEqualTo(7);
+        assertThat(shell.run("", "diag:modules", "gamma").code()).isEqualTo(4);
     }
 
-    private List<String> acts(String... options) throws Exception {
-        List<String> acts = new ArrayList<>();
+    private List<String> actions(String... options) throws Exception {
+        List<String> actions = new ArrayList<>();
         json(audit(options))
                 .get("items")
-                .forEach(line -> acts.add(line.at("/event/action").asText()));
-        return acts;
+                .forEach(line -> actions.add(line.at("/event/action").asText()));
+        return actions;
     }
 
     private Ran audit(String... options) throws Exception {

@@ -16,13 +16,15 @@ import org.bowline.api.audit.AuditVerdict;
 import org.bowline.api.identity.HostId;
 import org.bowline.shell.FakePairing;
 
-/** An audit with a line a second, of which a page holds at most two, and an unreachable other. */
+/**
+ * A fake audit log with one entry per second and at most two entries per page. The other host can be made unreachable.
+ */
 final class FakeAudit implements Audit {
     private static final Instant START = Instant.parse("2026-11-24T10:00:00Z");
 
     final List<AuditLine> lines = new ArrayList<>();
     final List<String> faults = new ArrayList<>();
-    boolean otherIsAway;
+    boolean otherIsUnreachable;
 
     @Override
     public void record(AuditEvent event) {
@@ -31,11 +33,11 @@ final class FakeAudit implements Audit {
     }
 
     @Override
-    public AuditPage own(int most, Optional<Instant> before) {
+    public AuditPage own(int limit, Optional<Instant> before) {
         List<AuditLine> older = lines.stream()
                 .filter(line -> before.isEmpty() || line.time().isBefore(before.get()))
                 .toList();
-        List<AuditLine> page = older.subList(0, Math.min(Math.min(most, 2), older.size()));
+        List<AuditLine> page = older.subList(0, Math.min(Math.min(limit, 2), older.size()));
         return new AuditPage(
                 page,
                 page.size() < older.size()
@@ -45,15 +47,15 @@ final class FakeAudit implements Audit {
     }
 
     @Override
-    public AuditPage merged(int most, Optional<Instant> before) {
-        AuditPage own = own(most, before);
+    public AuditPage merged(int limit, Optional<Instant> before) {
+        AuditPage own = own(limit, before);
         return new AuditPage(
-                own.lines(), own.before(), otherIsAway ? Map.of(FakePairing.OTHER, "no answer in 5 s") : Map.of());
+                own.lines(), own.before(), otherIsUnreachable ? Map.of(FakePairing.OTHER, "no answer in 5 s") : Map.of());
     }
 
     @Override
     public AuditVerdict verify(HostId host) throws IOException {
-        if (otherIsAway && host.equals(FakePairing.OTHER)) {
+        if (otherIsUnreachable && host.equals(FakePairing.OTHER)) {
             throw new RefusedException(Refusal.PEER_UNREACHABLE, "No answer in 5 s.");
         }
         return new AuditVerdict(host, 1, lines.size(), "0".repeat(64), faults);

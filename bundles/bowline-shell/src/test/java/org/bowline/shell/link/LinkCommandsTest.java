@@ -40,7 +40,7 @@ class LinkCommandsTest {
     }
 
     @Test
-    void hostsAsJsonIsWhatRestAnswers() throws Exception {
+    void hostsAsJsonMatchesTheRestApi() throws Exception {
         pairing.rows = List.of(
                 FakePairing.row(FakePairing.SELF, "alpha", true, true),
                 FakePairing.row(FakePairing.OTHER, "beta", false, false));
@@ -56,7 +56,7 @@ class LinkCommandsTest {
     }
 
     @Test
-    void whatAHostIsStandsInTheWordsOfTheLocalUi() throws Exception {
+    void hostStatesUseTheLabelsOfTheLocalUi() throws Exception {
         HostRow good = FakePairing.row(FakePairing.SELF, "alpha", true, true);
         pairing.rows = List.of(good, FakePairing.moved(good, "192.0.2.9"));
 
@@ -79,24 +79,24 @@ class LinkCommandsTest {
         Ran ran = shell.run("", "link:hosts", "-c", "nme");
 
         assertThat(ran.code()).isEqualTo(2);
-        assertThat(ran.error()).contains("No column nme: there are address, name");
+        assertThat(ran.error()).contains("column nme. Available columns: address, name");
     }
 
     @Test
-    void tokenLeadsAndShowsTheToken() throws Exception {
+    void tokenMakesTheHostALeaderAndShowsTheToken() throws Exception {
         assertThat(shell.run("", "link:token", "-o", "csv").code()).isEqualTo(2);
-        assertThat(pairing.acts).as("nothing is done that cannot be told").isEmpty();
+        assertThat(pairing.acts).as("actions after an invalid output format").isEmpty();
 
         Ran first = shell.run("", "link:token");
 
         assertThat(first.code()).isZero();
-        assertThat(first.out()).contains(FakePairing.TOKEN).contains("bin/bowline link:join");
+        assertThat(first.out()).contains(FakePairing.TOKEN).contains("bowline link:join");
         assertThat(shell.run("", "link:token", "--no-format").out()).isEqualTo(FakePairing.TOKEN + "\n");
         assertThat(pairing.acts).containsExactly("start by local in shell");
     }
 
     @Test
-    void aLeaderThatMayNotMakeTokensSaysWhy() throws Exception {
+    void aLeaderThatCannotGenerateTokensReportsTheReason() throws Exception {
         pairing.leading = true;
         pairing.cannotStart = Optional.of(new Reason(Refusal.MULTI_NODE_DISABLED, "Off on alpha"));
 
@@ -104,37 +104,37 @@ class LinkCommandsTest {
 
         assertThat(token.code()).isEqualTo(5);
         assertThat(token.error()).contains("Off on alpha", "Set stylus.enableMultiNode");
-        assertThat(shell.run("", "link:status").out()).contains("Leader that generates no tokens", "Off on alpha");
+        assertThat(shell.run("", "link:status").out()).contains("not generating tokens", "Off on alpha");
     }
 
     @Test
-    void joinReadsTheTokenFromStandardInputAndTellsEachStep() throws Exception {
+    void joinReadsTheTokenFromStandardInputAndPrintsEachStep() throws Exception {
         Ran ran = shell.run(FakePairing.TOKEN + "\n", "link:join", "--wait", "9", "-y");
 
         assertThat(ran.error()).isEmpty();
         assertThat(ran.code()).isZero();
         assertThat(ran.out())
                 .contains("Leader beta")
-                .contains("It brings: 1 content bundle")
-                .contains("Gives way: the name of 1 content bundle")
+                .contains(": 1 content item")
+                .contains(": the name of 1 content item")
                 .contains("ok   Prove the token")
                 .contains("Linked.");
         assertThat(pairing.acts).containsExactly("link");
     }
 
     @Test
-    void joinOnAFollowerSaysThatItsLeaderIsFoundAndNothingElseChanged() throws Exception {
+    void joinOnAFollowerOnlyReconnectsToItsLeader() throws Exception {
         pairing.follower = true;
 
         Ran ran = shell.run(FakePairing.TOKEN + "\n", "link:join", "--wait", "9", "-y");
 
         assertThat(ran.out())
-                .endsWith("beta is found. This host stays linked to it.\n")
+                .contains("Reconnected to beta.")
                 .doesNotContain("Linked.");
     }
 
     @Test
-    void joinTakesATokenThatCameInSeveralLinesOrWords() throws Exception {
+    void joinAcceptsATokenSplitIntoLinesOrWords() throws Exception {
         String begin = FakePairing.TOKEN.substring(0, 5);
         String end = FakePairing.TOKEN.substring(5);
 
@@ -144,7 +144,7 @@ class LinkCommandsTest {
     }
 
     @Test
-    void joinWithoutATerminalDoesNotConfirmItself() throws Exception {
+    void joinWithoutATerminalRequiresTheYesOption() throws Exception {
         Ran ran = shell.run(FakePairing.TOKEN + "\n", "link:join");
 
         assertThat(ran.code()).isEqualTo(2);
@@ -153,7 +153,7 @@ class LinkCommandsTest {
     }
 
     @Test
-    void aFailedCheckIsTheExitCodeAndNothingChanges() throws Exception {
+    void aFailedCheckSetsTheExitCodeAndChangesNothing() throws Exception {
         Reason other = new Reason(Refusal.OS_DIFFERS, "debian 12 here, ubuntu 24.04 there.");
         pairing.checks = List.of(new LinkPreview.Check("Same OS", "no", Optional.of(other)));
 
@@ -168,7 +168,7 @@ class LinkCommandsTest {
     }
 
     @Test
-    void aBadTokenIsNamedOnceWithItsFix() throws Exception {
+    void anInvalidTokenIsReportedOnceWithTheFix() throws Exception {
         Ran ran = shell.run("garbage\n", "link:join", "-y");
 
         assertThat(ran.code()).isEqualTo(6);
@@ -187,11 +187,11 @@ class LinkCommandsTest {
 
         assertThat(json(ran).get("leader").get("leading").asBoolean()).isTrue();
         assertThat(ran.out()).doesNotContain(FakePairing.TOKEN);
-        assertThat(shell.run("", "link:status").out()).startsWith("Leader: it generates tokens.");
+        assertThat(shell.run("", "link:status").out()).startsWith("Leader, generating tokens.");
     }
 
     @Test
-    void statusOfAStandaloneHostAdvisesOnlyWhatIsPossible() throws Exception {
+    void statusOfAStandaloneHostSuggestsOnlyPossibleActions() throws Exception {
         assertThat(shell.run("", "link:status").out()).isEqualTo("""
                         Standalone.
                         Lead a group: possible, with link:token.
@@ -210,7 +210,7 @@ class LinkCommandsTest {
     }
 
     @Test
-    void statusOfAFollowerSaysSinceWhenItsLeaderIsLostAndWhetherItMayTakeOver() throws Exception {
+    void statusOfAFollowerShowsAnUnreachableLeaderAndWhetherATakeoverIsPossible() throws Exception {
         pairing.follower = true;
         pairing.lost = Optional.of(45L);
         pairing.rows = List.of(
@@ -218,8 +218,8 @@ class LinkCommandsTest {
                 FakePairing.row(FakePairing.OTHER, "beta", true, false));
 
         assertThat(shell.run("", "link:status").out())
-                .startsWith("Follower of beta.\nIts leader is lost since ")
-                .contains("Z, for 45 s.\nIf its address has changed, paste its token with link:join.")
+                .startsWith("Follower of beta.\nThe leader has been unreachable since ")
+                .contains("Z (45 s).\n", "link:join")
                 .contains("Take over: possible, with link:takeover.");
         pairing.cannotTakeOver = Optional.of(new Reason(Refusal.LEADER_REACHABLE, "beta answered 3 s ago"));
         assertThat(shell.run("", "link:status").out())
@@ -227,14 +227,14 @@ class LinkCommandsTest {
     }
 
     @Test
-    void statusOfAChallengedLeaderSaysWhoTookOverAndWhatToDo() throws Exception {
+    void statusOfAChallengedLeaderNamesTheChallengerAndTheOptions() throws Exception {
         pairing.leading = true;
         pairing.challenge = Optional.of(new LeaderView.Challenge(FakePairing.OTHER, "beta", "192.0.2.2", 2, 1, 4));
 
         Ran ran = shell.run("", "link:status");
 
         assertThat(ran.out())
-                .contains("Challenged: beta (192.0.2.2) took over in generation 2; 1 of 4 members follow it.")
+                .contains("beta (192.0.2.2)", "generation 2", "1 of 4")
                 .contains("link:follow")
                 .contains("link:takeover");
         assertThat(json(shell.run("", "link:status", "-o", "json")).at("/leader/challenge/name"))
@@ -242,7 +242,7 @@ class LinkCommandsTest {
     }
 
     @Test
-    void statusListsTheLinksWithTheirCause() throws Exception {
+    void statusListsFailedLinksWithTheReason() throws Exception {
         pairing.last = Optional.of(new LinkView.Operation(
                 "op-2",
                 "beta",
@@ -255,7 +255,7 @@ class LinkCommandsTest {
     }
 
     @Test
-    void aHostThatMovedShowsItsOldAddressAndTheNew() throws Exception {
+    void aHostWhoseAddressChangedShowsBothAddresses() throws Exception {
         HostRow beta = FakePairing.row(FakePairing.OTHER, "beta", false, false);
         pairing.rows = List.of(FakePairing.moved(beta, "198.51.100.9"));
 
@@ -276,7 +276,7 @@ class LinkCommandsTest {
     }
 
     @Test
-    void aNameOfAnotherHostCannotSteerTheTerminal() throws Exception {
+    void aHostNameCannotInjectEscapeSequences() throws Exception {
         pairing.rows = List.of(FakePairing.row(FakePairing.OTHER, "b\u001B[2J\u001B]0;x\u0007\r\u009bz", false, false));
 
         assertThat(shell.run("", "link:hosts", "-c", "name", "--no-format").out())
@@ -290,7 +290,7 @@ class LinkCommandsTest {
     }
 
     @Test
-    void aModuleThatIsAwaySaysSo(@TempDir Path other) throws Exception {
+    void commandsExitWith7WhileTheModuleIsUnavailable(@TempDir Path other) throws Exception {
         shell.close();
         shell = new TestShell(other);
         shell.install(COMMANDS);

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What shows its plan and asks. */
+/** Tests the commands that show a plan and ask for confirmation. */
 class PlannedCommandsTest {
     private final FakePairing pairing = new FakePairing();
     private TestShell shell;
@@ -36,27 +36,27 @@ class PlannedCommandsTest {
     }
 
     @Test
-    void takeoverShowsItsPlanAndWithoutAnAnswerChangesNothing() throws Exception {
+    void takeoverShowsItsPlanAndChangesNothingWithoutConfirmation() throws Exception {
         Ran ran = shell.run("", "link:takeover");
 
         assertThat(ran.code()).isEqualTo(2);
-        assertThat(ran.out()).isEqualTo("alpha: It hears of TAKE_OVER.\nStays: All content.\n");
-        assertThat(ran.error()).contains("say it with -y");
+        assertThat(ran.out()).isEqualTo("alpha: Is notified of TAKE_OVER.\nUnchanged: All content.\n");
+        assertThat(ran.error()).contains(" -y ");
         assertThat(shell.run("", "link:takeover", "--dry-run").code()).isZero();
         assertThat(pairing.acts).isEmpty();
     }
 
     @Test
-    void takeoverIsDoneAsWhoAskedForIt() throws Exception {
+    void takeoverRunsAsTheCaller() throws Exception {
         Ran ran = shell.run("", "link:takeover", "-y");
 
         assertThat(ran.code()).isZero();
-        assertThat(ran.out()).endsWith("Who follows is in link:hosts.\n");
+        assertThat(ran.out()).contains("link:hosts");
         assertThat(pairing.acts).containsExactly("take over by local");
     }
 
     @Test
-    void aPlanThatIsRefusedIsNotCarriedOutAndItsCauseIsTheCode() throws Exception {
+    void aRefusedPlanIsNotExecutedAndSetsTheExitCode() throws Exception {
         pairing.cannotTakeOver = Optional.of(new Reason(Refusal.LEADER_REACHABLE, "beta answered 3 s ago."));
 
         Ran ran = shell.run("", "link:takeover", "-y");
@@ -68,7 +68,7 @@ class PlannedCommandsTest {
     }
 
     @Test
-    void asJsonThePlanAloneIsPrinted() throws Exception {
+    void jsonOutputContainsOnlyThePlan() throws Exception {
         JsonNode plan = json(shell.run("", "link:takeover", "-y", "-o", "json"));
 
         assertThat(plan.get("action").asText()).isEqualTo("take-over");
@@ -81,7 +81,7 @@ class PlannedCommandsTest {
     }
 
     @Test
-    void aWrongFormatChangesNothing() throws Exception {
+    void anInvalidOptionChangesNothing() throws Exception {
         assertThat(shell.run("", "link:takeover", "-y", "-o", "xml").code()).isEqualTo(2);
         assertThat(shell.run("", "link:takeover", "-y", "--nonsense").code()).isEqualTo(2);
         assertThat(pairing.acts).isEmpty();
@@ -100,18 +100,18 @@ class PlannedCommandsTest {
     }
 
     @Test
-    void aCopyGetsAnIdentityOfItsOwnOnceThatIsConfirmed() throws Exception {
+    void aClonedHostGetsANewIdentityOnceConfirmed() throws Exception {
         assertThat(shell.run("", "link:new-identity").code()).isEqualTo(2);
         assertThat(pairing.acts).isEmpty();
 
         Ran ran = shell.run("", "link:new-identity", "-y");
 
-        assertThat(ran.out()).contains("a host of its own");
+        assertThat(ran.out()).contains("new identity");
         assertThat(pairing.acts).containsExactly("new identity by local");
     }
 
     @Test
-    void forgetTakesTheUnreachableOnly() throws Exception {
+    void onlyAnUnreachableHostCanBeForgotten() throws Exception {
         HostRow beta = FakePairing.row(FakePairing.OTHER, "beta", false, false);
         pairing.rows = List.of(FakePairing.moved(beta, "198.51.100.9"));
         assertThat(shell.run("", "link:unlink", "beta", "--forget", "-y").error())
@@ -123,7 +123,7 @@ class PlannedCommandsTest {
 
         Ran ran = shell.run("", "link:unlink", "--forget", "-y", "beta");
 
-        assertThat(ran.out()).contains("beta is forgotten");
+        assertThat(ran.out()).contains("beta was removed");
         assertThat(pairing.acts).containsExactly("forget " + FakePairing.OTHER);
         assertThat(shell.run("", "link:unlink", "--forget", "-y").code()).isEqualTo(2);
         assertThat(shell.run("", "link:unlink", "beta", "gamma", "-y").code()).isEqualTo(2);
@@ -146,7 +146,7 @@ class PlannedCommandsTest {
     }
 
     @Test
-    void twoHostsOfOneNameAreNotGuessed() throws Exception {
+    void anAmbiguousHostNameIsAUsageError() throws Exception {
         HostRow row = FakePairing.row(FakePairing.OTHER, "twin", false, false);
         pairing.rows = List.of(row, row);
 
@@ -154,7 +154,7 @@ class PlannedCommandsTest {
     }
 
     @Test
-    void unlinkWithoutANameIsThisHostAndARefusalIsItsCode() throws Exception {
+    void unlinkWithoutAnArgumentUnlinksThisHostIfItIsAFollower() throws Exception {
         assertThat(shell.run("", "link:unlink", "-y").code()).isEqualTo(5);
         pairing.follower = true;
         assertThat(shell.run("", "link:unlink", "-y").code()).isZero();
@@ -162,7 +162,7 @@ class PlannedCommandsTest {
     }
 
     @Test
-    void stopIsRefusedWhileFollowersAreThere() throws Exception {
+    void stopIsRefusedWhileTheLeaderHasFollowers() throws Exception {
         pairing.leading = true;
         pairing.rows = List.of(
                 FakePairing.row(FakePairing.SELF, "alpha", true, true),

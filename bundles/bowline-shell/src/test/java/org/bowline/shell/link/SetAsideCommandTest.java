@@ -53,8 +53,8 @@ class SetAsideCommandTest {
     }
 
     @Test
-    void whatWasSetAsideIsListedThingByThing() throws Exception {
-        assertThat(shell.run("", "link:aside").out()).isEqualTo("Nothing is set aside on this host.\n");
+    void eachSetAsideChangeIsListed() throws Exception {
+        assertThat(shell.run("", "link:aside").out()).isEqualTo("This host has no set-aside changes.\n");
         group.setAside(List.of(NONE, OLD));
 
         assertThat(shell.run("", "link:aside", "--no-format").out()).isEqualTo("""
@@ -66,7 +66,7 @@ class SetAsideCommandTest {
     }
 
     @Test
-    void asJsonItIsWhatRestAnswers() throws Exception {
+    void theJsonOutputMatchesTheRestApi() throws Exception {
         group.setAside(List.of(OLD));
 
         JsonNode first = new ObjectMapper()
@@ -81,7 +81,7 @@ class SetAsideCommandTest {
     }
 
     @Test
-    void oneIsDroppedOnlyWhenThatIsConfirmed() throws Exception {
+    void dropRequiresConfirmation() throws Exception {
         group.setAside(List.of(NONE, OLD));
 
         assertThat(shell.run("", "link:aside", "--drop", "old").code()).isEqualTo(2);

@@ -40,10 +40,10 @@ class TransportCommandTest {
     }
 
     @Test
-    void tellsWhatIsPreferredAndOverWhatEachHostIsConnected() throws Exception {
+    void showsThePreferredTransportAndTheTransportOfEachHost() throws Exception {
         assertThat(shell.run("", "link:transport").out()).isEqualTo("""
-                        This host prefers tls; it offers ssh and tls.
-                        It is connected with no other host now.
+                        This host prefers tls and offers ssh and tls.
+                        This host is not connected to any other host.
                         """);
         pairing.rows = List.of(FakePairing.row(FakePairing.OTHER, "beta", false, false));
         transports.inUse.put(FakePairing.OTHER, Set.of("ssh"));
@@ -57,18 +57,18 @@ class TransportCommandTest {
     }
 
     @Test
-    void prefersTheOneThatIsNamedAndRecordsIt() throws Exception {
+    void setsThePreferredTransportAndAuditsTheChange() throws Exception {
         Ran ran = shell.run("", "link:transport", "ssh", "-o", "json");
 
         assertThat(ran.code()).isZero();
         assertThat(new ObjectMapper().readTree(ran.out()).path("preferred").asText())
                 .isEqualTo("ssh");
         assertThat(transports.offered).containsExactly("ssh", "tls");
-        assertThat(audit.acts()).containsExactly(AuditEvent.done(LOCAL, "transport.prefer", "", "ssh, before it tls"));
+        assertThat(audit.acts()).containsExactly(AuditEvent.done(LOCAL, "transport.prefer", "", "ssh, previously tls"));
     }
 
     @Test
-    void whatIsNotOfferedIsRefusedOnceWithTheFix() throws Exception {
+    void aTransportThatIsNotOfferedIsRefusedWithTheFix() throws Exception {
         Ran ran = shell.run("", "link:transport", "quic");
 
         assertThat(ran.code()).isEqualTo(5);
@@ -81,7 +81,7 @@ class TransportCommandTest {
     }
 
     @Test
-    void completesWhatIsOffered() throws Exception {
+    void tabCompletesTheOfferedTransports() throws Exception {
         assertThat(shell.completed("link:transport s")).contains("link:transport ssh");
     }
 }

@@ -46,7 +46,7 @@ class OperationCommandsTest {
     }
 
     @Test
-    void theOperationsOfAllModulesIsInOneList() throws Exception {
+    void listIncludesTheOperationsOfAllModules() throws Exception {
         Ran ran = run("op:list -c title,status,steps,id,problem");
 
         assertThat(ran.code()).as(ran.error()).isZero();
@@ -59,7 +59,7 @@ class OperationCommandsTest {
     }
 
     @Test
-    void oneIsShownStepByStep() throws Exception {
+    void showPrintsEachStep() throws Exception {
         Ran ran = run("op:show a");
 
         assertThat(ran.out())
@@ -73,7 +73,7 @@ class OperationCommandsTest {
     }
 
     @Test
-    void oneIsFollowedToItsEnd() throws Exception {
+    void watchFollowsAnOperationUntilItFinishes() throws Exception {
         CompletableFuture<Ran> following = CompletableFuture.supplyAsync(() -> run("op:watch b"));
         await().until(() -> !first.watchers.isEmpty());
 
@@ -84,16 +84,16 @@ class OperationCommandsTest {
         assertThat(ran.error()).contains("beta Completed");
         assertThat(ran.code()).isZero();
         assertThat(run("op:watch a").code()).isEqualTo(5);
-        first.stands("b", Status.PAUSED, "beta is away");
+        first.stands("b", Status.PAUSED, "beta is unreachable");
         assertThat(run("op:watch b").code()).isEqualTo(9);
         first.stands("b", Status.IN_PROGRESS, "");
-        Ran goesOn = run("op:watch b --wait 0");
-        assertThat(goesOn.error()).contains("beta InProgress");
-        assertThat(goesOn.code()).isEqualTo(8);
+        Ran running = run("op:watch b --wait 0");
+        assertThat(running.error()).contains("beta InProgress");
+        assertThat(running.code()).isEqualTo(8);
     }
 
     @Test
-    void eachOfTwoHostsOfOneNameIsToldOnce() throws Exception {
+    void twoHostsWithTheSameNameAreEachReportedOnce() throws Exception {
         first.step("b", FakeClusters.GAMMA, "beta", Status.COMPLETED);
 
         Ran ran = run("op:watch b --wait 1");
@@ -103,8 +103,8 @@ class OperationCommandsTest {
     }
 
     @Test
-    void itIsCancelledOnlyWhenThatWasConfirmed() throws Exception {
-        assertThat(run("op:cancel b").error()).contains("Cancel Work b? Nobody can answer here");
+    void cancelRequiresConfirmation() throws Exception {
+        assertThat(run("op:cancel b").error()).contains("Cancel Work b?", " -y ");
         assertThat(first.cancelled).isEmpty();
 
         Ran ran = run("op:cancel b -y");
@@ -118,7 +118,7 @@ class OperationCommandsTest {
     }
 
     @Test
-    void tabKnowsTheIds() throws Exception {
+    void tabCompletesOperationIds() throws Exception {
         second.stands("rollout-7", Status.IN_PROGRESS, "");
 
         assertThat(shell.completed("op:show roll")).contains("op:show rollout-7");

@@ -18,21 +18,21 @@ class OperationFollowerTest {
     private final AtomicLong time = new AtomicLong(); // nanoseconds
 
     @Test
-    void anOperationThatNobodyKnowsAnyMoreIsGivenUp() throws Exception {
+    void stopsWaitingForAnOperationThatNoLongerExists() throws Exception {
         operations.stands("b", Status.IN_PROGRESS, "");
         OperationLookup lookup = new OperationLookup(new ServiceLookup(TestServices.context(List.of(operations))));
         OperationFollower follower = new OperationFollower(lookup, "b", time::get);
-        assertThat(follower.rests()).isFalse();
+        assertThat(follower.isSettled()).isFalse();
 
         operations.forget("b");
         time.addAndGet(Duration.ofSeconds(40).toNanos());
-        assertThat(follower.look().status()).isEqualTo(Status.IN_PROGRESS);
-        assertThat(follower.rests()).isFalse();
+        assertThat(follower.refresh().status()).isEqualTo(Status.IN_PROGRESS);
+        assertThat(follower.isSettled()).isFalse();
         time.addAndGet(Duration.ofSeconds(40).toNanos());
 
-        assertThat(follower.rests()).isTrue();
+        assertThat(follower.isSettled()).isTrue();
         assertThatThrownBy(follower::last)
                 .isInstanceOf(RefusedException.class)
-                .hasMessageContaining("Nobody here knows the operation b any more");
+                .hasMessageContaining("operation b no longer exists");
     }
 }

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 
 class ClientHelloTest {
     @Test
-    void whatIsMissingOrOddHasADefault() throws IOException {
+    void missingOrInvalidFieldsGetDefaults() throws IOException {
         ClientHello hello = of("{\"term\": \"../x\", \"columns\": -1, \"rows\": 70000, \"more\": 1}");
 
         assertThat(hello.term()).isEqualTo("dumb");
@@ -21,12 +21,12 @@ class ClientHelloTest {
     }
 
     @Test
-    void aFolderThatTheAgentCannotNameIsTheRoot() throws IOException {
+    void anInvalidWorkingDirectoryFallsBackToTheRoot() throws IOException {
         assertThat(of("{\"cwd\": \"/home/a\\u0000b\"}").directory()).hasToString("/");
     }
 
     @Test
-    void coloursNeedATerminalThatIsWilling() throws IOException {
+    void coloursAreUsedInATerminalUnlessNoColorIsSet() throws IOException {
         String terminal = "{\"term\": \"xterm\", \"output\": true";
 
         assertThat(of(terminal + "}").colours()).isTrue();
@@ -34,7 +34,7 @@ class ClientHelloTest {
     }
 
     @Test
-    void anythingElseFirstEndsTheConnection() {
+    void aFirstFrameThatIsNotAValidHelloIsRejected() {
         assertThatThrownBy(() -> ClientHello.of(new ShellFrame(ShellFrame.DATA, new byte[0])))
                 .isInstanceOf(IOException.class);
         assertThatThrownBy(() -> of("garbage")).isInstanceOf(IOException.class);

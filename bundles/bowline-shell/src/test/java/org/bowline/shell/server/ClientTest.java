@@ -34,7 +34,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The client in a process of its own, against the shell in this one. */
+/** Runs the client in a separate process against a shell in this JVM. */
 class ClientTest {
     private final FakePairing pairing = new FakePairing();
     private TestShell shell;
@@ -87,7 +87,7 @@ class ClientTest {
     }
 
     @Test
-    void aScriptGetsNoControlSequencesButAllOtherText() throws Exception {
+    void controlSequencesAreStrippedWithoutATerminal() throws Exception {
         String text = "é €\t[x]\n".repeat(200);
 
         assertThat(client("\u001B[1mbold\u001B[22m\u001B[?1h\u001B[38;5;1m" + text, "cat")
@@ -96,42 +96,42 @@ class ClientTest {
     }
 
     @Test
-    void aFullDiskIsNamedAndAReaderThatWentAwayIsNot() throws Exception {
+    void aFullDiskIsReportedButAClosedPipeIsNot() throws Exception {
         Process full =
                 command("link:hosts").redirectOutput(new File("/dev/full")).start();
         TestShell.Ran cut = ended(full);
-        Process unread = start(); // runs nothing before it has read its whole script
+        Process unread = start(); // runs nothing until it has read the whole script
         unread.getInputStream().close();
         try (OutputStream script = unread.getOutputStream()) {
             script.write("link:hosts".getBytes(StandardCharsets.UTF_8));
         }
 
-        assertThat(cut.error()).startsWith("bowline: the output is cut off: ");
+        assertThat(cut.error()).startsWith("bowline: the output is incomplete: ");
         assertThat(cut.code()).isEqualTo(1);
         assertThat(text(unread.getErrorStream())).isEmpty();
         assertThat(unread.waitFor()).isEqualTo(1);
     }
 
     @Test
-    void withoutAnAgentItSaysHowToStartOne() throws Exception {
-        shell.shut();
+    void withoutAnAgentTheClientExplainsHowToStartOne() throws Exception {
+        shell.stopServer();
 
         TestShell.Ran ran = client("", "link:hosts");
 
         assertThat(ran.code()).isEqualTo(7);
-        assertThat(ran.error()).contains("no agent answers").contains("bin/bowline-agent");
+        assertThat(ran.error()).contains("no agent is listening").contains("bin/bowline-agent");
     }
 
     @Test
-    void whoWaitsWhileTheShellStopsIsToldHowToGoOn() throws Exception {
+    void aWaitingClientIsNotifiedWhenTheShellStops() throws Exception {
         Process waiting = start("test:hang", "3");
         StringBuffer screen = pump(waiting.getInputStream());
-        awaits(screen, "hanging 3");
+        awaitText(screen, "hanging 3");
 
-        shell.shut();
+        shell.stopServer();
 
         assertThat(text(waiting.getErrorStream()))
-                .startsWith("The agent stops, or its shell is being replaced.")
+                .startsWith("The agent is stopping")
                 .contains("update:status --wait 300")
                 .doesNotContain("killed");
         assertThat(waiting.waitFor()).isEqualTo(8);
@@ -139,8 +139,8 @@ class ClientTest {
     }
 
     @Test
-    void anAgentThatEndsWithoutAWordMayHaveBeenKilled() throws Exception {
-        shell.shut();
+    void anAbruptDisconnectIsReportedAsAPossibleKill() throws Exception {
+        shell.stopServer();
         try (ServerSocketChannel server = ServerSocketChannel.open(StandardProtocolFamily.UNIX)) {
             server.bind(UnixDomainSocketAddress.of(shell.socket()));
             Process waiting = start("link:hosts");
@@ -149,14 +149,14 @@ class ClientTest {
             }
 
             TestShell.Ran ran = ended(waiting);
-            assertThat(ran.error()).contains("it was killed, or it is being replaced");
+            assertThat(ran.error()).contains("it was killed");
             assertThat(ran.code()).isEqualTo(7);
         }
     }
 
     @Test
-    void aTerminalHasASessionAndIsRestored() throws Exception {
-        assumeTrue(Files.isExecutable(Path.of("/usr/bin/script")), "util-linux is not here");
+    void theTerminalIsRestoredAfterAnInteractiveSession() throws Exception {
+        assumeTrue(Files.isExecutable(Path.of("/usr/bin/script")), "util-linux is not installed");
         String line = "stty rows 41 cols 123; "
                 + String.join(" ", java("-Dbowline.tty=io"))
                 + " --base "
@@ -166,41 +166,41 @@ class ClientTest {
         StringBuffer screen = pump(process.getInputStream());
         OutputStream keys = process.getOutputStream();
 
-        awaits(screen, "@alpha()> ");
+        awaitText(screen, "@alpha()> ");
         type(keys, "echo size-$COLUMNS-$LINES\r");
-        awaits(screen, "size-123-41");
+        awaitText(screen, "size-123-41");
         type(keys, "test:hang 9\r");
-        awaits(screen, "hanging 9");
+        awaitText(screen, "hanging 9");
         type(keys, "\u0003");
         await().until(() -> HangCommand.ENDED.contains("9"));
         type(keys, "link:tok\t");
-        awaits(screen, "link:token");
+        awaitText(screen, "link:token");
         type(keys, "\r");
-        awaits(screen, FakePairing.TOKEN);
+        awaitText(screen, FakePairing.TOKEN);
         type(keys, "\u0004");
 
-        awaits(screen, "code=0");
+        awaitText(screen, "code=0");
         assertThat(process.waitFor(AwaitDefaults.LIMIT.toSeconds(), TimeUnit.SECONDS))
                 .isTrue();
-        awaits(screen, " icanon");
-        awaits(screen, " echo ");
+        awaitText(screen, " icanon");
+        awaitText(screen, " echo ");
     }
 
     @Test
-    void aSecretThatAnyCommandAsksForIsNotShown() throws Exception {
-        assumeTrue(Files.isExecutable(Path.of("/usr/bin/script")), "util-linux is not here");
+    void aSecretIsNotEchoed() throws Exception {
+        assumeTrue(Files.isExecutable(Path.of("/usr/bin/script")), "util-linux is not installed");
         String line = String.join(" ", java("-Dbowline.tty=io")) + " --base " + shell.base + " test:secret; stty -a";
         Process process = new ProcessBuilder("script", "-qec", line, "/dev/null").start();
         StringBuffer screen = pump(process.getInputStream());
 
-        awaits(screen, "Secret: ");
+        awaitText(screen, "Secret: ");
         type(process.getOutputStream(), "hunter2\n");
 
-        awaits(screen, " echo ");
+        awaitText(screen, " echo ");
         assertThat(screen.toString()).contains("length 7").doesNotContain("hunter2");
     }
 
-    private static void awaits(StringBuffer screen, String text) {
+    private static void awaitText(StringBuffer screen, String text) {
         await("screen with " + text).until(() -> screen.indexOf(text) >= 0);
     }
 

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 
 class CommandOutcomeTest {
     @Test
-    void anIntegerIsTheCodeAndAllElseIsWell() {
+    void anIntegerResultIsTheExitCodeAndOtherResultsMeanSuccess() {
         assertThat(CommandOutcome.of((Object) 5).code()).isEqualTo(5);
         assertThat(CommandOutcome.of("text").code()).isZero();
     }
@@ -26,7 +26,7 @@ class CommandOutcomeTest {
     }
 
     @Test
-    void onlyAClientThatIsGoneIsToldNothing() {
+    void ioErrorsAreReportedUnlessTheClientHasDisconnected() {
         CommandOutcome unread = CommandOutcome.of(new UncheckedIOException(new IOException("no permission")));
 
         assertThat(unread.code()).isEqualTo(1);
@@ -35,7 +35,7 @@ class CommandOutcomeTest {
     }
 
     @Test
-    void otherEndsHaveTheCodesOfShells() {
+    void otherFailuresUseTheConventionalExitCodes() {
         assertThat(CommandOutcome.of(new UsageException("how?")).code()).isEqualTo(2);
         assertThat(CommandOutcome.of(new InterruptedException()).code()).isEqualTo(130);
         assertThat(CommandOutcome.of(new IOException("disk")).code()).isEqualTo(1);

@@ -20,6 +20,7 @@ import org.bowline.base.shell.ShellFrame;
 import org.bowline.base.thread.NamedThreads;
 import org.bowline.shell.server.TestShell.Ran;
 import org.bowline.spi.rest.ApiJson;
+import org.bowline.spi.rest.Role;
 import org.bowline.spi.shell.CommandOutput;
 import org.bowline.spi.shell.DetailCommand;
 import org.bowline.testkit.AwaitDefaults;
@@ -28,14 +29,14 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Commands of a plug-in, which come and go. */
+/** Tests the commands of a plug-in, which can be registered and unregistered at any time. */
 class ModuleCommandsTest {
     @AutoClose
     private TestShell shell;
 
     private Manager plugin;
 
-    /** A command in a scope that the shell has never heard of. */
+    /** A command in a scope that is unknown to the shell. */
     @Service
     @Command(scope = "acme", name = "greet")
     public static final class GreetCommand extends DetailCommand {
@@ -60,7 +61,7 @@ class ModuleCommandsTest {
     }
 
     @Test
-    void theCommandOfAPluginWorksFromAnotherMachineUntilItIsRemoved() throws Exception {
+    void aPluginCommandWorksRemotelyUntilItIsRemoved() throws Exception {
         plugin.register(GreetCommand.class);
 
         assertThat(remotely("acme:greet", "ann")).isEqualTo(new Ran(0, "Hello, ann\n", ""));
@@ -71,13 +72,13 @@ class ModuleCommandsTest {
 
         assertThat(remotely("acme:greet", "ann").code()).isEqualTo(127);
         assertThat(shell.run("", "acme:greet", "ann").code()).isEqualTo(127);
-        assertThat(remotely("help").out()).contains("shell:echo").doesNotContain("acme");
+        assertThat(remotely("help").out()).contains("help COMMAND").doesNotContain("acme");
     }
 
     @Test
-    void anotherMachineGetsNeitherKarafsCommandsNorItsLanguageNorFiles() throws Exception {
+    void aRemoteClientCannotUseKarafCommandsScriptsOrFiles() throws Exception {
         plugin.register(GreetCommand.class);
-        shell.install(HangCommand.class); // a plain action of Karaf
+        shell.install(HangCommand.class); // a plain Karaf action
         String file = "@" + shell.base.resolve("etc/org.apache.karaf.shell.cfg");
 
         for (String line : List.of("shell:echo", "echo", "test:hang", "acme:greet ann; echo", "acme:greet ann")) {
@@ -89,7 +90,7 @@ class ModuleCommandsTest {
     }
 
     @Test
-    void aMissingCommandIsBeingUpdatedWhileModulesAreReplaced() throws Exception {
+    void aMissingCommandIsReportedAsBeingUpdatedDuringAnUpdate() throws Exception {
         shell.ofServer.add((Supplier<?>) () -> Map.of("updating", "true", "trouble", ""));
 
         for (Ran ran :
@@ -105,8 +106,8 @@ class ModuleCommandsTest {
     }
 
     @Test
-    void aCommandThatComesAfterTheSocketHasOpenedIsWaitedFor() throws Exception {
-        shell.shut();
+    void theShellWaitsForCommandsThatAreRegisteredLateInStartup() throws Exception {
+        shell.stopServer();
         shell.open(AwaitDefaults.LIMIT);
 
         try (TestClient client = TestClient.command(shell.socket(), "", "\"acme:greet\", \"ann\"")) {
@@ -116,27 +117,7 @@ class ModuleCommandsTest {
         }
     }
 
-    /** Runs a command as REST does for {@code bowline --host}. */
     private Ran remotely(String... words) throws Exception {
-        Pipe request = Pipe.open();
-        Pipe response = Pipe.open();
-        new ShellFrame(ShellFrame.HELLO, ApiJson.bytes(Map.of("command", words))).write(request.sink());
-        NamedThreads.start(
-                "test-rest",
-                () -> shell.server.serve(
-                        Channels.newInputStream(request.source()),
-                        Channels.newOutputStream(response.sink()),
-                        "laptop",
-                        "192.0.2.9"));
-        StringBuilder out = new StringBuilder();
-        StringBuilder error = new StringBuilder();
-        ShellFrame frame = ShellFrame.read(response.source()).orElseThrow();
-        for (;
-                frame.type() != ShellFrame.EXIT;
-                frame = ShellFrame.read(response.source()).orElseThrow()) {
-            (frame.type() == ShellFrame.OUT ? out : error).append(new String(frame.bytes(), StandardCharsets.UTF_8));
-        }
-        request.sink().close();
-        return new Ran(ByteBuffer.wrap(frame.bytes()).getInt(), out.toString(), error.toString());
+    return shell.runRemotely(Role.ADMIN, words);
     }
 }

@@ -39,7 +39,7 @@ class ShellServerTest {
     }
 
     @Test
-    void aTerminalGetsAPromptAndCtrlDEndsTheSessionAlone() throws Exception {
+    void aTerminalGetsAPromptAndCtrlDEndsOnlyThatSession() throws Exception {
         try (TestClient client = TestClient.terminal(shell.socket())) {
             client.awaitScreen("bowline@alpha()> ");
             assertThat(client.screen()).startsWith("Bowline 0.1.0 on alpha.").doesNotContain("Karaf");
@@ -76,7 +76,7 @@ class ShellServerTest {
     }
 
     @Test
-    void exitLeavesASubShellAndAtTheTopTheSession() throws Exception {
+    void exitLeavesASubShellAndThenEndsTheSession() throws Exception {
         try (TestClient client = TestClient.terminal(shell.socket())) {
             client.awaitScreen("> ");
             client.type("link\r");
@@ -92,13 +92,13 @@ class ShellServerTest {
     }
 
     @Test
-    void ctrlCEndsACommandThatHangsAndTheSessionGoesOn() throws Exception {
+    void ctrlCInterruptsAHangingCommandAndTheSessionContinues() throws Exception {
         try (TestClient client = TestClient.terminal(shell.socket())) {
             client.awaitScreen("> ");
             for (int round = 1; round <= 5; round++) {
                 client.type("test:hang " + round + "\r");
                 client.awaitScreen("hanging " + round);
-                client.type("typed ahead".repeat(1000)); // more than the pipe takes
+                client.type("typed ahead".repeat(1000)); // more than the pipe can hold
                 client.type("\u0003");
                 client.awaitPrompt(round * 2);
                 client.type("echo alive-" + round + "\r");
@@ -123,7 +123,7 @@ class ShellServerTest {
     }
 
     @Test
-    void aNewSizeReachesTheSession() throws Exception {
+    void resizingTheTerminalUpdatesTheSession() throws Exception {
         try (TestClient client = TestClient.terminal(shell.socket())) {
             client.awaitScreen("> ");
             client.resize(77, 33);
@@ -133,7 +133,7 @@ class ShellServerTest {
     }
 
     @Test
-    void oneCommandHasItsOutputItsErrorsAndItsCode() throws Exception {
+    void aSingleCommandReturnsItsOutputErrorsAndExitCode() throws Exception {
         try (TestClient client = command("", "link:hosts", "-o", "json")) {
             assertThat(client.awaitExit()).isZero();
             assertThat(client.screen()).contains("\"items\"").contains("\"status\" : \"ready\"");
@@ -148,7 +148,7 @@ class ShellServerTest {
     }
 
     @Test
-    void aPipeHoldsWhatACommandPrintsAndNothingElse() throws Exception {
+    void aPipeReceivesExactlyTheCommandsOutput() throws Exception {
         String printed = shell.run("", "link:hosts -o json").out();
 
         assertThat(printed).endsWith("}\n");
@@ -156,7 +156,7 @@ class ShellServerTest {
     }
 
     @Test
-    void whatFollowsDependsOnTheCodeOfACommandAndTheLastCodeIsTheLines() throws Exception {
+    void exitCodesControlConditionalsAndTheLastOneIsReturned() throws Exception {
         pairing.cannotStart = Optional.of(new Reason(Refusal.MULTI_NODE_DISABLED, "Off."));
 
         assertThat(shell.run("", "link:token && echo on").out()).isEmpty();
@@ -175,7 +175,7 @@ class ShellServerTest {
     }
 
     @Test
-    void aGroupAndAFunctionEndAsTheLastCommandInThemDid() throws Exception {
+    void groupsAndFunctionsReturnTheExitCodeOfTheirLastCommand() throws Exception {
         pairing.cannotStart = Optional.of(new Reason(Refusal.MULTI_NODE_DISABLED, "Off."));
 
         assertThat(exitOf("(link:token) && echo on")).isEqualTo(5);
@@ -184,7 +184,7 @@ class ShellServerTest {
     }
 
     @Test
-    void wordsOfACommandAreTakenLiterally() throws Exception {
+    void argumentsArePassedLiterally() throws Exception {
         String[] words = {"echo", "a b", "$HOME", "x;y", "it's", "say \\\"hi\\\"", "%5", "a|b", "*", "{x}", ""};
         try (TestClient client = command("", words)) {
             assertThat(client.awaitExit()).isZero();
@@ -193,7 +193,7 @@ class ShellServerTest {
     }
 
     @Test
-    void aCommandReadsStandardInputOnlyWhenItWants() throws Exception {
+    void standardInputIsReadOnDemand() throws Exception {
         try (TestClient client = command("one\ntwo\n", "cat | grep two")) {
             assertThat(client.awaitExit()).isZero();
             assertThat(client.screen()).isEqualTo("two\n");
@@ -201,13 +201,13 @@ class ShellServerTest {
     }
 
     @Test
-    void aFilterBehindACommandSaysNothingAgainstIt() throws Exception {
+    void pipingIntoGrepDoesNotMakeACommandFail() throws Exception {
         assertThat(exitOf("link:hosts | grep -v nothing")).isZero();
         assertThat(exitOf("link:hosts | grep -c alpha")).isZero();
     }
 
     @Test
-    void aClientThatGoesAwayEndsItsCommand() throws Exception {
+    void disconnectingInterruptsTheCommand() throws Exception {
         TestClient client = command("", "test:hang", "7");
         client.awaitScreen("hanging 7");
 
@@ -217,31 +217,31 @@ class ShellServerTest {
     }
 
     @Test
-    void everySessionsCommandsActAsTheAdmin() throws Exception {
+    void localCommandsRunAsTheLocalAdmin() throws Exception {
         assertThat(exitOf("link:token")).isZero();
 
         assertThat(pairing.acts).containsExactly("start by local in shell");
     }
 
     @Test
-    void aSessionIsInTheAuditFromItsBeginningToItsEnd() throws Exception {
+    void theStartAndEndOfASessionAreAudited() throws Exception {
         try (TestClient client = TestClient.terminal(shell.socket())) {
             client.awaitScreen("> ");
-            assertThat(acts()).containsExactly("shell.open");
+            assertThat(auditedActions()).containsExactly("shell.open");
             client.type("link:token\r");
             client.awaitScreen(FakePairing.TOKEN);
             client.type("\u0004");
             client.awaitExit();
         }
 
-        await().untilAsserted(() -> assertThat(acts()).containsExactly("shell.open", "shell.close"));
+        await().untilAsserted(() -> assertThat(auditedActions()).containsExactly("shell.open", "shell.close"));
         AuditEvent opened = shell.audit.acts().get(0);
         assertThat(opened.actor()).isEqualTo(new Actor("local", "shell"));
         assertThat(opened.detail()).contains(" user " + System.getProperty("user.name") + " ");
     }
 
     @Test
-    void aSessionWhoseClientGoesAwayIsClosedInTheAudit() throws Exception {
+    void aDisconnectIsAuditedAsTheEndOfTheSession() throws Exception {
         TestClient client = TestClient.terminal(shell.socket());
         client.awaitScreen("> ");
         client.type("test:hang 8\r");
@@ -249,16 +249,16 @@ class ShellServerTest {
 
         client.close();
 
-        await().untilAsserted(() -> assertThat(acts()).containsExactly("shell.open", "shell.close"));
+        await().untilAsserted(() -> assertThat(auditedActions()).containsExactly("shell.open", "shell.close"));
     }
 
     @Test
-    void ofOneCommandTheAuditHasTheNameAndNeverAnArgument() throws Exception {
+    void theAuditLogRecordsCommandNamesButNoArguments() throws Exception {
         exitOf("link:token", "SECRET", "-y");
         exitOf("link:token SECRET | grep 'link:hosts; SECRET' ; SECRET");
         exitOf("SECRET");
 
-        assertThat(acts()).containsOnly("shell.run").hasSize(3);
+        assertThat(auditedActions()).containsOnly("shell.run").hasSize(3);
         assertThat(shell.audit.acts())
                 .extracting(AuditEvent::subject)
                 .containsExactly("link:token", "link:token grep", "");
@@ -266,15 +266,15 @@ class ShellServerTest {
     }
 
     @Test
-    void theShellOpensWhileTheAuditIsAway() throws Exception {
+    void theShellWorksWhileTheAuditLogIsUnavailable() throws Exception {
         shell.withoutAudit();
 
         assertThat(exitOf("echo", "hi")).isZero();
-        assertThat(acts()).isEmpty();
+        assertThat(auditedActions()).isEmpty();
     }
 
     @Test
-    void onlyTheOwnerMayOpenIt() throws Exception {
+    void onlyTheOwnerCanOpenTheSocket() throws Exception {
         assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(shell.socket())))
                 .isEqualTo("rw-------");
         assertThat(PosixFilePermissions.toString(
@@ -301,21 +301,21 @@ class ShellServerTest {
     }
 
     @Test
-    void stopEndsSessionsAndTakesTheSocketAway() throws Exception {
+    void stoppingEndsAllSessionsAndDeletesTheSocket() throws Exception {
         try (TestClient client = TestClient.terminal(shell.socket())) {
             client.awaitScreen("> ");
 
-            shell.shut();
+            shell.stopServer();
 
-            assertThat(acts()).containsExactly("shell.open", "shell.close");
+            assertThat(auditedActions()).containsExactly("shell.open", "shell.close");
             await().until(client::ended);
             assertThat(shell.socket()).doesNotExist();
         }
     }
 
     @Test
-    void aSocketThatAKilledAgentLeftIsReplaced() throws Exception {
-        shell.shut();
+    void aStaleSocketFileIsReplaced() throws Exception {
+        shell.stopServer();
         Files.createFile(shell.socket());
 
         shell.open();
@@ -351,7 +351,7 @@ class ShellServerTest {
                 .untilAsserted(() -> assertThat(exitOf("echo", "hi")).isZero());
     }
 
-    private List<String> acts() {
+    private List<String> auditedActions() {
         return shell.audit.acts().stream().map(AuditEvent::action).toList();
     }
 

@@ -11,7 +11,7 @@ import java.nio.file.Path;
 import java.util.OptionalInt;
 import org.bowline.base.shell.ShellFrame;
 
-/** A client of the shell, as a test drives it. */
+/** A shell client that is controlled by a test. */
 final class TestClient implements AutoCloseable {
     private final SocketChannel socket;
     private final StringBuffer out = new StringBuffer();
@@ -27,7 +27,7 @@ final class TestClient implements AutoCloseable {
         try {
             send(ShellFrame.HELLO, hello.getBytes(StandardCharsets.UTF_8));
         } catch (IOException e) {
-            error.append("refused: "); // what the server said is read below
+            error.append("refused: "); // the server's reason is read below
         }
         Thread reader = new Thread(this::read, "test-client");
         reader.setDaemon(true);
@@ -60,7 +60,7 @@ final class TestClient implements AutoCloseable {
                         .array());
     }
 
-    /** What stands on the screen, without control sequences. */
+    /** Returns the text on the screen, without control sequences. */
     String screen() {
         return out.toString().replaceAll("\u001B\\[[0-9;?]*[A-Za-z]|\u001B[=>]", "");
     }
@@ -73,7 +73,7 @@ final class TestClient implements AutoCloseable {
         await("screen with " + text + ", has " + screen()).until(() -> screen().contains(text));
     }
 
-    /** Waits for the prompt to come for the nth time. */
+    /** Waits until the prompt has appeared the given number of times. */
     void awaitPrompt(int count) {
         await("prompt " + count + " in " + screen()).until(() -> screen().split("bowline@", -1).length > count);
     }

@@ -5,11 +5,16 @@ import static org.awaitility.Awaitility.await;
 import java.io.IOException;
 import java.lang.annotation.Annotation;
 import java.net.URISyntaxException;
+import java.nio.ByteBuffer;
+import java.nio.channels.Channels;
+import java.nio.channels.Pipe;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
 import org.apache.felix.gogo.runtime.threadio.ThreadIOImpl;
@@ -18,18 +23,23 @@ import org.apache.karaf.shell.api.action.Command;
 import org.apache.karaf.shell.api.action.lifecycle.Service;
 import org.apache.karaf.shell.impl.action.command.ManagerImpl;
 import org.apache.karaf.shell.impl.console.SessionFactoryImpl;
+import org.bowline.api.RefusedException;
+import org.bowline.base.shell.ShellFrame;
+import org.bowline.base.thread.NamedThreads;
 import org.bowline.shell.FakePairing;
+import org.bowline.spi.rest.ApiJson;
+import org.bowline.spi.rest.Role;
 import org.bowline.spi.shell.WordCompleter;
 import org.bowline.testkit.MemoryAudit;
 import org.bowline.testkit.TestHost;
 import org.bowline.testkit.TestServices;
 
-/** Karaf's own shell behind its socket, in this JVM and without OSGi. */
+/** Karaf's shell and its socket, running in this JVM without OSGi. */
 public final class TestShell implements AutoCloseable {
     final SessionFactoryImpl factory;
     final Path base;
     final TestHost host;
-    private static final ThreadIOImpl STREAMS = new ThreadIOImpl(); // as in Karaf, one for all
+    private static final ThreadIOImpl STREAMS = new ThreadIOImpl(); // shared by all shells, as in Karaf
 
     static {
         STREAMS.start();
@@ -37,10 +47,15 @@ public final class TestShell implements AutoCloseable {
 
     final SessionBanner banner = new SessionBanner();
     final MemoryAudit audit = new MemoryAudit(FakePairing.SELF);
-    /** What the server itself finds; apart from the services of commands, so that their audit has only their lines. */
+    /**
+     * The services that the server sees. They are separate from those of the commands, so each has its own audit log.
+     */
     final List<Object> ofServer = new CopyOnWriteArrayList<>(List.of(audit));
 
-    private final List<Object> services = new CopyOnWriteArrayList<>();
+    /** The refusals that the server has returned for the audit log. */
+final List<RefusedException> forbidden = new CopyOnWriteArrayList<>();
+
+private final List<Object> services = new CopyOnWriteArrayList<>();
     ShellServer server;
 
     public TestShell(Path base) throws IOException {
@@ -56,7 +71,7 @@ public final class TestShell implements AutoCloseable {
     }
 
     /**
-     * What one command did.
+     * The result of a command.
      *
      * @param code the exit code
      * @param out standard output
@@ -73,30 +88,48 @@ public final class TestShell implements AutoCloseable {
         }
     }
 
-    /** What stands on the screen after somebody typed this and Tab. */
+    /** Runs a command as the REST API does for {@code bowline --host}, with an API token of the given role. */
+public Ran runRemotely(Role role, String... words) throws IOException, InterruptedException {
+Pipe request = Pipe.open();
+Pipe response = Pipe.open();
+new ShellFrame(ShellFrame.HELLO, ApiJson.bytes(Map.of("command", words))).write(request.sink());
+Thread rest = NamedThreads.start("test-rest", () -> server.serve(Channels.newInputStream(request.source()), Channels.newOutputStream(response.sink()), "laptop", role.word(), "192.0.2.9").ifPresent(forbidden::add));
+StringBuilder out = new StringBuilder();
+StringBuilder error = new StringBuilder();
+ShellFrame frame = ShellFrame.read(response.source()).orElseThrow();
+while (frame.type() != ShellFrame.EXIT) {
+(frame.type() == ShellFrame.OUT ? out : error).append(new String(frame.bytes(), StandardCharsets.UTF_8));
+frame = ShellFrame.read(response.source()).orElseThrow();
+}
+request.sink().close();
+rest.join();
+return new Ran(ByteBuffer.wrap(frame.bytes()).getInt(), out.toString(), error.toString());
+}
+
+/** Types the text followed by Tab, and returns the screen. */
     public String completed(String typed) throws IOException {
         try (TestClient client = TestClient.terminal(socket())) {
             client.awaitScreen("> ");
             client.type(typed + "\t");
             client.awaitScreen(typed);
-            client.type("\u0001echo \r"); // Ctrl-A: echoes what was completed
+            client.type("\u0001echo \r"); // Ctrl-A moves to the start of the line, to echo the completed text
             client.awaitPrompt(2);
             return client.screen();
         }
     }
 
-    /** Opens the socket, again after {@link #shut}. */
+    /** Opens the socket. Can be called again after {@link #stopServer}. */
     void open() throws IOException {
         open(Duration.ZERO);
     }
 
-    /** @param startup for how long missing commands are waited for */
+    /** @param startup how long to wait for missing commands */
     void open(Duration startup) throws IOException {
         server = new ShellServer(factory, host, banner, TestServices.context(ofServer), startup);
         server.start(config(socket().toString()));
     }
 
-    /** The group's banner says that from now on. */
+    /** Sets the group's banner. */
     void banner(String text) {
         banner.change(new SessionBanner.Config() {
             @Override
@@ -111,13 +144,13 @@ public final class TestShell implements AutoCloseable {
         });
     }
 
-    /** Takes the audit away, as an update of it does. */
+    /** Makes the audit log unavailable, as during an update of its module. */
     void withoutAudit() {
         ofServer.remove(audit);
     }
 
-    /** Closes the socket; the shell lives on. */
-    void shut() throws IOException {
+    /** Closes the socket, but leaves Karaf's shell running. */
+    void stopServer() throws IOException {
         server.stop();
     }
 
@@ -125,14 +158,14 @@ public final class TestShell implements AutoCloseable {
         return base.resolve("run").resolve("shell.sock");
     }
 
-    /** Adds commands, and services of other modules that they use. */
+    /** Registers commands, and the services of other modules that they use. */
     public void install(List<Class<?>> commands, Object... modules) {
         services.addAll(List.of(modules));
         ManagerImpl manager = new ManagerImpl(factory, factory);
         commands.forEach(manager::register);
     }
 
-    /** All commands of a scope, and all completers. */
+    /** Returns all commands in a scope, and all completers. */
     public static List<Class<?>> commands(String scope) {
         try {
             Path classes = Path.of(ShellServer.class
@@ -155,11 +188,11 @@ public final class TestShell implements AutoCloseable {
             }
             return found;
         } catch (IOException | URISyntaxException | ClassNotFoundException e) {
-            throw new IllegalStateException("no list of commands", e);
+            throw new IllegalStateException("cannot list the commands", e);
         }
     }
 
-    /** Adds one command that a test wrote. */
+    /** Registers a command that is defined by a test. */
     void install(Class<? extends Action> command) {
         new ManagerImpl(factory, factory).register(command);
     }
@@ -178,15 +211,15 @@ public final class TestShell implements AutoCloseable {
         };
     }
 
-    /** Waits for the threads of all sessions: they may still write their history. */
+    /** Stops the shell and waits for the session threads, which may still be writing their history. */
     @Override
     public void close() throws Exception {
         server.stop();
         factory.stop();
-        await().until(() -> Thread.getAllStackTraces().keySet().stream().noneMatch(TestShell::isOfASession));
+        await().until(() -> Thread.getAllStackTraces().keySet().stream().noneMatch(TestShell::isSessionThread));
     }
 
-    private static boolean isOfASession(Thread thread) {
+    private static boolean isSessionThread(Thread thread) {
         return thread.getName().startsWith("bowline-shell-");
     }
 }

@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Test;
 
 class SettingTextsTest {
     @Test
-    void longValuesAreToldApartByTheirEnds() {
+    void keysAndCertificatesAreAbbreviatedToTheirLastCharacters() {
         String pem = """
                 -----BEGIN CERTIFICATE-----
                 MIIBaaaaaaaaaaaaaaaa

@@ -42,7 +42,7 @@ class SiteCommandsTest {
     }
 
     @Test
-    void getShowsWhatIsSetAndOfOneSettingHowEachHostStands() throws Exception {
+    void getListsAllSettingsOrShowsOneWithItsStateOnEachHost() throws Exception {
         assertThat(shell.run("", "site:config-get").out()).isEqualTo("""
                         SETTING       SCOPE        VALUES       HOSTS
                         bowline.ntp   whole group               1 of 2 applied
@@ -59,7 +59,7 @@ class SiteCommandsTest {
     }
 
     @Test
-    void oneSettingIsShownInTheFormatThatWasAskedFor() throws Exception {
+    void aSingleSettingIsShownInTheRequestedFormat() throws Exception {
         assertThat(shell.run("", "site:config-get", "bowline.log", "-o", "csv").out())
                 .startsWith("setting,scope,values,")
                 .contains("\nbowline.log,whole group,level=info,");
@@ -68,7 +68,7 @@ class SiteCommandsTest {
     }
 
     @Test
-    void setShowsTheDifferenceAsksAndChanges() throws Exception {
+    void setShowsTheDifferenceAndAppliesItOnceConfirmed() throws Exception {
         String[] line = {"site:config-set", "bowline.ntp", "servers=192.0.2.1,192.0.2.2"};
 
         Ran dry = shell.run("", line[0], line[1], line[2], "--dry-run");
@@ -76,7 +76,7 @@ class SiteCommandsTest {
                         Time servers on edge-1, edge-2:
                           servers: default -> 192.0.2.1,192.0.2.2
                         """);
-        assertThat(shell.run("", line).code()).as("nobody can answer").isEqualTo(2);
+        assertThat(shell.run("", line).code()).as("exit code without confirmation").isEqualTo(2);
         assertThat(servers()).isEmpty();
 
         assertThat(shell.run("", line[0], line[1], line[2], "-y").code()).isZero();
@@ -88,7 +88,7 @@ class SiteCommandsTest {
     }
 
     @Test
-    void aValueComesFromAFileOrIsAskedFor(@TempDir Path files) throws Exception {
+    void aValueCanComeFromAFileOrAPrompt(@TempDir Path files) throws Exception {
         Path text = Files.writeString(files.resolve("names"), "from, a\n\nfile\n");
 
         shell.run("", "site:config-set", "bowline.ntp", "servers=@" + text, "-y");
@@ -106,21 +106,21 @@ class SiteCommandsTest {
     }
 
     @Test
-    void anEmptyPipeOrFileDoesNotDeleteWhatIsSet(@TempDir Path files) throws Exception {
+    void anEmptyPipeOrFileDoesNotResetAValue(@TempDir Path files) throws Exception {
         shell.run("", "site:config-set", "bowline.ntp", "servers=192.0.2.1", "-y");
         Path empty = Files.writeString(files.resolve("empty"), "\n");
 
         for (String value : List.of("-", "@" + empty)) {
             Ran ran = shell.run("", "site:config-set", "bowline.ntp", "servers=" + value, "-y");
             assertThat(ran.code()).as(value).isEqualTo(2);
-            assertThat(ran.error()).contains("Nothing was given for servers.", "say servers=");
+            assertThat(ran.error()).contains("servers is empty", "servers=");
         }
 
         assertThat(servers()).containsExactly("192.0.2.1");
     }
 
     @Test
-    void whatIsRefusedIsToldWithItsExitCode() throws Exception {
+    void invalidOrRefusedChangesSetTheExitCode() throws Exception {
         assertThat(shell.run("", "site:config-set", "bowline.ntp").code()).isEqualTo(2);
         assertThat(shell.run("", "site:config-set", "bowline.ntp", "servers", "-y")
                         .code())
@@ -136,7 +136,7 @@ class SiteCommandsTest {
     }
 
     @Test
-    void whoWaitsIsToldWhichHostCouldNotApplyIt() throws Exception {
+    void waitReportsTheHostsThatFailedToApplyTheChange() throws Exception {
         Ran set = shell.run("", "site:config-set", "bowline.ntp", "servers=a", "-y", "--wait", "30");
 
         assertThat(set.code()).isEqualTo(9);
@@ -144,7 +144,7 @@ class SiteCommandsTest {
     }
 
     @Test
-    void historyListsChangesAndRevertTakesOneBack() throws Exception {
+    void historyListsChangesAndRevertUndoesOne() throws Exception {
         settings.change("bowline.ntp", Map.of("servers", List.of("192.0.2.1")), 0, new Actor("ann", "rest"));
 
         assertThat(shell.run("", "site:history", "-c", "id,setting,change,by,on")
@@ -161,7 +161,7 @@ class SiteCommandsTest {
     }
 
     @Test
-    void tabKnowsSettingsAndTheirFields() throws Exception {
+    void tabCompletesSettingsAndTheirFields() throws Exception {
         assertThat(shell.completed("site:config-get bowline.n")).contains("bowline.ntp");
         assertThat(shell.completed("site:config-set bowline.ntp ser")).contains("servers=");
     }

@@ -46,7 +46,7 @@ class UpdateCommandsTest {
     }
 
     @Test
-    void listTellsTheVerdictOnEachRelease() throws Exception {
+    void listShowsWhetherEachReleaseIsAccepted() throws Exception {
         assertThat(shell.run("", "update:list", "-c", "version,signed-by,grade,verdict")
                         .out())
                 .isEqualTo("""
@@ -63,11 +63,11 @@ class UpdateCommandsTest {
                 .isEqualTo("release-unsigned");
         assertThat(shell.run("", "update:list", "-o", "wide").out())
                 .contains("bowline-content 0.1.0 -> 0.1.1,")
-                .contains("bowline-transport-ssh 0.1.1 in the place of bowline-transport-tls");
+                .contains("bowline-transport-ssh 0.1.1 replacing bowline-transport-tls");
     }
 
     @Test
-    void checkShowsThePlanAndARefusalIsItsCode() throws Exception {
+    void checkShowsThePlanAndExitsWith5IfItIsRefused() throws Exception {
         Ran good = shell.run("", "update:check", "bowline", "0.1.1");
         Ran refused = shell.run("", "update:check", "bbbbbb");
 
@@ -75,10 +75,10 @@ class UpdateCommandsTest {
         assertThat(good.out()).isEqualTo("""
                         bowline 0.1.1, warm:
                           bowline-content 0.1.0 -> 0.1.1, hot
-                          bowline-transport-ssh 0.1.1 in the place of bowline-transport-tls, warm
-                        Canary: beta: It is away
+                          bowline-transport-ssh 0.1.1 replacing bowline-transport-tls, warm
+                        Canary: beta: Unreachable
                         Wave 1: alpha
-                        Stays: All content.
+                        Unchanged: All content.
                         """);
         assertThat(refused.code()).isEqualTo(5);
         assertThat(refused.out()).startsWith("bowline 0.1.2, warm:");
@@ -103,10 +103,10 @@ class UpdateCommandsTest {
         assertThat(check(List.of()).code()).isEqualTo(2);
         assertThat(check(List.of("aaaaa")).code()).isEqualTo(4);
         assertThat(check(List.of("bowline", "0.1.3")).error())
-                .startsWith("No such content: There is no release bowline 0.1.3 in update:list.");
+                .startsWith(Refusal.CONTENT_UNKNOWN.title()).contains("bowline 0.1.3");
         assertThat(check(List.of("bowline")).code()).isEqualTo(2);
         assertThat(check(List.of("bowline")).error())
-                .contains("2 releases are called bowline: use bowline 0.1.1 or bowline 0.1.2.");
+                .contains("bowline 0.1.1 or bowline 0.1.2");
     }
 
     private Ran check(List<String> words) throws Exception {
@@ -116,7 +116,7 @@ class UpdateCommandsTest {
     }
 
     @Test
-    void twoReleasesOfOneVersionAreToldApartByTheDigest() throws Exception {
+    void twoReleasesWithTheSameVersionRequireADigest() throws Exception {
         updates.releases = List.of(
                 FakeUpdates.release("a", "0.1.1", Optional.empty()),
                 FakeUpdates.release("b", "0.1.1", Optional.empty()));
@@ -124,19 +124,20 @@ class UpdateCommandsTest {
         Ran ran = shell.run("", "update:apply", "bowline", "0.1.1", "-y");
 
         assertThat(ran.code()).isEqualTo(2);
-        assertThat(ran.error()).contains("use more of the digest");
+        assertThat(ran.error()).contains("longer digest prefix");
         assertThat(updates.acts).isEmpty();
     }
 
     @Test
-    void tabCompletesNamesAndBehindANameItsVersions() throws Exception {
+    void tabCompletesNamesVersionsAndDigests() throws Exception {
+        assertThat(shell.completed("update:check ")).contains("update:check bowline").doesNotContain("sha256");
         assertThat(shell.completed("update:check bo")).contains("update:check bowline");
         assertThat(shell.completed("update:check bowline 0")).contains("update:check bowline 0.1.");
         assertThat(shell.completed("update:apply sha256:a")).contains("update:apply " + FakeContent.digest("a"));
     }
 
     @Test
-    void applyShowsThePlanAsksAndBeginsAsWhoAsked() throws Exception {
+    void applyShowsThePlanAndRunsAsTheCallerOnceConfirmed() throws Exception {
         assertThat(shell.run("", "update:apply", "aaaaaa").code()).isEqualTo(2);
         assertThat(shell.run("", "update:apply", "aaaaaa", "--dry-run").code()).isZero();
         assertThat(shell.run("", "update:apply", "bbbbbb", "-y").code()).isEqualTo(5);
@@ -150,12 +151,12 @@ class UpdateCommandsTest {
         assertThat(ran.code()).as(ran.error()).isZero();
         assertThat(ran.out())
                 .startsWith("bowline 0.1.1, warm:")
-                .endsWith("Rollout r1 goes on by itself: look at update:status.\n");
+                .contains("Rollout r1 ", "update:status");
         assertThat(updates.acts).containsExactly("start a by local");
     }
 
     @Test
-    void applySaysHowManyHostsMayFail() throws Exception {
+    void applyPassesOnTheFailureLimit() throws Exception {
         Ran few = shell.run("", "update:apply", "aaaaaa", "-y", "--max-failures", "-1");
         Ran some = shell.run("", "update:apply", "aaaaaa", "-y", "--max-failures", "3");
 
@@ -165,16 +166,16 @@ class UpdateCommandsTest {
     }
 
     @Test
-    void statusShowsLanesAndWhatEachHostHas() throws Exception {
-        updates.stands(
+    void statusShowsTheProgressAndVersionsOfEachHost() throws Exception {
+        updates.setRollout(
                 "r1", RolloutView.State.STOPPED, HostRollout.State.RETURNED, Optional.of("it threw in activate"));
         updates.frozen = Optional.of(new UpdatesView.Freeze(new Actor("ann", "rest"), Instant.EPOCH, "Audit week"));
 
         assertThat(shell.run("", "update:status", "-c", "wave,host,state,up-to-date,beyond")
                         .out())
                 .isEqualTo("""
-                        bowline 0.1.1: stopped, ordered by ann at 2026-11-25T04:30:00Z (r1)
-                        beta went back: it threw in activate
+                        bowline 0.1.1: stopped, started by ann at 2026-11-25T04:30:00Z (r1)
+                        beta rolled back: it threw in activate
                         Frozen by ann since 1970-01-01T00:00:00Z: Audit week
                         WAVE  HOST   STATE     UP-TO-DATE  BEYOND
                         0     beta   returned  unknown     bowline-content 0.1.1, bowline-pairing 0.1.2
@@ -188,17 +189,17 @@ class UpdateCommandsTest {
     @Test
     void statusWithoutARolloutShowsTheHosts() throws Exception {
         assertThat(shell.run("", "update:status").out())
-                .startsWith("There never was a rollout.\n")
+                .startsWith("There have been no rollouts yet.\n")
                 .contains("alpha");
         assertThat(shell.run("", "update:status", "--wait", "1").code()).isEqualTo(5);
-        updates.stands("r1", RolloutView.State.DONE, HostRollout.State.DONE, Optional.empty());
+        updates.setRollout("r1", RolloutView.State.DONE, HostRollout.State.DONE, Optional.empty());
         assertThat(shell.run("", "update:status", "--wait", "5").code()).isZero();
     }
 
     @Test
-    void rollbackShowsItsPlanAndIsDoneAsWhoAsked() throws Exception {
+    void rollbackShowsItsPlanAndRunsAsTheCaller() throws Exception {
         assertThat(shell.run("", "update:rollback", "-y").code()).isEqualTo(5);
-        updates.stands("r0", RolloutView.State.DONE, HostRollout.State.DONE, Optional.empty());
+        updates.setRollout("r0", RolloutView.State.DONE, HostRollout.State.DONE, Optional.empty());
         Ran dry = shell.run("", "update:rollback", "--dry-run");
         assertThat(dry.code()).isZero();
         assertThat(dry.out()).startsWith("""
@@ -218,23 +219,23 @@ class UpdateCommandsTest {
     }
 
     @Test
-    void rollbackIsOfTheRolloutWhosePlanWasShown() throws Exception {
-        updates.stands("r0", RolloutView.State.DONE, HostRollout.State.DONE, Optional.empty());
+    void rollbackIsRefusedIfAnotherRolloutStartedAfterThePlan() throws Exception {
+        updates.setRollout("r0", RolloutView.State.DONE, HostRollout.State.DONE, Optional.empty());
         updates.planned =
-                () -> updates.stands("r1", RolloutView.State.RUNNING, HostRollout.State.STAGING, Optional.empty());
+                () -> updates.setRollout("r1", RolloutView.State.RUNNING, HostRollout.State.STAGING, Optional.empty());
 
         Ran ran = shell.run("", "update:rollback", "-y");
 
         assertThat(ran.code()).isEqualTo(5);
-        assertThat(ran.error()).contains("Another rollout was ordered since");
+        assertThat(ran.error()).startsWith(Refusal.STALE_REVISION.title());
         assertThat(updates.acts).isEmpty();
     }
 
     @Test
-    void pauseResumeFreezeAndUnfreezeAreDoneAsWhoAsked() throws Exception {
+    void pauseResumeFreezeAndUnfreezeRunAsTheCaller() throws Exception {
         assertThat(shell.run("", "update:resume").code()).isEqualTo(5);
         assertThat(shell.run("", "update:freeze").code()).isEqualTo(2);
-        updates.stands("r1", RolloutView.State.RUNNING, HostRollout.State.STAGING, Optional.empty());
+        updates.setRollout("r1", RolloutView.State.RUNNING, HostRollout.State.STAGING, Optional.empty());
 
         for (String[] words : new String[][] {
             {"update:pause"}, {"update:resume"}, {"update:freeze", "Audit", "week"}, {"update:unfreeze"}
@@ -248,23 +249,23 @@ class UpdateCommandsTest {
     }
 
     @Test
-    void historyNamesWhoSignedAndWhoOrdered() throws Exception {
+    void historyShowsWhoSignedAndStartedEachRollout() throws Exception {
         updates.history = List.of(
                 FakeUpdates.ordered(2, "bowline 0.1.2", ""),
                 FakeUpdates.ordered(1, "bowline 0.1.1", "done on 3 hosts"));
 
         assertThat(shell.run("", "update:history", "--no-format").out()).isEqualTo("""
-                        2\tbowline 0.1.2\t2026-11-25T04:30:00Z\tann\tacme\tgoes on
+                        2\tbowline 0.1.2\t2026-11-25T04:30:00Z\tann\tacme\tin progress
                         1\tbowline 0.1.1\t2026-11-25T04:30:00Z\tann\tacme\tdone on 3 hosts
                         """);
-        updates.stands("r2", RolloutView.State.PAUSED, HostRollout.State.DONE, Optional.empty());
+        updates.setRollout("r2", RolloutView.State.PAUSED, HostRollout.State.DONE, Optional.empty());
         assertThat(shell.run("", "update:history", "-c", "outcome", "--no-format")
                         .out())
                 .isEqualTo("paused\ndone on 3 hosts\n");
     }
 
     @Test
-    void everyCommandSaysThatItsModuleIsAway(@TempDir Path other) throws Exception {
+    void commandsExitWith7WhileTheModuleIsUnavailable(@TempDir Path other) throws Exception {
         shell.close();
         shell = new TestShell(other);
         shell.install(COMMANDS);

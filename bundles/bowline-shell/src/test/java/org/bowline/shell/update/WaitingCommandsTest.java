@@ -20,7 +20,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Commands that wait. */
+/** Tests the update commands that wait for a result. */
 class WaitingCommandsTest {
     private final FakeUpdates updates = new FakeUpdates();
     private TestShell shell;
@@ -38,22 +38,25 @@ class WaitingCommandsTest {
     }
 
     @Test
-    void waitingEndsWithTheRolloutAndTellsEachStep() throws Exception {
+    void waitPrintsProgressUntilTheRolloutFinishes() throws Exception {
         CompletableFuture<Ran> running = apply();
 
-        updates.stands("r1", RolloutView.State.RUNNING, HostRollout.State.INSTALLING, Optional.empty());
-        updates.stands("r1", RolloutView.State.DONE, HostRollout.State.DONE, Optional.empty());
+        updates.setRollout("r1", RolloutView.State.RUNNING, HostRollout.State.INSTALLING, Optional.empty());
+        updates.setRollout("r1", RolloutView.State.DONE, HostRollout.State.DONE, Optional.empty());
 
         Ran ran = running.get(AwaitDefaults.LIMIT.toSeconds(), TimeUnit.SECONDS);
         assertThat(ran.code()).as(ran.error()).isZero();
         assertThat(ran.error())
                 .contains("  beta done\n")
                 .contains("  alpha done\n")
-                .endsWith("bowline 0.1.1 is on every host that could be reached.\n");
+                .endsWith("bowline 0.1.1 is installed on all reachable hosts.\n");
         assertThat(updates.watchers).isEmpty();
     }
 
-    /** Ordered, and followed: to find the release, the module is watched for a moment before. */
+    /**
+     * Starts a rollout and returns once the command follows it. Waits for the start first, because the release lookup
+     * also subscribes briefly.
+     */
     private CompletableFuture<Ran> apply() {
         updates.acts.clear();
         CompletableFuture<Ran> running = run("update:apply", "aaaaaa", "-y", "--wait", "30");
@@ -73,61 +76,61 @@ class WaitingCommandsTest {
     }
 
     @Test
-    void waitingForARolloutThatStopsEndsOrIsReplacedIsNotDone() throws Exception {
+    void waitFailsIfTheRolloutStopsIsRolledBackOrIsSuperseded() throws Exception {
         Optional<String> threw = Optional.of("it threw in activate");
-        assertThat(ends("r1", RolloutView.State.STOPPED, HostRollout.State.RETURNED, threw, 9))
+        assertThat(finishWith("r1", RolloutView.State.STOPPED, HostRollout.State.RETURNED, threw, 9))
                 .contains("  beta returned: it threw in activate\n")
-                .contains("It stands still. beta went back: it threw in activate\n")
+                .contains("stopped. beta rolled back: it threw in activate\n")
                 .contains("update:rollback");
-        assertThat(ends("r1", RolloutView.State.ENDED, HostRollout.State.RETURNED, threw, 5))
-                .contains("all hosts have what they had before. beta went back: it threw");
-        assertThat(ends("r1", RolloutView.State.DONE, HostRollout.State.AWAY, Optional.empty(), 9))
-                .contains("0.1.1 is on every host that could be reached.")
-                .contains("beta, alpha will have it after coming back.");
-        assertThat(ends("r1", RolloutView.State.DONE, HostRollout.State.RETURNED, threw, 9))
-                .contains("0.1.1 is on every other host that could be reached.")
-                .contains("\nbeta went back: it threw in activate\nOrder it again once that is")
-                .contains("\nalpha will have it after coming back.");
-        assertThat(ends("r1", RolloutView.State.DONE, HostRollout.State.REFUSED, threw, 9))
-                .contains("\nbeta refused it: it threw in activate\n");
-        assertThat(ends("r2", RolloutView.State.RUNNING, HostRollout.State.WAITING, threw, 9))
-                .contains("Another rollout took the place of r1.");
+        assertThat(finishWith("r1", RolloutView.State.ENDED, HostRollout.State.RETURNED, threw, 5))
+                .contains("previous versions. beta rolled back: it threw");
+        assertThat(finishWith("r1", RolloutView.State.DONE, HostRollout.State.AWAY, Optional.empty(), 9))
+                .contains("0.1.1 is installed on all reachable hosts.")
+                .contains("beta, alpha will be updated");
+        assertThat(finishWith("r1", RolloutView.State.DONE, HostRollout.State.RETURNED, threw, 9))
+                .contains("except those that failed")
+                .contains("\nbeta rolled back: it threw in activate\n", "apply the release again")
+                .contains("\nalpha will be updated");
+        assertThat(finishWith("r1", RolloutView.State.DONE, HostRollout.State.REFUSED, threw, 9))
+                .contains("\nbeta refused the release: it threw in activate\n");
+        assertThat(finishWith("r2", RolloutView.State.RUNNING, HostRollout.State.WAITING, threw, 9))
+                .contains("r1 was superseded");
     }
 
-    private String ends(String id, RolloutView.State state, HostRollout.State canary, Optional<String> reason, int code)
+    private String finishWith(String id, RolloutView.State state, HostRollout.State canary, Optional<String> reason, int code)
             throws Exception {
         CompletableFuture<Ran> running = apply();
-        updates.stands(id, state, canary, reason);
+        updates.setRollout(id, state, canary, reason);
         Ran ran = running.get(AwaitDefaults.LIMIT.toSeconds(), TimeUnit.SECONDS);
         assertThat(ran.code()).as(ran.error()).isEqualTo(code);
         return ran.error();
     }
 
     @Test
-    void waitingTooLongIsTheTimeoutCode() throws Exception {
+    void waitExitsWith8OnTimeout() throws Exception {
         Ran ran = shell.run("", "update:apply", "aaaaaa", "-y", "--wait", "1");
 
         assertThat(ran.code()).isEqualTo(8);
-        assertThat(ran.error()).endsWith("It still goes on: look at update:status.\n");
+        assertThat(ran.error()).endsWith("update:status.\n");
     }
 
     @Test
-    void anAgentThatHasJustBegunLearnsOfTheRolloutWhileSomebodyWaitsForIt() throws Exception {
+    void statusWaitsUntilAStartingAgentKnowsTheRollout() throws Exception {
         CompletableFuture<Ran> running = run("update:status", "--wait", "30");
         await().until(() -> !updates.watchers.isEmpty());
 
-        updates.stands("r1", RolloutView.State.DONE, HostRollout.State.DONE, Optional.empty());
+        updates.setRollout("r1", RolloutView.State.DONE, HostRollout.State.DONE, Optional.empty());
 
         Ran ran = running.get(AwaitDefaults.LIMIT.toSeconds(), TimeUnit.SECONDS);
         assertThat(ran.code()).as(ran.error()).isZero();
     }
 
     @Test
-    void aReleaseThatHasJustComeIsWaitedForUntilItHasAName() throws Exception {
+    void theLookupWaitsUntilANewReleaseHasBeenInspected() throws Exception {
         ReleaseView before = updates.releases.get(0);
-        updates.releases = List.of(before, FakeUpdates.coming("c"));
+        updates.releases = List.of(before, FakeUpdates.pending("c"));
         assertThat(shell.run("", "update:check", "bowline", "0.1.1").code())
-                .as("another one is meant")
+                .as("exit code for a release that is already known")
                 .isZero();
 
         CompletableFuture<Ran> running = run("update:check", "bowline", "0.2.0");

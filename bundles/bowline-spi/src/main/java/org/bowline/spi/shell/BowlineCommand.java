@@ -14,6 +14,7 @@ import java.util.Objects;
 import java.util.OptionalLong;
 import org.apache.felix.service.command.Process;
 import org.apache.karaf.shell.api.action.Action;
+import org.apache.karaf.shell.api.action.Command;
 import org.apache.karaf.shell.api.action.lifecycle.Reference;
 import org.apache.karaf.shell.api.console.Session;
 import org.bowline.api.Refusal;
@@ -22,6 +23,7 @@ import org.bowline.api.StartupProblem;
 import org.bowline.api.pairing.HostRow;
 import org.bowline.api.pairing.Pairing;
 import org.bowline.base.file.AtomicFiles;
+import org.bowline.spi.rest.Role;
 import org.jspecify.annotations.Nullable;
 import org.osgi.framework.BundleContext;
 
@@ -62,16 +64,20 @@ public abstract class BowlineCommand implements Action {
      */
     @Override
     public final @Nullable Object execute() throws Exception {
-        LateOptions.apply(this);
-        checkOptions();
         CommandOutput out = new CommandOutput(Objects.requireNonNull(session));
         try {
-            Process.Utils.current().error(run(out));
+require(requiredRole(getClass()));
+LateOptions.apply(this);
+checkOptions();
+Process.Utils.current().error(run(out));
         } catch (CommandOutput.Declined e) {
             out.warn("Nothing was changed.");
             Process.Utils.current().error(CANCELLED);
         } catch (RefusedException e) {
-            out.refused(
+            if (e.refusal() == Refusal.FORBIDDEN) {
+client().onForbidden(e);
+}
+out.refused(
                     e.refusal() == Refusal.STARTING
                             ? StartupProblem.refusal(services().installer(), "The service behind this command")
                             : e);
@@ -80,7 +86,24 @@ public abstract class BowlineCommand implements Action {
         return null;
     }
 
-    /** Lets a base class reject invalid options before the command changes anything. */
+    /** Returns the role that a command class declares with {@link RequiresRole}, or admin if it declares none. */
+public static Role requiredRole(Class<?> command) {
+RequiresRole declared = command.getAnnotation(RequiresRole.class);
+return declared == null ? Role.ADMIN : declared.value();
+}
+
+/** Returns the role of the user who runs the command. */
+protected final Role role() { return client().role(); }
+
+/** Refuses the command unless the user has the given role. Call it for options that need a higher role. */
+protected final void require(Role needed) throws RefusedException {
+if (!role().covers(needed)) {
+Command command = getClass().getAnnotation(Command.class);
+throw new RefusedException(Refusal.FORBIDDEN, "This use of %s:%s requires the role %s, but you have the role %s".formatted(command.scope(), command.name(), needed.word(), role().word()));
+}
+}
+
+/** Lets a base class reject invalid options before the command changes anything. */
     void checkOptions() throws UsageException {}
 
     /**

@@ -4,6 +4,8 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.util.Map;
 import java.util.Optional;
+import org.bowline.api.RefusedException;
+import org.bowline.spi.rest.Role;
 import org.osgi.annotation.versioning.ProviderType;
 
 /**
@@ -35,7 +37,13 @@ public interface ShellClient {
         return false;
     }
 
-    /** Returns standard output as an unfiltered byte stream. */
+    /** The client's role. A local client is an admin; a remote client has the role of its API token. */
+default Role role() { return Role.ADMIN; }
+
+/** Called when the client's role does not allow a command, so that the refusal can be audited. Never blocks. */
+default void onForbidden(RefusedException refusal) {}
+
+/** Returns standard output as an unfiltered byte stream. */
     default Optional<OutputStream> binary() {
         return Optional.empty();
     }

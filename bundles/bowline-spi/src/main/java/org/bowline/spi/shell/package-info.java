@@ -4,9 +4,10 @@
  *
  * <pre>{@code
  * @Service // org.apache.karaf.shell.api.action.lifecycle.Service; the others are in ...api.action
- * @Command(scope = "hello", name = "greet", description = "Greets somebody.")
+ * @RequiresRole(Role.OPERATOR)
+ * @Command(scope = "hello", name = "greet", description = "Greets a host.")
  * public final class GreetCommand extends DetailCommand {
- *     @Argument(name = "name", description = "Whom to greet.", multiValued = true)
+ *     @Argument(name = "name", description = "The host to greet.", multiValued = true)
  *     List<String> words;
  *
  *     @Override
@@ -35,7 +36,7 @@
  *       {@code -c} and {@code --no-format}.
  *   <li>{@link org.bowline.spi.shell.ConfirmedCommand}: shows a plan and asks; adds {@code --dry-run} and {@code -y}.
  *   <li>{@link org.bowline.spi.shell.LogCommand}: prints a log; adds {@code -n} and {@code -f}.
- *   <li>{@link org.bowline.spi.shell.WordCompleter}: what the Tab key offers, for Karaf's {@code @Completion}.
+ *   <li>{@link org.bowline.spi.shell.WordCompleter}: tab completion, for Karaf's {@code @Completion}.
  * </ul>
  *
  * <h2>Rules</h2>
@@ -44,16 +45,18 @@
  *   <li>Declare all arguments as one multi-valued {@code List<String>}, and options as {@code String}, {@code boolean}
  *       or {@code List<String>}. Then options may also follow the arguments, which Karaf alone does not allow.
  *   <li>Throw a {@link org.bowline.api.RefusedException} to print its title, detail and fix, and to exit with its code.
- *       Throw a {@link org.bowline.spi.shell.UsageException} for a wrong command line.
+ *       Throw a {@link org.bowline.spi.shell.UsageException} for an invalid command line.
  *   <li>Get services with {@code service(...)}, not with {@code @Reference}. Karaf would remove all commands of your
  *       bundle while a referenced service is unavailable.
  *   <li>Print only through {@link org.bowline.spi.shell.CommandOutput}, which removes control characters.
- *   <li>Use files only through {@code file}, {@code open} and {@code write}. They keep a client on another machine out
- *       of this host's files.
+ *   <li>Use files only through {@code file}, {@code open} and {@code write}. They prevent remote clients from
+ *       accessing this host's files.
+ *   <li>Declare the role of the equivalent REST route with {@link org.bowline.spi.shell.RequiresRole}, and check options
+ *       that need a higher role with {@code require(...)}. A command that declares no role requires an admin.
  *   <li>Read secrets with {@code askSecret}. An argument is visible in the process list and in the history.
  * </ul>
  *
- * <p>Whoever can run a command is an admin. The audit log records the name of a command, never its arguments. Each run
+ * <p>A local user is always an admin. The audit log records the name of a command, never its arguments. Each run
  * has its own instance and thread, and may block; Ctrl-C interrupts the thread.
  */
 @Header(name = "Karaf-Commands", value = "${@package}")

@@ -18,10 +18,10 @@ import org.bowline.api.RefusedException;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/** What comes from other hosts never steers the terminal, in a terminal with colours. */
+/** Checks that text from other hosts cannot inject escape sequences, even when colours are enabled. */
 class CommandOutputTest {
     private static final String EVIL = "b\u001B[31mx\u009b2J\u001B[0m";
-    private static final String TAMED = "b?[31mx?2J?[0m";
+    private static final String SANITIZED = "b?[31mx?2J?[0m";
 
     private final ByteArrayOutputStream out = new ByteArrayOutputStream();
     private final ByteArrayOutputStream error = new ByteArrayOutputStream();
@@ -32,7 +32,7 @@ class CommandOutputTest {
         return new PrintStream(to, true, StandardCharsets.UTF_8);
     }
 
-    /** A terminal with colours in which somebody always answers with yes. */
+    /** Returns a session with a colour terminal, whose user always answers yes. */
     private Session session() {
         ShellClient client = (ShellClient) Proxy.newProxyInstance(
                 ShellClient.class.getClassLoader(), new Class<?>[] {ShellClient.class}, (self, method, args) -> true);
@@ -62,24 +62,24 @@ class CommandOutputTest {
     }
 
     @Test
-    void onlyOurOwnColoursAreInALine() {
+    void linesAreSanitizedButKeepTheirColours() {
         screen.line("%s is %s", EVIL, ColouredText.state(EVIL, true, false));
         screen.line(EVIL);
         screen.warn(EVIL);
 
-        assertThat(text(out)).isEqualTo(TAMED + " is \u001B[32m" + TAMED + "\u001B[0m\n" + TAMED + "\n");
-        assertThat(text(error)).isEqualTo(TAMED + "\n");
+        assertThat(text(out)).isEqualTo(SANITIZED + " is \u001B[32m" + SANITIZED + "\u001B[0m\n" + SANITIZED + "\n");
+        assertThat(text(error)).isEqualTo(SANITIZED + "\n");
     }
 
     @Test
-    void onlyOurOwnColoursAreInARefusal() {
+    void refusalsAreSanitized() {
         screen.refused(new RefusedException(Refusal.NOT_FOUND, EVIL));
 
-        assertThat(text(error)).startsWith("\u001B[31m" + Refusal.NOT_FOUND.title() + "\u001B[0m: " + TAMED);
+        assertThat(text(error)).startsWith("\u001B[31m" + Refusal.NOT_FOUND.title() + "\u001B[0m: " + SANITIZED);
     }
 
     @Test
-    void aCellOfATableIsOneCellAndCarriesNoColourOfOthers() throws Exception {
+    void tableCellsAreSanitizedAndStayOnOneLine() throws Exception {
         Table<String> listing = new Table<String>()
                 .column("name", row -> row + "\n\t")
                 .column("state", row -> ColouredText.state(row, true, false));
@@ -88,13 +88,13 @@ class CommandOutputTest {
         listing.print(screen, "table", null, true, List.of(EVIL), "");
         listing.print(screen, "csv", null, true, List.of(EVIL), "");
 
-        String painted = "\u001B[32m" + TAMED + "\u001B[0m";
+        String painted = "\u001B[32m" + SANITIZED + "\u001B[0m";
         assertThat(text(out).lines().skip(1))
-                .containsExactly(TAMED + "??  " + painted, TAMED + "??\t" + TAMED, "\"" + TAMED, "\t\"," + TAMED);
+                .containsExactly(SANITIZED + "??  " + painted, SANITIZED + "??\t" + SANITIZED, "\"" + SANITIZED, "\t\"," + SANITIZED);
     }
 
     @Test
-    void aCellOfCsvIsNoFormula() throws Exception {
+    void csvCellsCannotBeFormulas() throws Exception {
         Table<String> listing = new Table<String>().column("name", row -> row);
         List<String> rows = List.of("=1+1", "+cmd", "@sum", "-2+3", "-5", "-", "a=b", "=a,b");
 
@@ -105,7 +105,7 @@ class CommandOutputTest {
     }
 
     @Test
-    void jsonAndYamlSayItInEscapes() throws Exception {
+    void jsonAndYamlEscapeControlCharacters() throws Exception {
         screen.tree("json", Map.of("a", EVIL));
         screen.tree("yaml", Map.of(EVIL, EVIL));
 
@@ -114,18 +114,18 @@ class CommandOutputTest {
     }
 
     @Test
-    void aQuestionCarriesNoColourOfOthers() throws Exception {
+    void promptsAndUsageErrorsAreSanitized() throws Exception {
         screen.confirm(false, "Unlink " + EVIL + "?");
 
-        assertThat(prompts).containsExactly("Unlink " + TAMED + "? [y/N] ");
+        assertThat(prompts).containsExactly("Unlink " + SANITIZED + "? [y/N] ");
         assertThatThrownBy(() -> {
                     throw new UsageException(EVIL);
                 })
-                .hasMessage(TAMED);
+                .hasMessage(SANITIZED);
     }
 
     @Test
-    void tabOffersOnlyWhatCanBeShown() {
+    void completionOmitsWordsWithControlCharacters() {
         assertThat(Stream.of("beta", EVIL, "a\nb", "\u202Egnp").filter(TerminalSanitizer::isHarmless))
                 .containsExactly("beta");
     }

@@ -1,4 +1,4 @@
-package org.bowline.rest;
+package org.bowline.spi.rest;
 
 import java.util.List;
 import java.util.Map;
@@ -9,7 +9,6 @@ import org.bowline.api.cluster.ClusterChange;
 import org.bowline.api.cluster.ClusterView;
 import org.bowline.api.cluster.NodeRole;
 import org.bowline.api.identity.HostId;
-import org.bowline.spi.rest.Role;
 
 /**
  * The role that a change of the cluster needs beyond that of its route.
@@ -18,14 +17,14 @@ import org.bowline.spi.rest.Role;
  * change of the set of leaders needs an admin. Any other change of a cluster that runs programs installs code, hands
  * out the cluster's secret or erases data, so it needs a deployer; only a restart does none of these.
  */
-final class ClusterRoles {
+public final class ClusterRoles {
     /** The only driver that starts no programs. */
     private static final String NO_PROGRAMS = "roles-only";
 
     private ClusterRoles() {}
 
     /** @throws RefusedException {@code FORBIDDEN} if the client may not make the change to that cluster */
-    static void require(Role role, ClusterChange change, ClusterView view) throws RefusedException {
+    public static void require(Role role, ClusterChange change, ClusterView view) throws RefusedException {
         if (changesLeaders(change, view)) {
             require(role, Role.ADMIN, "Changing which hosts lead the group");
         } else if (changesPrograms(change, view)) {

@@ -1,0 +1,175 @@
+package org.bowline.shell.server;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import java.io.OutputStream;
+import java.nio.channels.Channels;
+import java.nio.channels.Pipe;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalLong;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.apache.karaf.shell.api.action.Command;
+import org.bowline.api.Actor;
+import org.bowline.api.Refusal;
+import org.bowline.api.RefusedException;
+import org.bowline.api.audit.AuditEvent;
+import org.bowline.base.thread.NamedThreads;
+import org.bowline.shell.FakeContent;
+import org.bowline.shell.FakePairing;
+import org.bowline.shell.server.TestShell.Ran;
+import org.bowline.spi.rest.Role;
+import org.bowline.spi.shell.BowlineCommand;
+import org.bowline.testkit.FakeClusters;
+import org.bowline.testkit.FakeTransports;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Tests which commands each role can run with {@code bowline --host}. */
+class RemoteRolesTest {
+    private static final int NOT_ALLOWED = 3;
+    private static final List<Class<?>> COMMANDS = Stream.of(
+                    "link", "content", "cluster", "site", "user", "update", "op", "diag")
+            .flatMap(scope -> TestShell.commands(scope).stream())
+            .filter(type -> type.isAnnotationPresent(Command.class))
+            .toList();
+
+    private final FakePairing pairing = new FakePairing();
+    private final FakeContent content = new FakeContent();
+    private final FakeClusters clusters = new FakeClusters();
+
+    @AutoClose
+    private TestShell shell;
+
+    @BeforeEach
+    void openShell(@TempDir Path base) throws Exception {
+        shell = new TestShell(base);
+        shell.install(COMMANDS, pairing, content, clusters, new FakeTransports());
+        pairing.rows = List.of(
+                FakePairing.row(FakeClusters.ALPHA, "alpha", true, true),
+                FakePairing.row(FakeClusters.BETA, "beta", false, false));
+        content.items = List.of(FakeContent.item("etcd.tar", 1, FakeClusters.PROVIDER));
+    }
+
+    /** A change to this list is a change to the security model. Compare it with the REST routes. */
+    @Test
+    void onlyTheseCommandsAreAvailableToRolesBelowAdmin() {
+        Map<Role, String> byRole = COMMANDS.stream()
+                .sorted((a, b) -> name(a).compareTo(name(b)))
+                .collect(Collectors.groupingBy(
+                        BowlineCommand::requiredRole,
+                        TreeMap::new,
+                        Collectors.mapping(RemoteRolesTest::name, Collectors.joining(" "))));
+
+        assertThat(byRole).containsOnlyKeys(Role.VIEWER, Role.OPERATOR, Role.DEPLOYER, Role.ADMIN);
+        assertThat(byRole.get(Role.VIEWER))
+                .isEqualTo("cluster:status content:info content:list content:sync diag:modules link:hosts link:status"
+                        + " link:transport op:list op:show op:watch site:certificate site:config-get site:history"
+                        + " update:history update:list update:status");
+        assertThat(byRole.get(Role.OPERATOR))
+                .isEqualTo("cluster:add cluster:create cluster:delete cluster:logs cluster:plan cluster:remove"
+                        + " cluster:replace cluster:restart content:add content:get content:remove content:uploads"
+                        + " diag:audit diag:audit-verify diag:ping link:stop link:token link:unlink");
+        assertThat(byRole.get(Role.DEPLOYER))
+                .isEqualTo("cluster:credentials cluster:rollback cluster:upgrade op:cancel update:apply update:check"
+                        + " update:pause update:remove update:resume update:rollback");
+    }
+
+    @Test
+    void everyCommandRefusesTheRoleBelowItsOwn() throws Exception {
+        for (Class<?> command : COMMANDS) {
+            Role below = Role.values()[BowlineCommand.requiredRole(command).ordinal() - 1];
+
+            assertThat(run(below, name(command)).code()).as(name(command)).isEqualTo(NOT_ALLOWED);
+        }
+        assertThat(pairing.acts).isEmpty();
+    }
+
+    @Test
+    void aViewerCanReadAndOnlyItsRefusalsAreReportedForTheAuditLog() throws Exception {
+        assertThat(run(Role.VIEWER, "link:hosts").out()).contains("beta");
+        assertThat(run(Role.VIEWER, "link:token").error()).contains("link:token", "operator", "viewer");
+        assertThat(run(Role.OPERATOR, "link:token").out()).contains(FakePairing.TOKEN);
+
+        assertThat(shell.forbidden).extracting(RefusedException::refusal).containsExactly(Refusal.FORBIDDEN);
+        assertThat(shell.audit.acts()).extracting(AuditEvent::subject).containsExactly("link:token");
+        assertThat(pairing.acts).containsExactly("start by laptop in shell");
+    }
+
+    @Test
+    void optionsThatChangeSomethingNeedAHigherRole() throws Exception {
+        content.create("big.tar", OptionalLong.of(4096), new Actor("ci", "rest"));
+
+        assertThat(run(Role.VIEWER, "content:sync etcd.tar --retry").code()).isEqualTo(NOT_ALLOWED);
+        for (String line : List.of(
+                "content:uploads --drop u",
+                "site:certificate --remove",
+                "site:certificate --stdin",
+                "site:certificate chain.pem")) {
+            assertThat(run(Role.DEPLOYER, line).code()).as(line).isEqualTo(NOT_ALLOWED);
+        }
+        assertThat(run(Role.DEPLOYER, "link:transport ssh").code()).isEqualTo(NOT_ALLOWED);
+        assertThat(content.acts).isEmpty();
+    }
+
+    @Test
+    void clusterChangesThatRunProgramsOrAddLeadersNeedAHigherRole() throws Exception {
+        String programs = "cluster:create demo -y --provider etcd.tar";
+        String leaders = " demo -y --provider roles-only --control-plane alpha,beta";
+
+        assertThat(run(Role.OPERATOR, programs).code()).isEqualTo(NOT_ALLOWED);
+        assertThat(run(Role.DEPLOYER, "cluster:create" + leaders).code()).isEqualTo(NOT_ALLOWED);
+        assertThat(run(Role.DEPLOYER, "cluster:plan" + leaders).code()).isEqualTo(NOT_ALLOWED);
+        assertThat(clusters.orders).isEmpty();
+        assertThat(run(Role.DEPLOYER, programs).code()).isZero();
+        assertThat(run(Role.OPERATOR, "cluster:delete -y").code()).isEqualTo(NOT_ALLOWED);
+        assertThat(clusters.orders).hasSize(1);
+    }
+
+    @Test
+    void argumentsAreNeverEvaluatedAndNeverNameAFileOfTheAgent() throws Exception {
+        Path file = shell.base.resolve("written");
+        for (String word : List.of("'; echo a > " + file + " #", "$(echo a > " + file + ")", "${karaf.home}", "/*")) {
+            assertThat(shell.runRemotely(Role.VIEWER, "content:info", word).error()).contains(word);
+        }
+
+        assertThat(run(Role.OPERATOR, "content:get etcd.tar -o " + file).code()).isEqualTo(2);
+        assertThat(run(Role.OPERATOR, "content:add " + shell.base).code()).isEqualTo(2);
+        assertThat(file).doesNotExist();
+    }
+
+    @Test
+    void viewersCannotOccupyTheSlotsThatAreReservedForAdmins() throws Exception {
+        List<Pipe> idle = new ArrayList<>();
+        List<Thread> servers = new ArrayList<>();
+        for (int count = 0; count < 7; count++) {
+            Pipe pipe = Pipe.open();
+            idle.add(pipe);
+            servers.add(NamedThreads.start("test-rest", () -> shell.server.serve(
+                    Channels.newInputStream(pipe.source()), OutputStream.nullOutputStream(), "idle", "viewer", "192.0.2.9")));
+        }
+        await().until(() -> servers.stream().filter(Thread::isAlive).count() == 6);
+
+        assertThat(run(Role.VIEWER, "link:hosts").code()).isEqualTo(5);
+        assertThat(run(Role.ADMIN, "link:hosts").code()).isZero();
+        for (Pipe pipe : idle) {
+            pipe.sink().close();
+        }
+    }
+
+    private Ran run(Role role, String line) throws Exception {
+        return shell.runRemotely(role, line.split(" "));
+    }
+
+    private static String name(Class<?> type) {
+        Command command = type.getAnnotation(Command.class);
+        return command.scope() + ":" + command.name();
+    }
+}
