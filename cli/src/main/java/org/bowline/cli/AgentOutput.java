@@ -37,8 +37,7 @@ final class AgentOutput {
             try {
                 frame = wire.read();
             } catch (EOFException e) { // the terminal may still be in raw mode, hence the \r
-                System.err.println(
-                        "bowline: lost the connection to the agent; it was killed or is being replaced.\r");
+                System.err.println("bowline: lost the connection to the agent; it was killed or is being replaced.\r");
                 System.err.println("Operations in progress continue. When the agent is back, run: bowline op:list\r");
                 return ExitCode.NO_AGENT;
             }

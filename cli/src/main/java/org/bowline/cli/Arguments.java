@@ -73,7 +73,8 @@ record Arguments(boolean help, boolean version, Path base, String host, List<Str
                         option.equals("--base") ? "--base needs a directory" : "unknown option " + option);
             }
         }
-        return new Arguments(false, false, baseDirectory(base), host, List.of(args).subList(at, args.length));
+        return new Arguments(
+                false, false, baseDirectory(base), host, List.of(args).subList(at, args.length));
     }
 
     private static Path baseDirectory(@Nullable String option) {

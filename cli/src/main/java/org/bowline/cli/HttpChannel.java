@@ -53,9 +53,9 @@ final class HttpChannel implements ByteChannel {
     }
 
     private void request(URI url, String token) throws IOException {
-        String head =
-                "POST /api/v1/shell HTTP/1.1\r\nHost: " + url.getAuthority() + "\r\nAuthorization: Bearer " + token
-                        + "\r\nContent-Type: application/octet-stream\r\n" + "Transfer-Encoding: chunked\r\nConnection: close\r\n\r\n";
+        String head = "POST /api/v1/shell HTTP/1.1\r\nHost: " + url.getAuthority() + "\r\nAuthorization: Bearer "
+                + token + "\r\nContent-Type: application/octet-stream\r\n"
+                + "Transfer-Encoding: chunked\r\nConnection: close\r\n\r\n";
         out.write(head.getBytes(StandardCharsets.US_ASCII));
         write(ByteBuffer.wrap(new byte[] {ShellFrame.KEEP_ALIVE, 0, 0, 0, 0})); // a server may wait for a body
         String status = line();
@@ -75,9 +75,11 @@ final class HttpChannel implements ByteChannel {
     /** @param problem the response body, which is an RFC 9457 problem if it came from an agent */
     private static CliException refusal(URI url, String status, String problem) {
         String title = field(problem, "title");
-        String reason = title.isEmpty() ? status : title + ": " + field(problem, "detail") + "\n" + field(problem, "fix");
+        String reason =
+                title.isEmpty() ? status : title + ": " + field(problem, "detail") + "\n" + field(problem, "fix");
         boolean denied = status.matches("HTTP/1.1 4(01|03|21).*");
-        return new CliException(denied ? ExitCode.NOT_ALLOWED : ExitCode.NO_AGENT, url + " refused the request: " + reason);
+        return new CliException(
+                denied ? ExitCode.NOT_ALLOWED : ExitCode.NO_AGENT, url + " refused the request: " + reason);
     }
 
     private static String field(String json, String name) {

@@ -79,7 +79,13 @@ record KnownHost(Path file, URI url, String pin, String token) {
             URI url = new URI(address.contains("://") ? address : "https://" + address);
             if ("https".equals(url.getScheme()) && url.getHost() != null && url.getPort() <= 65535) {
                 return new URI(
-                        "https", null, url.getHost(), url.getPort() < 0 ? DEFAULT_PORT : url.getPort(), null, null, null);
+                        "https",
+                        null,
+                        url.getHost(),
+                        url.getPort() < 0 ? DEFAULT_PORT : url.getPort(),
+                        null,
+                        null,
+                        null);
             }
             throw notAHost(address, "");
         } catch (URISyntaxException e) {

@@ -6,9 +6,9 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The files that the user wants to upload: each argument of the form {@code @FILE}, and the arguments of {@code
- * content:add}. An agent that cannot read such a file requests it from the client. The client sends no other file,
- * because it often runs as root and the agent may be hostile.
+ * The files that the user wants to upload: each argument of the form {@code @FILE}, and the arguments of
+ * {@code content:add}. An agent that cannot read such a file requests it from the client. The client sends no other
+ * file, because it often runs as root and the agent may be hostile.
  */
 final class NamedFiles {
     private NamedFiles() {}

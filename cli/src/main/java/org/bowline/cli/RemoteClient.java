@@ -27,7 +27,8 @@ import org.bowline.base.thread.NamedThreads;
 
 /** Runs a command on a remote agent, over its REST port. The agent's certificate is pinned on first use. */
 final class RemoteClient {
-    private static final int TIMEOUT = 20_000; // milliseconds, for connecting and for each read until the command starts
+    private static final int TIMEOUT =
+            20_000; // milliseconds, for connecting and for each read until the command starts
     private static final int KEEP_ALIVE = 10_000; // milliseconds; the agent closes a connection after 60 s of silence
 
     private RemoteClient() {}
@@ -38,7 +39,8 @@ final class RemoteClient {
             if (command.isEmpty()) {
                 throw new CliException(
                         ExitCode.USAGE,
-                        "--host needs a command; it cannot open an interactive session\nTry: bowline --host " + name + " help");
+                        "--host needs a command; it cannot open an interactive session\nTry: bowline --host " + name
+                                + " help");
             }
             KnownHost host = KnownHost.named(name);
             String given = Objects.requireNonNullElse(System.getenv("BOWLINE_TOKEN"), "");
@@ -55,15 +57,16 @@ final class RemoteClient {
     /** Prompts for an API token, and saves it if the host accepts it. Returns the exit code. */
     static int login(List<String> words) {
         if (words.isEmpty() || words.size() > 2 || words.get(0).startsWith("-")) {
-            System.err.println(
-                    "Usage: bowline login NAME [ADDRESS]\nPrompts for an API token and saves it" + " for use with --host NAME.");
+            System.err.println("Usage: bowline login NAME [ADDRESS]\nPrompts for an API token and saves it"
+                    + " for use with --host NAME.");
             return words.contains("--help") ? 0 : ExitCode.USAGE;
         }
         try {
             KnownHost saved = KnownHost.named(words.get(0));
             KnownHost host = words.size() == 2 ? saved.at(words.get(1)) : saved;
             open(host, askForToken(), true).close();
-            System.out.println("Token saved in " + host.file() + ". Try: bowline --host " + words.get(0) + " link:hosts");
+            System.out.println(
+                    "Token saved in " + host.file() + ". Try: bowline --host " + words.get(0) + " link:hosts");
             return 0;
         } catch (IOException e) {
             return failed(words.get(0), e);
@@ -109,7 +112,8 @@ final class RemoteClient {
             actual = fingerprint(socket);
         }
         if (host.pin().isEmpty()) { // print this before sending the token, whatever the response
-            System.err.println("bowline: first connection to " + host.url() + "; the SHA-256 of its certificate is " + actual);
+            System.err.println(
+                    "bowline: first connection to " + host.url() + "; the SHA-256 of its certificate is " + actual);
         }
         HttpChannel channel = HttpChannel.open(socket, host.url(), token);
         socket.setSoTimeout(0); // a command may produce no output for a long time

@@ -7,7 +7,8 @@ import java.util.List;
 
 /** Explains why the agent's shell is unreachable, using the files in its base directory. */
 final class ShellDiagnosis {
-    private static final long MIN_FREE_SPACE = 64 << 10; // the minimum free space, in bytes, that the agent needs to start
+    private static final long MIN_FREE_SPACE =
+            64 << 10; // the minimum free space, in bytes, that the agent needs to start
 
     private ShellDiagnosis() {}
 
@@ -18,7 +19,8 @@ final class ShellDiagnosis {
         if (!isRunning(read(run.resolve("agent.pid")))) {
             String refused = read(run.resolve("refused"));
             if (!refused.isEmpty()) {
-                return List.of("bowline: the agent did not start: " + refused, "Fix the problem, then start the agent again.");
+                return List.of(
+                        "bowline: the agent did not start: " + refused, "Fix the problem, then start the agent again.");
             }
             return isFull(run)
                     ? List.of(
@@ -26,10 +28,13 @@ final class ShellDiagnosis {
                             "Free up disk space. If the agent is running, it will recover automatically.")
                     : List.of(
                             "bowline: no agent is listening on " + socket + " (" + cause + ")",
-                            "Start the agent (bin/bowline-agent, or systemctl start bowline)," + " or specify its base directory with --base DIR.");
+                            "Start the agent (bin/bowline-agent, or systemctl start bowline),"
+                                    + " or specify its base directory with --base DIR.");
         }
         if (!trouble.isEmpty()) {
-            return List.of("bowline: the agent cannot start: " + trouble, "Startup continues automatically once you fix the problem.");
+            return List.of(
+                    "bowline: the agent cannot start: " + trouble,
+                    "Startup continues automatically once you fix the problem.");
         }
         return isFull(run)
                 ? List.of(

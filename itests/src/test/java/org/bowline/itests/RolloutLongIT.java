@@ -125,7 +125,7 @@ class RolloutLongIT {
         Shell.Outcome partly = run(a, "update:apply bowline 0.1.3 --max-failures 1 --wait 300 -y");
 
         assertThat(partly.exitCode()).as("%s", partly).isEqualTo(9);
-        assertThat(partly.errors()).contains("delta refused it");
+        assertThat(partly.errors()).contains("delta refused");
         assertThat(Rollouts.versions(d, BUNDLE)).containsExactly("0.1.2");
         for (Agent leader : List.of(a, b, c)) {
             assertThat(Rollouts.versions(leader, BUNDLE)).containsExactly("0.1.3");

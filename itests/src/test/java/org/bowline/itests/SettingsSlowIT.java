@@ -209,7 +209,7 @@ class SettingsSlowIT {
         assertThat(set(a, banner, "*", "text", List.of()).status()).isEqualTo(200);
         Site.await("beta forgets it", SOON, () -> banner(b).isEmpty());
 
-        assertThat(text(b.base().resolve("log/bowline.log"))).containsOnlyOnce("The shell opens");
+        assertThat(text(b.base().resolve("log/bowline.log"))).containsOnlyOnce("The shell is listening");
     }
 
     private static String banner(Agent agent) throws IOException {

@@ -104,7 +104,7 @@ class WholeAgentPowerCutLongIT {
         host.start();
 
         JsonNode rollout = endsOn(own(), id, "ended");
-        assertThat(rollout.path("reason").asText()).contains("it ended 2 times");
+        assertThat(rollout.path("reason").asText()).contains("exited 2 times");
     }
 
     @Test

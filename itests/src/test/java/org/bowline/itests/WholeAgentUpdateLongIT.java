@@ -109,7 +109,7 @@ class WholeAgentUpdateLongIT {
                 .contains("this release is bad on purpose");
 
         ProductCopy dying = copy("0.3.1").withoutMain();
-        assertThat(returns(releases.agent(dying, "0.3.1", 4))).contains("it ended 2 times");
+        assertThat(returns(releases.agent(dying, "0.3.1", 4))).contains("exited 2 times");
 
         ProductCopy hanging = copy("0.3.2").bad("bowline-group", Fault.HANGS);
         assertThat(returns(releases.agent(hanging, "0.3.2", 5))).contains(" s");

@@ -187,7 +187,8 @@ public enum Refusal implements RefusalType {
             "Upload the files in smaller batches, or pack them into a single file."),
     UPLOADS_TOO_MANY(429, 5, "Too many concurrent uploads", "Wait for another upload to finish, or cancel one."),
     CHECKSUM_MISMATCH(400, 5, "The uploaded data does not match its checksum", "Upload the file again."),
-    NOT_A_RELEASE(400, 5, "The file is not a release", "Create releases with bin/bowline release and bin/bowline sign."),
+    NOT_A_RELEASE(
+            400, 5, "The file is not a release", "Create releases with bin/bowline release and bin/bowline sign."),
     RELEASE_UNSIGNED(403, 5, "The release is not signed", "Sign the release offline with bin/bowline sign."),
     PLUGIN_UNKNOWN(404, 4, "The group has no such plug-in", "Check the Updates page, or run update:status."),
     PUBLISHER_UNKNOWN(

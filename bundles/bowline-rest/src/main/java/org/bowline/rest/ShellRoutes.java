@@ -31,9 +31,8 @@ public final class ShellRoutes implements Routes {
     @Override
     public List<Route> routes() {
         return List.of(Route.of("POST", "/shell", Role.VIEWER, exchange -> run(ServletExchange.of(exchange)))
-                .describedAs(
-                        "Runs one command for bowline --host. Each command requires the role of its REST"
- + " equivalent. The request and the response are concurrent streams of frames.")
+                .describedAs("Runs one command for bowline --host. Each command requires the role of its REST"
+                        + " equivalent. The request and the response are concurrent streams of frames.")
                 .withBody("application/octet-stream")
                 .returns(200, "application/octet-stream"));
     }
@@ -45,9 +44,12 @@ public final class ShellRoutes implements Routes {
         response.setHeader("Connection", "close");
         response.flushBuffer();
         shell.serve(
-                whileSignedIn(exchange),
-                response.getOutputStream(),
-                exchange.actor().name(), exchange.role().word(), exchange.remoteAddress()).ifPresent(exchange.client().forbidden());
+                        whileSignedIn(exchange),
+                        response.getOutputStream(),
+                        exchange.actor().name(),
+                        exchange.role().word(),
+                        exchange.remoteAddress())
+                .ifPresent(exchange.client().forbidden());
     }
 
     /** A client sends something every few seconds, so a revoked token soon ends a command that follows a log. */

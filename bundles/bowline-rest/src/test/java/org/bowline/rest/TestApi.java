@@ -169,9 +169,9 @@ public final class TestApi implements AutoCloseable {
         all.add(new HostsRoutes(pairing, modules));
         all.add(new ImagesRoutes(new FakeImages()));
         all.add(new ShellRoutes((in, out, user, role, source) -> {
-in.transferTo(out);
-return Optional.empty();
-}));
+            in.transferTo(out);
+            return Optional.empty();
+        }));
         all.add(new LeaderRoutes(pairing));
         all.add(new LinkRoutes(pairing));
         all.add(work);

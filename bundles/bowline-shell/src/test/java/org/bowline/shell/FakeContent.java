@@ -113,7 +113,7 @@ public final class FakeContent implements Catalog, Uploads {
     @Override
     public Upload append(String id, long offset, InputStream bytes) throws IOException {
         if (full) {
-            throw new RefusedException(Refusal.STORE_FULL, "It needs 4 KiB more.");
+            throw new RefusedException(Refusal.STORE_FULL, "The upload needs 4 KiB more.");
         }
         count = bytes.readAllBytes().length;
         return open.orElseThrow();
@@ -123,7 +123,7 @@ public final class FakeContent implements Catalog, Uploads {
     public CatalogItem finish(String id, Optional<Digest> expected) throws IOException {
         Digest digest = digest("c");
         if (expected.isPresent() && !expected.get().equals(digest)) {
-            throw new RefusedException(Refusal.CHECKSUM_MISMATCH, "It is " + digest + ".");
+            throw new RefusedException(Refusal.CHECKSUM_MISMATCH, "The digest is " + digest + ".");
         }
         acts.add("added " + count + " bytes as " + open.orElseThrow().name());
         open = Optional.empty();

@@ -154,7 +154,7 @@ public final class FakePairing implements Pairing {
         if (!TOKEN.equals(token.replaceAll("\\s", ""))) {
             throw new RefusedException(
                     token.isEmpty() ? Refusal.TOKEN_EMPTY : Refusal.TOKEN_NOT_BASE64,
-                    "It has " + token.length() + " characters.");
+                    "The text has " + token.length() + " characters.");
         }
         return new LinkPreview(
                 OTHER,
@@ -258,7 +258,7 @@ public final class FakePairing implements Pairing {
 
     @Override
     public ReachabilityCheck check(HostId host) {
-        return new ReachabilityCheck(host, tries, "It follows alpha.");
+        return new ReachabilityCheck(host, tries, "beta follows alpha.");
     }
 
     @Override

@@ -74,7 +74,9 @@ final class BuildRelease implements OfflineCommand {
             parse(line.next(), line);
         }
         ReleaseDraft draft = new ReleaseDraft(
-                line.required(name, "--name"), line.required(version, "--version"), line.required(sequence, "--sequence"));
+                line.required(name, "--name"),
+                line.required(version, "--version"),
+                line.required(sequence, "--sequence"));
         Path target = line.required(file, "-o FILE");
         fill(draft, line).write(target);
         out.println("Wrote " + target + " (" + Files.size(target) + " bytes). Sign it with bowline sign.");

@@ -71,7 +71,11 @@ final class DeployRelease implements OfflineCommand {
         String digest = add(draft, key, name + "-" + version + ".release", out);
         List<String> apply = new ArrayList<>(List.of("update:apply", digest, "--wait", wait));
         apply.addAll(applyOptions);
-        runOnAgent(apply, out, name + " " + version + " was uploaded, but is not installed on all hosts", "Check update:status");
+        runOnAgent(
+                apply,
+                out,
+                name + " " + version + " was uploaded, but is not installed on all hosts",
+                "Check update:status");
     }
 
     private void parse(String argument, CommandLine line) throws CliException {
@@ -80,7 +84,8 @@ final class DeployRelease implements OfflineCommand {
             case "--wait" -> wait = line.value(argument);
             case "-y", "--yes" -> applyOptions.add(argument);
             case "--first", "--max-failures" -> applyOptions.addAll(List.of(argument, line.value(argument)));
-            case "-o", "--output" -> throw line.usageError("deploy does not write a file; use bowline release for that");
+            case "-o", "--output" ->
+                throw line.usageError("deploy does not write a file; use bowline release for that");
             default -> contents.parse(argument, line);
         }
     }
@@ -92,7 +97,11 @@ final class DeployRelease implements OfflineCommand {
      */
     private long sequence(String name, String version) throws IOException {
         ByteArrayOutputStream rows = new ByteArrayOutputStream();
-        runOnAgent(List.of("update:list", "--no-format", "-c", "name,version,sequence,signed-by"), rows, NOT_DEPLOYED, RETRY);
+        runOnAgent(
+                List.of("update:list", "--no-format", "-c", "name,version,sequence,signed-by"),
+                rows,
+                NOT_DEPLOYED,
+                RETRY);
         long highest = 0;
         for (String row : rows.toString(StandardCharsets.UTF_8).split("\n")) {
             String[] cells = row.split("\t"); // drops the last cell if it is empty
@@ -116,7 +125,11 @@ final class DeployRelease implements OfflineCommand {
         try {
             draft.write(file, key);
             String digest = "sha256:" + Sha256.hex(file);
-            runOnAgent(List.of("content:add", file.toString(), "--name", name, "--digest", digest), out, NOT_DEPLOYED, RETRY);
+            runOnAgent(
+                    List.of("content:add", file.toString(), "--name", name, "--digest", digest),
+                    out,
+                    NOT_DEPLOYED,
+                    RETRY);
             return digest;
         } finally {
             Files.deleteIfExists(file);

@@ -40,7 +40,8 @@ record PackedFile(ReleaseManifest.Entry entry, Source bytes) {
         try (InputStream in = bytes.open()) {
             if (!Sha256.copy(in, entry.size(), out).equals(entry.sha256())) {
                 throw CliException.unfit(
-                        entry.path() + " changed while it was being packed", "Try again when the file is no longer being written");
+                        entry.path() + " changed while it was being packed",
+                        "Try again when the file is no longer being written");
             }
         }
         out.write(new byte[TarHeader.padding(entry.size())]);

@@ -43,7 +43,8 @@ final class ProductHome {
         }
         for (String state : STATE) {
             if (Files.exists(home.resolve(state))) {
-                throw CliException.unfit("An agent has already run in " + home + ": it contains the directory " + state, FIX);
+                throw CliException.unfit(
+                        "An agent has already run in " + home + ": it contains the directory " + state, FIX);
             }
         }
         List<Path> files;

@@ -110,7 +110,8 @@ public final class ReleaseDraft {
         PackedFile existing = members.putIfAbsent(member.entry().path(), member);
         if (existing != null && !existing.entry().equals(member.entry())) {
             throw CliException.unfit(
-                    "Two different files would have the path " + member.entry().path(), "Give one of them another version");
+                    "Two different files would have the path " + member.entry().path(),
+                    "Give one of them another version");
         }
     }
 

@@ -110,7 +110,8 @@ final class ShowRelease implements OfflineCommand {
     /** Checks the signatures against the keys in the directory, and returns the results by key id. */
     private static Map<String, String> verdicts(Envelope envelope, Path directory) throws IOException {
         if (!Files.isDirectory(directory)) {
-            throw CliException.notFound("Directory not found: " + directory, "Specify a directory that contains publishers' public keys");
+            throw CliException.notFound(
+                    "Directory not found: " + directory, "Specify a directory that contains publishers' public keys");
         }
         Map<String, String> verdicts = new HashMap<>();
         try (DirectoryStream<Path> files = Files.newDirectoryStream(directory, "*" + PEM)) {

@@ -44,7 +44,8 @@ final class SignRelease implements OfflineCommand {
         try {
             ReleaseFile.open(release).sign(key, written);
         } catch (IllegalArgumentException e) {
-            throw CliException.unfit(release + " would have " + e.getMessage(), "Rebuild the release, and sign it again");
+            throw CliException.unfit(
+                    release + " would have " + e.getMessage(), "Rebuild the release, and sign it again");
         }
         out.println(written + " is signed by " + key.publisher().id());
     }

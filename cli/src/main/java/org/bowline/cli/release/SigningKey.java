@@ -40,7 +40,8 @@ public record SigningKey(PrivateKey key, PublisherKey publisher) {
             return of(new Seed(((EdECPrivateKey) key).getBytes().orElseThrow()));
         } catch (IOException | GeneralSecurityException e) {
             throw CliException.unfit(
-                    file + " is not an Ed25519 private key: " + e.getMessage(), "Create one with bowline keygen PUBLISHER");
+                    file + " is not an Ed25519 private key: " + e.getMessage(),
+                    "Create one with bowline keygen PUBLISHER");
         }
     }
 

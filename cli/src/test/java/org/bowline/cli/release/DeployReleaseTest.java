@@ -96,7 +96,8 @@ class DeployReleaseTest {
     private Cli deploy(String version, Object... options) throws IOException {
         Path jar = Jars.bundle(folder, "com.example.a", version);
         Stream<Object> words = Stream.of("deploy", "--key", folder.resolve("acme.key"), jar);
-        return Cli.with(this::runOnFakeAgent, Stream.concat(words, Stream.of(options)).toArray());
+        return Cli.with(
+                this::runOnFakeAgent, Stream.concat(words, Stream.of(options)).toArray());
     }
 
     private int runOnFakeAgent(List<String> command, OutputStream out) {

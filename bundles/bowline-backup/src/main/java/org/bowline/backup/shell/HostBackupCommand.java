@@ -18,8 +18,8 @@ import org.jspecify.annotations.Nullable;
 @Command(
         scope = "host",
         name = "backup",
-        description =
-                "Writes a backup of this host and of what its group has agreed on." + " It contains the host's private key.")
+        description = "Writes a backup of this host and of what its group has agreed on."
+                + " It contains the host's private key.")
 public final class HostBackupCommand extends BowlineCommand {
     @Option(name = "--no-content", description = "Leaves the content out; a restored host fetches it from the others.")
     boolean noContent;

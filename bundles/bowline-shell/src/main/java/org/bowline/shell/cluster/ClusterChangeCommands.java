@@ -36,11 +36,12 @@ public final class ClusterChangeCommands {
     /** The base class of the commands that change the cluster. */
     abstract static class ClusterChangeCommand extends WaitingCommand {
         /** @param startedMessage printed once the change has been accepted */
-        final int submit(CommandOutput out, ClusterChange change, String question, String startedMessage) throws Exception {
+        final int submit(CommandOutput out, ClusterChange change, String question, String startedMessage)
+                throws Exception {
             Clusters clusters = service(Clusters.class);
             Clusters.Guard allowed = view -> ClusterRoles.require(role(), change, view);
-allowed.check(clusters.view());
-ClusterPlan plan = clusters.plan(change);
+            allowed.check(clusters.view());
+            ClusterPlan plan = clusters.plan(change);
             return carryOut(
                     out,
                     new Plan(plan, lines(plan), plan.refused()),
@@ -184,7 +185,10 @@ ClusterPlan plan = clusters.plan(change);
     /** {@code cluster:remove}: removes one node, even if it is permanently unreachable. */
     @Service
     @RequiresRole(Role.OPERATOR)
-    @Command(scope = "cluster", name = "remove", description = "Removes a node from the cluster. The host stays linked.")
+    @Command(
+            scope = "cluster",
+            name = "remove",
+            description = "Removes a node from the cluster. The host stays linked.")
     public static final class RemoveNodeCommand extends OneNodeCommand {
         @Override
         protected int run(CommandOutput out) throws Exception {
@@ -296,7 +300,8 @@ ClusterPlan plan = clusters.plan(change);
             return submit(
                     out,
                     new ClusterChange.Delete(),
-                    "Delete the cluster" + cluster.map(running -> " " + running.name()).orElse("") + "?",
+                    "Delete the cluster"
+                            + cluster.map(running -> " " + running.name()).orElse("") + "?",
                     "Deleting the cluster. All hosts return to Ready, with this host as the only leader.");
         }
     }

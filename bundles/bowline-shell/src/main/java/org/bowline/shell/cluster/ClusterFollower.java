@@ -20,8 +20,8 @@ import org.bowline.spi.shell.LinkedHosts;
  * @param hosts used to find the hosts that have not left the cluster yet
  */
 record ClusterFollower(CommandOutput out, Clusters clusters, Supplier<LinkedHosts> hosts) {
-    static final String STOPPED =
-            "The upgrade stopped because a node failed. Check the node with cluster:logs," + " or run cluster:rollback.";
+    static final String STOPPED = "The upgrade stopped because a node failed. Check the node with cluster:logs,"
+            + " or run cluster:rollback.";
 
     /**
      * Waits until the change has finished or the limit has passed.

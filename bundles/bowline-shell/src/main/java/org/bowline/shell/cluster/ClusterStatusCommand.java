@@ -48,9 +48,7 @@ public final class ClusterStatusCommand extends ListingCommand {
         }
     }
 
-    @Option(
-            name = "--wait",
-            description = "Seconds to wait for the nodes to settle. Exits with 8 on timeout.")
+    @Option(name = "--wait", description = "Seconds to wait for the nodes to settle. Exits with 8 on timeout.")
     String wait = "0";
 
     @Override
@@ -78,7 +76,10 @@ public final class ClusterStatusCommand extends ListingCommand {
         boolean running = cluster.state() == ClusterView.State.RUNNING;
         out.line(
                 "%s: %s, %s, since %s",
-                cluster.name(), ColouredText.state(cluster.state(), running, true), cluster.provider(), cluster.since());
+                cluster.name(),
+                ColouredText.state(cluster.state(), running, true),
+                cluster.provider(),
+                cluster.since());
         String leaders = cluster.nodes().stream()
                 .filter(node -> node.role() == NodeRole.CONTROL_PLANE)
                 .filter(node -> node.state() != ClusterView.NodeState.LEAVING)

@@ -28,7 +28,10 @@ public final class NodeCommands {
     @RequiresRole(Role.OPERATOR)
     @Command(scope = "cluster", name = "logs", description = "Prints the output of a node's programs.")
     public static final class LogsCommand extends LogCommand {
-        @Argument(name = "host", description = "The node's name, address or id. Defaults to this host.", multiValued = true)
+        @Argument(
+                name = "host",
+                description = "The node's name, address or id. Defaults to this host.",
+                multiValued = true)
         @Completion(Completers.NodeName.class)
         List<String> words;
 
@@ -48,11 +51,17 @@ public final class NodeCommands {
             name = "credentials",
             description = "Prints a node's credentials, such as its kubeconfig.")
     public static final class CredentialsCommand extends BowlineCommand {
-        @Argument(name = "host", description = "The node's name, address or id. Defaults to this host.", multiValued = true)
+        @Argument(
+                name = "host",
+                description = "The node's name, address or id. Defaults to this host.",
+                multiValued = true)
         @Completion(Completers.NodeName.class)
         List<String> words;
 
-        @Option(name = "--name", description = "The credential to print, if the node has several.", valueToShowInHelp = "")
+        @Option(
+                name = "--name",
+                description = "The credential to print, if the node has several.",
+                valueToShowInHelp = "")
         String name = "";
 
         @Override

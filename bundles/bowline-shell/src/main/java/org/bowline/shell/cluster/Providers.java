@@ -31,7 +31,8 @@ final class Providers {
             }
         }
         if (catalog.isEmpty()) {
-            throw new RefusedException(Refusal.STARTING, "Cannot look up " + query + " because the catalog is unavailable.");
+            throw new RefusedException(
+                    Refusal.STARTING, "Cannot look up " + query + " because the catalog is unavailable.");
         }
         Digest digest = ContentLookup.find(catalog.get(), query).digest();
         return view.providers().stream()
@@ -39,7 +40,8 @@ final class Providers {
                 .findFirst()
                 .orElseThrow(() -> new RefusedException(
                         Refusal.PROVIDER_UNKNOWN,
-                        ("%s is not one of the available providers: %s. Use a Kubernetes manifest," + " or an uncompressed tar archive whose first entry is provider.yaml.")
+                        ("%s is not one of the available providers: %s. Use a Kubernetes manifest,"
+                                        + " or an uncompressed tar archive whose first entry is provider.yaml.")
                                 .formatted(query, all(view))));
     }
 

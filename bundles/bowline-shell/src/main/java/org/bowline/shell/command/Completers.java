@@ -28,12 +28,14 @@ import org.bowline.spi.shell.WordCompleter;
 public final class Completers {
     private Completers() {}
 
-/** Offers the names. Digests are offered only if no name begins with the typed text. */
-private static Stream<String> namesOrDigests(CommandLine line, Stream<String> names, Stream<Digest> digests) {
-String typed = Objects.requireNonNullElse(line.getCursorArgument(), "");
-List<String> matching = names.filter(name -> !name.isEmpty() && name.regionMatches(true, 0, typed, 0, typed.length())).toList();
-return matching.isEmpty() ? digests.map(Digest::value) : matching.stream();
-}
+    /** Offers the names. Digests are offered only if no name begins with the typed text. */
+    private static Stream<String> namesOrDigests(CommandLine line, Stream<String> names, Stream<Digest> digests) {
+        String typed = Objects.requireNonNullElse(line.getCursorArgument(), "");
+        List<String> matching = names.filter(
+                        name -> !name.isEmpty() && name.regionMatches(true, 0, typed, 0, typed.length()))
+                .toList();
+        return matching.isEmpty() ? digests.map(Digest::value) : matching.stream();
+    }
 
     /** Completes a comma-separated list of hosts that can join the cluster. */
     @Service
@@ -94,13 +96,19 @@ return matching.isEmpty() ? digests.map(Digest::value) : matching.stream();
     public static final class Provider extends WordCompleter {
         @Override
         protected Stream<String> words(CommandLine line) {
-            List<ClusterView.Choice> choices = ask(Clusters.class, clusters -> clusters.view().providers()).toList();
-            return namesOrDigests(line, choices.stream().flatMap(choice -> choice.content().map(this::names).orElse(Stream.of(choice.driver()))), choices.stream().flatMap(choice -> choice.content().stream()));
-            }
-            
-            private Stream<String> names(Digest digest) {
-            return ask(Catalog.class, catalog -> catalog.item(digest).stream().toList()).map(CatalogItem::name);
-            }
+            List<ClusterView.Choice> choices =
+                    ask(Clusters.class, clusters -> clusters.view().providers()).toList();
+            return namesOrDigests(
+                    line,
+                    choices.stream()
+                            .flatMap(choice -> choice.content().map(this::names).orElse(Stream.of(choice.driver()))),
+                    choices.stream().flatMap(choice -> choice.content().stream()));
+        }
+
+        private Stream<String> names(Digest digest) {
+            return ask(Catalog.class, catalog -> catalog.item(digest).stream().toList())
+                    .map(CatalogItem::name);
+        }
     }
 
     /** Completes the names or digests of content items. */
@@ -109,7 +117,10 @@ return matching.isEmpty() ? digests.map(Digest::value) : matching.stream();
         @Override
         protected Stream<String> words(CommandLine line) {
             List<CatalogItem> items = ask(Catalog.class, Catalog::items).toList();
-            return namesOrDigests(line, items.stream().flatMap(item -> item.named().stream()).map(CatalogItem::name), items.stream().map(CatalogItem::digest));
+            return namesOrDigests(
+                    line,
+                    items.stream().flatMap(item -> item.named().stream()).map(CatalogItem::name),
+                    items.stream().map(CatalogItem::digest));
         }
     }
 
@@ -182,7 +193,10 @@ return matching.isEmpty() ? digests.map(Digest::value) : matching.stream();
                     .map(ReleaseView::version)
                     .toList();
             return versions.isEmpty()
-                    ? namesOrDigests(line, releases.stream().map(ReleaseView::name), releases.stream().map(ReleaseView::digest))
+                    ? namesOrDigests(
+                            line,
+                            releases.stream().map(ReleaseView::name),
+                            releases.stream().map(ReleaseView::digest))
                     : versions.stream();
         }
     }

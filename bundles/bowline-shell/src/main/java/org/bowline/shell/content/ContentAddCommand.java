@@ -35,12 +35,12 @@ import org.jspecify.annotations.Nullable;
  */
 @Service
 @RequiresRole(Role.OPERATOR)
-@Command(
-        scope = "content",
-        name = "add",
-        description = "Uploads a file, or all files in a directory, to the group.")
+@Command(scope = "content", name = "add", description = "Uploads a file, or all files in a directory, to the group.")
 public final class ContentAddCommand extends DetailCommand {
-    @Argument(name = "file", description = "The file or directory to upload. With --host, only a file is accepted.", multiValued = true)
+    @Argument(
+            name = "file",
+            description = "The file or directory to upload. With --host, only a file is accepted.",
+            multiValued = true)
     @Completion(FileCompleter.class)
     List<String> words;
 

@@ -42,7 +42,10 @@ public final class ContentGetCommand extends BowlineCommand {
     /** The values that {@code -o} takes in other commands, where it selects the output format. */
     private static final Set<String> FORMATS = Set.of("table", "json", "yaml", "csv");
 
-    @Argument(name = "content", description = "The name or digest of a content item, or a folder name ending in a slash.", multiValued = true)
+    @Argument(
+            name = "content",
+            description = "The name or digest of a content item, or a folder name ending in a slash.",
+            multiValued = true)
     @Completion(Completers.Content.class)
     List<String> words;
 
@@ -65,7 +68,9 @@ public final class ContentGetCommand extends BowlineCommand {
             return print(out, ContentLookup.find(catalog, content));
         }
         if (FORMATS.contains(output)) {
-            throw new UsageException("For this command, -o is a file name, not a format. To write a file with that name, use -o ./" + output + ".");
+            throw new UsageException(
+                    "For this command, -o is a file name, not a format. To write a file with that name, use -o ./"
+                            + output + ".");
         }
         Path path = file(output);
         if (content.endsWith("/")) {
@@ -149,7 +154,8 @@ public final class ContentGetCommand extends BowlineCommand {
     private void confirmReplacement(CommandOutput out, List<Path> existing) throws IOException, UsageException {
         for (Path file : existing) {
             if (!Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS)) {
-                throw new UsageException(file + " is a link, a directory or a device. Only regular files can be overwritten.");
+                throw new UsageException(
+                        file + " is a link, a directory or a device. Only regular files can be overwritten.");
             }
         }
         String more = existing.size() > 1 ? " and " + (existing.size() - 1) + " more" : "";

@@ -66,7 +66,9 @@ public final class ContentInfoCommand extends DetailCommand {
                 .collect(Collectors.joining());
         String platforms = image.platforms().isEmpty() ? "artifact" : String.join(", ", image.platforms());
         out.line("Image     %s", image.names().isEmpty() ? "(unnamed)" : String.join(", ", image.names()));
-        out.line("  %s%s", image.digest(), image.converted() ? ", differs from the digest in the original registry" : "");
+        out.line(
+                "  %s%s",
+                image.digest(), image.converted() ? ", differs from the digest in the original registry" : "");
         out.line("  %s, %s%s", platforms, CommandOutput.size(image.size()), shared);
     }
 

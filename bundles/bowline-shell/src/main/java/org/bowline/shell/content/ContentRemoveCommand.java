@@ -22,12 +22,12 @@ import org.jspecify.annotations.Nullable;
 /** {@code content:remove}: removes a content item or a folder from all hosts. */
 @Service
 @RequiresRole(Role.OPERATOR)
-@Command(
-        scope = "content",
-        name = "remove",
-        description = "Removes a content item or a folder from all hosts.")
+@Command(scope = "content", name = "remove", description = "Removes a content item or a folder from all hosts.")
 public final class ContentRemoveCommand extends BowlineCommand {
-    @Argument(name = "content", description = "The name or digest of a content item, or a folder name ending in a slash.", multiValued = true)
+    @Argument(
+            name = "content",
+            description = "The name or digest of a content item, or a folder name ending in a slash.",
+            multiValued = true)
     @Completion(Completers.Content.class)
     List<String> words;
 
@@ -100,7 +100,8 @@ public final class ContentRemoveCommand extends BowlineCommand {
                 .filter(other -> other.name().equals(content))
                 .count();
         if (same > 1) {
-            throw new UsageException(content + " has " + same + " revisions. Specify one by its digest; see content:list.");
+            throw new UsageException(
+                    content + " has " + same + " revisions. Specify one by its digest; see content:list.");
         }
         List<CatalogItem> named = item.named(); // more than one only if the item was found by its digest
         return named.stream()

@@ -25,7 +25,10 @@ import org.bowline.spi.shell.Table;
 @RequiresRole(Role.VIEWER)
 @Command(scope = "content", name = "sync", description = "Shows the sync state of the content on each host.")
 public final class ContentSyncCommand extends ListingCommand {
-    @Argument(name = "content", description = "The name or digest of a content item. Defaults to all content.", multiValued = true)
+    @Argument(
+            name = "content",
+            description = "The name or digest of a content item. Defaults to all content.",
+            multiValued = true)
     @Completion(Completers.Content.class)
     List<String> words;
 
@@ -44,7 +47,7 @@ public final class ContentSyncCommand extends ListingCommand {
                 : Optional.of(ContentLookup.find(catalog, query).digest());
         Duration limit = waitTime(wait);
         if (retry) {
-require(Role.OPERATOR);
+            require(Role.OPERATOR);
             catalog.retryNow();
         }
         boolean done = limit.isZero() || ConditionWait.until(catalog::watch, () -> isSynced(catalog, only), limit);

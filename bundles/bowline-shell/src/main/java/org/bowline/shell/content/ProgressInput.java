@@ -56,7 +56,8 @@ final class ProgressInput extends FilterInputStream {
             throw new InterruptedIOException("interrupted");
         }
         int part = super.read(into, offset, length);
-        count = Math.min(total, count + Math.max(part, 0)); // an archive is larger than its files because of the headers
+        count = Math.min(
+                total, count + Math.max(part, 0)); // an archive is larger than its files because of the headers
         long now = nanos.getAsLong();
         if (now - lastShown >= (terminal ? REDRAW : LINE).toNanos()) {
             lastShown = now;

@@ -30,8 +30,9 @@ public final class UploadsCommand extends ListingCommand {
     /** An upload, in the same form as in the REST API. */
     private record Row(String id, String name, long offset, OptionalLong length, String by, OptionalLong sending) {
         /** Only admins see the whole id, because anyone who knows it can write to the upload. */
-static Row of(Upload upload, Role role) {
-return new Row(role.covers(Role.ADMIN) ? upload.id() : "%.8s".formatted(upload.id()),
+        static Row of(Upload upload, Role role) {
+            return new Row(
+                    role.covers(Role.ADMIN) ? upload.id() : "%.8s".formatted(upload.id()),
                     upload.name(),
                     upload.offset(),
                     upload.length(),
@@ -44,7 +45,7 @@ return new Row(role.covers(Role.ADMIN) ? upload.id() : "%.8s".formatted(upload.i
     protected int run(CommandOutput out) throws Exception {
         Uploads uploads = service(Uploads.class);
         if (drop != null) {
-require(Role.ADMIN); // a prefix is enough here, whereas the REST API needs the whole id
+            require(Role.ADMIN); // a prefix is enough here, whereas the REST API needs the whole id
             Upload upload = one(uploads, drop);
             uploads.cancel(upload.id());
             services().record(AuditEvent.done(out.actor(), "content.cancel", "", upload.name()));

@@ -25,10 +25,7 @@ import org.jspecify.annotations.Nullable;
 /** {@code diag:audit}: shows the audit log of this host or of the whole group. */
 @Service
 @RequiresRole(Role.OPERATOR)
-@Command(
-        scope = "diag",
-        name = "audit",
-        description = "Shows the audit log, newest entries first.")
+@Command(scope = "diag", name = "audit", description = "Shows the audit log, newest entries first.")
 public final class AuditCommand extends ListingCommand {
     @Option(name = "--all", description = "Includes all reachable hosts of the group.")
     boolean all;
@@ -62,7 +59,8 @@ public final class AuditCommand extends ListingCommand {
             out.warn("There may be older entries. Continue with --before "
                     + page.next().get());
         }
-        page.missing().forEach((host, cause) -> out.warn("Cannot read the audit log of " + names.name(host) + ": " + cause));
+        page.missing()
+                .forEach((host, cause) -> out.warn("Cannot read the audit log of " + names.name(host) + ": " + cause));
         return page.missing().isEmpty() ? OK : PARTLY;
     }
 

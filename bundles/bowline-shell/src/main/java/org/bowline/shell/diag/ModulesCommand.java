@@ -23,10 +23,7 @@ import org.bowline.spi.shell.WordCompleter;
 /** {@code diag:modules}: lists the modules of a host's agent, or their components. */
 @Service
 @RequiresRole(Role.VIEWER)
-@Command(
-        scope = "diag",
-        name = "modules",
-        description = "Lists the modules of a host's agent, or their components.")
+@Command(scope = "diag", name = "modules", description = "Lists the modules of a host's agent, or their components.")
 public final class ModulesCommand extends ListingCommand {
     private static final String ACTIVE = "active";
 
@@ -83,7 +80,8 @@ public final class ModulesCommand extends ListingCommand {
     }
 
     private static String count(BundleRow bundle) {
-        long good = bundle.components().stream().filter(ModulesCommand::isRunning).count();
+        long good =
+                bundle.components().stream().filter(ModulesCommand::isRunning).count();
         return bundle.components().isEmpty()
                 ? ""
                 : good + "/" + bundle.components().size();

@@ -43,8 +43,8 @@ public final class JoinCommand extends BowlineCommand {
 
     @Argument(
             name = "token",
-            description =
-                    "The pairing token. Omit it to keep it out of the process list;" + " you are then prompted for it, or it is read from standard input.",
+            description = "The pairing token. Omit it to keep it out of the process list;"
+                    + " you are then prompted for it, or it is read from standard input.",
             censor = true,
             multiValued = true)
     List<String> words;
@@ -103,8 +103,8 @@ public final class JoinCommand extends BowlineCommand {
     }
 
     /**
-     * Reads the next line. In a terminal an empty line cancels. In a pipe one empty line is skipped, because {@code
-     * link:token} prints one before the token.
+     * Reads the next line. In a terminal an empty line cancels. In a pipe one empty line is skipped, because
+     * {@code link:token} prints one before the token.
      */
     private static String more(CommandOutput out) throws IOException {
         String line = out.ask(MORE);
@@ -130,10 +130,12 @@ public final class JoinCommand extends BowlineCommand {
         return ColouredText.state(good ? "ok  " : "no  ", good, false);
     }
 
-    private static int follow(CommandOutput out, Pairing pairing, LinkView.Operation started, Duration limit, String done)
+    private static int follow(
+            CommandOutput out, Pairing pairing, LinkView.Operation started, Duration limit, String done)
             throws Exception {
         Set<String> printed = new HashSet<>();
-        boolean ended = ConditionWait.until(pairing::watch, () -> ended(out, current(pairing, started), printed), limit);
+        boolean ended =
+                ConditionWait.until(pairing::watch, () -> ended(out, current(pairing, started), printed), limit);
         if (!ended) {
             out.line("Linking is still in progress. Check link:status.");
             return TIMEOUT;

@@ -104,8 +104,10 @@ public final class LinkStatusCommand extends DetailCommand {
                 challenge.members());
         out.line(
                 leads
-                        ? "This host is still a leader. Follow the other host (link:follow)," + " take over again (link:takeover), or unlink it."
-                        : "Changes are refused until this host follows the other host (link:follow)" + " or takes over (link:takeover).");
+                        ? "This host is still a leader. Follow the other host (link:follow),"
+                                + " take over again (link:takeover), or unlink it."
+                        : "Changes are refused until this host follows the other host (link:follow)"
+                                + " or takes over (link:takeover).");
         out.line("Follow only if you know who took over. Otherwise unlink that host and revoke your join tokens.");
     }
 

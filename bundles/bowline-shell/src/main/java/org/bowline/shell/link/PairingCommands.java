@@ -117,7 +117,10 @@ public final class PairingCommands {
             name = "unlink",
             description = "Unlinks this host from its leader, or a follower from this leader.")
     public static final class UnlinkCommand extends PairingCommand {
-        @Argument(name = "host", description = "The host's name, address or id. Defaults to this host.", multiValued = true)
+        @Argument(
+                name = "host",
+                description = "The host's name, address or id. Defaults to this host.",
+                multiValued = true)
         @Completion(WordCompleter.HostName.class)
         List<String> words;
 

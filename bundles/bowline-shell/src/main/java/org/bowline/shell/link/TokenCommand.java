@@ -46,7 +46,9 @@ public final class TokenCommand extends DetailCommand {
         if (becameLeader) {
             out.line("This host is now a leader. To undo this, run link:stop.");
         }
-        out.line("Pairing token (links one host, expires in %d s, addresses %s):", token.left().toSeconds(), token.addresses());
+        out.line(
+                "Pairing token (links one host, expires in %d s, addresses %s):",
+                token.left().toSeconds(), token.addresses());
         out.line("\n%s\n", ColouredText.strong(token.text()));
         out.line("On the other host, run \"bowline link:join\" and paste the token.");
     }

@@ -29,10 +29,7 @@ import org.bowline.spi.shell.Table;
 public final class TransportCommand extends ListingCommand {
     private static final String ACTION = "transport.prefer";
 
-    @Argument(
-            name = "transport",
-            description = "The transport to prefer, such as tls or ssh.",
-            multiValued = true)
+    @Argument(name = "transport", description = "The transport to prefer, such as tls or ssh.", multiValued = true)
     @Completion(Completers.Transport.class)
     List<String> words;
 
@@ -41,7 +38,7 @@ public final class TransportCommand extends ListingCommand {
         String preferred = argument(words, "transport");
         Transports transports = service(Transports.class);
         if (preferred != null) {
-require(Role.ADMIN);
+            require(Role.ADMIN);
             prefer(transports, preferred, out.actor());
         }
         Transports.View view = transports.view();

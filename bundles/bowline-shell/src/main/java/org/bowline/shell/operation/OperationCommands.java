@@ -35,7 +35,10 @@ public final class OperationCommands {
     /** {@code op:list}: lists running and recently finished operations. */
     @Service
     @RequiresRole(Role.VIEWER)
-    @Command(scope = "op", name = "list", description = "Lists running and recent operations: links, rollouts and cluster changes.")
+    @Command(
+            scope = "op",
+            name = "list",
+            description = "Lists running and recent operations: links, rollouts and cluster changes.")
     public static final class ListOperationsCommand extends ListingCommand {
         @Override
         protected int run(CommandOutput out) throws Exception {
@@ -97,7 +100,10 @@ public final class OperationCommands {
     /** {@code op:cancel}: cancels a running operation. */
     @Service
     @RequiresRole(Role.DEPLOYER)
-    @Command(scope = "op", name = "cancel", description = "Cancels an operation. Shows the consequences and asks for confirmation first.")
+    @Command(
+            scope = "op",
+            name = "cancel",
+            description = "Cancels an operation. Shows the consequences and asks for confirmation first.")
     public static final class CancelOperationCommand extends BowlineCommand {
         @Argument(name = "operation", description = "The operation id from op:list.", multiValued = true)
         @Completion(Completers.OperationId.class)
@@ -114,9 +120,9 @@ public final class OperationCommands {
             effect.ifPresent(out::line);
             out.confirm(yes || effect.isEmpty(), "Cancel " + found.operation().title() + "?");
             if (found.module() instanceof Clusters clusters) { // cancelling the creation deletes the cluster
-ClusterRoles.require(role(), new ClusterChange.Delete(), clusters.view());
-}
-found.module().cancel(id, out.actor());
+                ClusterRoles.require(role(), new ClusterChange.Delete(), clusters.view());
+            }
+            found.module().cancel(id, out.actor());
             out.line("Cancelled. Any cleanup continues in the background; see op:list.");
             return OK;
         }
@@ -187,7 +193,8 @@ found.module().cancel(id, out.actor());
     private static String problem(Operation operation) {
         return operation
                 .reason()
-                .map(reason -> CommandOutput.sentence(reason.detail(), reason.fix()).strip())
+                .map(reason ->
+                        CommandOutput.sentence(reason.detail(), reason.fix()).strip())
                 .orElse("");
     }
 }

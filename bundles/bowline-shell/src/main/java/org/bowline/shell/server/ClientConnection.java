@@ -114,8 +114,8 @@ final class ClientConnection implements Closeable {
     }
 
     /**
-     * Waits until all output has been sent and the end of the session has been audited, or until the deadline (a {@code
-     * nanoTime}).
+     * Waits until all output has been sent and the end of the session has been audited, or until the deadline (a
+     * {@code nanoTime}).
      */
     void awaitEnd(long deadline) throws InterruptedException {
         for (Thread thread : session == null ? List.<Thread>of() : threads) {

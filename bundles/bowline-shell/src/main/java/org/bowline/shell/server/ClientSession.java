@@ -45,7 +45,7 @@ interface ClientSession extends ShellClient {
         // Set it even if the agent cannot access it: a relative name must never resolve to the agent's own directory.
         session.currentDir(hello().directory());
         session.put(VARIABLE, this);
-session.put("help", new ShellHelp(session, commands, this));
+        session.put("help", new ShellHelp(session, commands, this));
         commands.explainMissing(session);
     }
 }

@@ -22,15 +22,15 @@ record CommandOutcome(int code, String message) {
     static final int NOT_FOUND = 127; // the same code as in POSIX shells
     static final int INTERRUPTED = 130;
 
-static final CommandOutcome LOCAL_ONLY = new CommandOutcome(USAGE, """
+    static final CommandOutcome LOCAL_ONLY = new CommandOutcome(USAGE, """
             With --host, you can run only help or a single command of Bowline or a plug-in.
             Karaf's commands, pipes and scripts are available only in that host's local shell.""");
 
-/** Prints the message and sets the exit code. Must be called from within a running command. */
-void report() {
-System.err.println(message);
-Process.Utils.current().error(code);
-}
+    /** Prints the message and sets the exit code. Must be called from within a running command. */
+    void report() {
+        System.err.println(message);
+        Process.Utils.current().error(code);
+    }
 
     /** Returns the outcome of a command that completed. An integer result is the exit code. */
     static CommandOutcome of(Object result) {
@@ -63,8 +63,7 @@ Process.Utils.current().error(code);
         if (thrown instanceof IllegalArgumentException
                 && String.valueOf(thrown.getMessage()).startsWith("Cannot coerce ")) {
             // gogo reports wrong arguments to a method-based command this way
-            return new CommandOutcome(
-                    USAGE, TerminalSanitizer.text("Invalid arguments: " + thrown.getMessage()));
+            return new CommandOutcome(USAGE, TerminalSanitizer.text("Invalid arguments: " + thrown.getMessage()));
         }
         Throwable cause = thrown.getCause();
         if (cause != null && (thrown instanceof InvocationTargetException || thrown instanceof EOFException)) {
@@ -76,8 +75,7 @@ Process.Utils.current().error(code);
         // gogo does not export its exception classes, so compare their names.
         return switch (thrown.getClass().getSimpleName()) {
             case "CommandNotFoundException" -> notFound(thrown.getMessage());
-            case "SyntaxError", "EOFError" ->
-                new CommandOutcome(USAGE, "Syntax error: " + thrown.getMessage());
+            case "SyntaxError", "EOFError" -> new CommandOutcome(USAGE, "Syntax error: " + thrown.getMessage());
             case "Exception" -> // thrown by gogo's "throw" command
                 new CommandOutcome(1, TerminalSanitizer.text(Objects.toString(thrown.getMessage(), "")));
             default ->

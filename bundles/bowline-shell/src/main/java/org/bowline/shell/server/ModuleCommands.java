@@ -33,16 +33,20 @@ record ModuleCommands(Registry registry, ServiceLookup services, long startupDea
 
     /** Waits for a missing command during startup, because Karaf registers some commands after the socket opens. */
     void await(String word) throws InterruptedException {
-        ConditionWait.until(changed -> () -> {}, () -> !isMissing(word), Duration.ofNanos(startupDeadline - System.nanoTime()));
+        ConditionWait.until(
+                changed -> () -> {}, () -> !isMissing(word), Duration.ofNanos(startupDeadline - System.nanoTime()));
     }
 
-/**
-     * Returns the named command if it is available to remote clients. Karaf's own commands are not, because they can call any method and read any file.
+    /**
+     * Returns the named command if it is available to remote clients. Karaf's own commands are not, because they can
+     * call any method and read any file.
      */
-Optional<Command> findRemote(String word) {
-List<Command> commands = named(word);
-return commands.stream().allMatch(ModuleCommands::isBowlineCommand) ? commands.stream().findFirst() : Optional.empty();
-}
+    Optional<Command> findRemote(String word) {
+        List<Command> commands = named(word);
+        return commands.stream().allMatch(ModuleCommands::isBowlineCommand)
+                ? commands.stream().findFirst()
+                : Optional.empty();
+    }
 
     private List<Command> named(String word) {
         return registry.getCommands().stream()
@@ -50,18 +54,23 @@ return commands.stream().allMatch(ModuleCommands::isBowlineCommand) ? commands.s
                 .toList();
     }
 
-/** Whether the command belongs to Bowline or a plug-in, rather than to Karaf. */
-static boolean isBowlineCommand(Command command) { return requiredRole(command).isPresent(); }
+    /** Whether the command belongs to Bowline or a plug-in, rather than to Karaf. */
+    static boolean isBowlineCommand(Command command) {
+        return requiredRole(command).isPresent();
+    }
 
-/** Returns the role that a command of Bowline or a plug-in requires; empty for any other command. */
-static Optional<Role> requiredRole(Command command) {
-try {
-// Karaf does not export the class that wraps an action, so this needs reflection.
-return command.getClass().getMethod("getActionClass").invoke(command) instanceof Class<?> action && BowlineCommand.class.isAssignableFrom(action) ? Optional.of(BowlineCommand.requiredRole(action)) : Optional.empty();
-} catch (ReflectiveOperationException e) {
-return Optional.empty(); // not an action, for example a gogo command
-}
-}
+    /** Returns the role that a command of Bowline or a plug-in requires; empty for any other command. */
+    static Optional<Role> requiredRole(Command command) {
+        try {
+            // Karaf does not export the class that wraps an action, so this needs reflection.
+            return command.getClass().getMethod("getActionClass").invoke(command) instanceof Class<?> action
+                            && BowlineCommand.class.isAssignableFrom(action)
+                    ? Optional.of(BowlineCommand.requiredRole(action))
+                    : Optional.empty();
+        } catch (ReflectiveOperationException e) {
+            return Optional.empty(); // not an action, for example a gogo command
+        }
+    }
 
     /** Whether commands may be missing because a module is being replaced, or is not running. */
     private boolean isIncomplete() {

@@ -18,8 +18,8 @@ import org.bowline.spi.shell.TerminalSanitizer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The {@code help} command: lists Bowline's commands by topic, or describes one command. It replaces Karaf's help, which
- * mixes in about a hundred of Karaf's own commands and cuts off lines when there is no terminal.
+ * The {@code help} command: lists Bowline's commands by topic, or describes one command. It replaces Karaf's help,
+ * which mixes in about a hundred of Karaf's own commands and cuts off lines when there is no terminal.
  */
 record ShellHelp(Session session, ModuleCommands commands, ShellClient client) implements Function {
     /** The headings of Bowline's scopes, in the order in which they are listed. */
@@ -94,7 +94,10 @@ record ShellHelp(Session session, ModuleCommands commands, ShellClient client) i
             boolean plugin = of.stream().anyMatch(ModuleCommands::isBowlineCommand);
             sections.put((plugin ? "Plug-in commands (" : "Karaf commands (") + scope + ")", of);
         });
-        int width = listed.stream().mapToInt(command -> name(command).length()).max().orElse(1);
+        int width = listed.stream()
+                .mapToInt(command -> name(command).length())
+                .max()
+                .orElse(1);
         sections.forEach((heading, of) -> {
             System.out.println(heading);
             for (Command command : of) {

@@ -65,7 +65,7 @@ public final class ShellServer implements RemoteShell {
     private static final int MAX_CLIENTS = 16; // a session costs about five threads
     private static final int MAX_REMOTE = 8; // in addition to local clients; each also occupies a web server thread
     private static final int RESERVED_FOR_ADMINS = 2; // of the remote slots, so that viewers cannot lock admins out
-private static final Duration STARTUP = Duration.ofSeconds(10); // how long to wait for a missing command
+    private static final Duration STARTUP = Duration.ofSeconds(10); // how long to wait for a missing command
     private static final Duration SHUTDOWN_TIMEOUT = Duration.ofSeconds(3);
 
     private final SessionFactory factory;
@@ -166,15 +166,21 @@ private static final Duration STARTUP = Duration.ofSeconds(10); // how long to w
 
     @Override
     public Optional<RefusedException> serve(InputStream in, OutputStream out, String user, String role, String source) {
-AtomicReference<RefusedException> forbidden = new AtomicReference<>();
+        AtomicReference<RefusedException> forbidden = new AtomicReference<>();
         StreamChannel channel = new StreamChannel(in, out);
-        ShellUser client = new ShellUser(user, "The API token " + user + " from " + source, true, Role.ofWord(role), forbidden::set, commands.services());
+        ShellUser client = new ShellUser(
+                user,
+                "The API token " + user + " from " + source,
+                true,
+                Role.ofWord(role),
+                forbidden::set,
+                commands.services());
         ClientConnection connection = new ClientConnection(
                 channel, (hello, writer) -> new SingleCommandSession(factory, commands, client, hello, writer));
         int limit = client.role() == Role.ADMIN ? MAX_REMOTE : MAX_REMOTE - RESERVED_FOR_ADMINS;
-try {
-if (remote.incrementAndGet() > limit) {
-refuse(channel, limit);
+        try {
+            if (remote.incrementAndGet() > limit) {
+                refuse(channel, limit);
             } else {
                 connections.add(connection);
                 connection.serve();
@@ -183,8 +189,8 @@ refuse(channel, limit);
             connections.remove(connection);
             remote.decrementAndGet();
             channel.release();
-}
-return Optional.ofNullable(forbidden.get());
+        }
+        return Optional.ofNullable(forbidden.get());
     }
 
     private static void refuse(ByteChannel client, int limit) {

@@ -13,7 +13,6 @@ import jdk.net.ExtendedSocketOptions;
 import org.apache.karaf.jaas.boot.principal.RolePrincipal;
 import org.apache.karaf.jaas.boot.principal.UserPrincipal;
 import org.bowline.api.Actor;
-import org.bowline.api.Refusal;
 import org.bowline.api.RefusedException;
 import org.bowline.api.audit.AuditEvent;
 import org.bowline.spi.rest.Role;
@@ -29,7 +28,13 @@ import org.bowline.spi.shell.ServiceLookup;
  * @param onForbidden called when the user is not allowed to run a command
  * @param services used to find the audit log
  */
-record ShellUser(String name, String description, boolean remote, Role role, Consumer<RefusedException> onForbidden, ServiceLookup services) {
+record ShellUser(
+        String name,
+        String description,
+        boolean remote,
+        Role role,
+        Consumer<RefusedException> onForbidden,
+        ServiceLookup services) {
     private static final String NAME = "local";
     private static final Set<Principal> ADMIN = Set.of(
             new UserPrincipal(NAME),
@@ -43,7 +48,10 @@ record ShellUser(String name, String description, boolean remote, Role role, Con
         return new ShellUser(NAME, "The system user " + user, false, Role.ADMIN, refusal -> {}, services);
     }
 
-    /** Runs an action with Karaf's admin roles, which new threads inherit. Bowline's commands check {@link #role} instead. */
+    /**
+     * Runs an action with Karaf's admin roles, which new threads inherit. Bowline's commands check {@link #role}
+     * instead.
+     */
     static <T> T asAdmin(PrivilegedExceptionAction<T> action) throws IOException {
         try {
             return Subject.doAs(new Subject(true, ADMIN, Set.of(), Set.of()), action);

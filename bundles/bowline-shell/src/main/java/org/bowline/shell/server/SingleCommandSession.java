@@ -94,9 +94,9 @@ final class SingleCommandSession implements ClientSession {
     private CommandOutcome checkAndExecute() throws InterruptedException {
         List<String> words = hello.interactive() ? List.of("") : hello.command();
         commands.await(words.get(0));
-if (client.remote()) {
-return executeRemote(words.get(0), new ArrayList<>(words.subList(1, words.size())));
-}
+        if (client.remote()) {
+            return executeRemote(words.get(0), new ArrayList<>(words.subList(1, words.size())));
+        }
         List<String> names = hello.commandNames(session.getRegistry());
         client.recordRun(names);
         return names.stream()
@@ -104,38 +104,41 @@ return executeRemote(words.get(0), new ArrayList<>(words.subList(1, words.size()
                 .findFirst()
                 .map(name -> new CommandOutcome(
                         CommandOutcome.USAGE,
-                        name + " needs a terminal.\nRun bowline without arguments to open the shell," + " and run the command there."))
+                        name + " needs a terminal.\nRun bowline without arguments to open the shell,"
+                                + " and run the command there."))
                 .orElseGet(() -> execute(hello.line()));
-}
+    }
 
-/**
- * Runs the command of a remote client, which checks the client's role itself. The words are passed directly to the command and never reach gogo's parser, so no quoting mistake can give access to Karaf's scripting language.
- */
-private CommandOutcome executeRemote(String name, List<Object> arguments) {
-if (name.equals("help")) {
-return invoke((same, none) -> new ShellHelp(session, commands, this).execute(shell, arguments));
-}
-if (commands.isMissing(name)) {
-return commands.missing(name);
-}
-Optional<Command> command = commands.findRemote(name);
-if (command.isEmpty()) {
-onForbidden(new RefusedException(Refusal.FORBIDDEN, "Karaf's commands, pipes and scripts are not available with --host"));
-return CommandOutcome.LOCAL_ONLY;
-}
-// A viewer's reads are not audited, as in the REST API, so that they cannot push other entries out of the log.
-Role needed = ModuleCommands.requiredRole(command.get()).orElseThrow();
-if (role() != Role.VIEWER && role().covers(needed)) {
-client.recordRun(List.of(name));
-}
-return invoke((same, none) -> command.get().execute(session, arguments));
-}
+    /**
+     * Runs the command of a remote client, which checks the client's role itself. The words are passed directly to the
+     * command and never reach gogo's parser, so no quoting mistake can give access to Karaf's scripting language.
+     */
+    private CommandOutcome executeRemote(String name, List<Object> arguments) {
+        if (name.equals("help")) {
+            return invoke((same, none) -> new ShellHelp(session, commands, this).execute(shell, arguments));
+        }
+        if (commands.isMissing(name)) {
+            return commands.missing(name);
+        }
+        Optional<Command> command = commands.findRemote(name);
+        if (command.isEmpty()) {
+            onForbidden(new RefusedException(
+                    Refusal.FORBIDDEN, "Karaf's commands, pipes and scripts are not available with --host"));
+            return CommandOutcome.LOCAL_ONLY;
+        }
+        // A viewer's reads are not audited, as in the REST API, so that they cannot push other entries out of the log.
+        Role needed = ModuleCommands.requiredRole(command.get()).orElseThrow();
+        if (role() != Role.VIEWER && role().covers(needed)) {
+            client.recordRun(List.of(name));
+        }
+        return invoke((same, none) -> command.get().execute(session, arguments));
+    }
 
-/** Runs a function as a gogo job, which provides the standard streams, the exit code and interruption. */
-private CommandOutcome invoke(Function function) {
-session.put(REMOTE_COMMAND, function);
-return execute(REMOTE_COMMAND);
-}
+    /** Runs a function as a gogo job, which provides the standard streams, the exit code and interruption. */
+    private CommandOutcome invoke(Function function) {
+        session.put(REMOTE_COMMAND, function);
+        return execute(REMOTE_COMMAND);
+    }
 
     /** Records a job's exit code, which gogo discards, for the whole line and for a group or function in it. */
     private void onJobChanged(Job job, Job.Status before, Job.Status now) {
@@ -194,13 +197,17 @@ return execute(REMOTE_COMMAND);
     }
 
     @Override
-public Role role() { return client.role(); }
+    public Role role() {
+        return client.role();
+    }
 
-@Override
-public void onForbidden(RefusedException refusal) { client.onForbidden().accept(refusal); }
+    @Override
+    public void onForbidden(RefusedException refusal) {
+        client.onForbidden().accept(refusal);
+    }
 
-@Override
-public Optional<OutputStream> binary() {
+    @Override
+    public Optional<OutputStream> binary() {
         return Optional.of(binary);
     }
 

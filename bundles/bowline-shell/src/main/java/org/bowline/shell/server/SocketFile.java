@@ -21,9 +21,9 @@ final class SocketFile {
     SocketFile(Path path) {
         int length = path.toString().getBytes(StandardCharsets.UTF_8).length;
         if (length > MAX_LENGTH) {
-            throw new IllegalArgumentException(
-                    ("the shell's socket path %s has %d bytes, but at most 107 are allowed;" + " start the agent with a shorter --base")
-                            .formatted(path, length, MAX_LENGTH));
+            throw new IllegalArgumentException(("the shell's socket path %s has %d bytes, but at most 107 are allowed;"
+                            + " start the agent with a shorter --base")
+                    .formatted(path, length, MAX_LENGTH));
         }
         this.path = path;
     }

@@ -35,7 +35,9 @@ public final class CertificateCommand extends DetailCommand {
     @Completion(FileCompleter.class)
     List<String> words;
 
-    @Option(name = "--stdin", description = "Reads the PEM data from standard input. Use this if the agent cannot read the files.")
+    @Option(
+            name = "--stdin",
+            description = "Reads the PEM data from standard input. Use this if the agent cannot read the files.")
     boolean piped;
 
     @Option(name = "--remove", description = "Reverts to the self-signed certificate.")
@@ -44,13 +46,14 @@ public final class CertificateCommand extends DetailCommand {
     @Override
     protected int run(CommandOutput out) throws Exception {
         if (!words.isEmpty() || piped || remove) {
-require(Role.ADMIN);
-}
-if (Stream.of(!words.isEmpty(), piped, remove).filter(given -> given).count() > 1) {
+            require(Role.ADMIN);
+        }
+        if (Stream.of(!words.isEmpty(), piped, remove).filter(given -> given).count() > 1) {
             throw new UsageException("Specify only one of: files, --stdin or --remove.");
         }
         if (piped && out.answers()) {
-            throw new UsageException("--stdin needs piped input: cat chain.pem key.pem | bowline site:certificate --stdin");
+            throw new UsageException(
+                    "--stdin needs piped input: cat chain.pem key.pem | bowline site:certificate --stdin");
         }
         SiteCertificate certificate = service(SiteCertificate.class);
         if (remove) {
@@ -70,8 +73,7 @@ if (Stream.of(!words.isEmpty(), piped, remove).filter(given -> given).count() > 
             try (InputStream in = Files.newInputStream(path)) {
                 pem.append(text(in)).append('\n');
             } catch (IOException e) {
-                throw new UsageException(
-                        "The agent cannot read " + path + ". Pipe the file in with --stdin instead.");
+                throw new UsageException("The agent cannot read " + path + ". Pipe the file in with --stdin instead.");
             }
         }
         return pem.toString();

@@ -36,7 +36,10 @@ public final class ConfigGetCommand extends ListingCommand {
             .wide("revision", Setting::revision)
             .wide("help", Setting::help);
 
-    @Argument(name = "setting", description = "A setting, such as bowline.ntp. Defaults to all settings.", multiValued = true)
+    @Argument(
+            name = "setting",
+            description = "A setting, such as bowline.ntp. Defaults to all settings.",
+            multiValued = true)
     @Completion(Completers.SettingOrField.class)
     List<String> words;
 

@@ -102,7 +102,8 @@ public final class ConfigSetCommand extends SettingChangeCommand {
         try (InputStream in = open(file)) {
             byte[] bytes = in.readNBytes(MAX_FILE_SIZE + 1);
             if (bytes.length > MAX_FILE_SIZE) {
-                throw new UsageException(file + " is too large. The limit is " + CommandOutput.size(MAX_FILE_SIZE) + ".");
+                throw new UsageException(
+                        file + " is too large. The limit is " + CommandOutput.size(MAX_FILE_SIZE) + ".");
             }
             return StandardCharsets.UTF_8
                     .newDecoder()

@@ -39,8 +39,7 @@ final class ReleaseLookup {
                 .filter(release -> matches(release, text))
                 .toList();
         if (found.size() > 1) {
-            throw new UsageException(
-                    "%d releases match %s. Use %s.".formatted(found.size(), text, differences(found)));
+            throw new UsageException("%d releases match %s. Use %s.".formatted(found.size(), text, differences(found)));
         }
         if (found.isEmpty()) {
             throw new RefusedException(Refusal.CONTENT_UNKNOWN, "No release matches " + text + ". See update:list.");
@@ -84,8 +83,7 @@ final class ReleaseLookup {
     /** Describes a version change, such as {@code bowline-content 0.1.0 -> 0.1.1}. */
     static String change(ReleaseView.Part part) {
         String now = part.now().map(version -> version + " -> ").orElse("");
-        String replaced =
-                part.replaces().map(other -> " replacing " + other).orElse("");
+        String replaced = part.replaces().map(other -> " replacing " + other).orElse("");
         String then = part.version().isEmpty() ? "removed" : part.version();
         return part.feature() + " " + now + then + replaced;
     }

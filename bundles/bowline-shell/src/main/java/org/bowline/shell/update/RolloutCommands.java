@@ -117,7 +117,8 @@ public final class RolloutCommands {
         @Override
         protected int run(CommandOutput out) throws Exception {
             Updates updates = service(Updates.class);
-            Optional<String> newest = newest(updates); // read before planning, because another rollout may start in between
+            Optional<String> newest =
+                    newest(updates); // read before planning, because another rollout may start in between
             UpdatePlan plan = updates.planRollBack();
             String question = "Roll back (%s) on %d hosts?"
                     .formatted(plan.title(), plan.steps().size());
@@ -125,7 +126,8 @@ public final class RolloutCommands {
                 if (!newest(updates).equals(newest)
                         || !updates.planRollBack().title().equals(plan.title())) {
                     throw new RefusedException(
-                            Refusal.STALE_REVISION, "Another rollout has started, or the latest one has ended, since the plan was shown");
+                            Refusal.STALE_REVISION,
+                            "Another rollout has started, or the latest one has ended, since the plan was shown");
                 }
                 return updates.rollBack(out.actor());
             });
@@ -142,7 +144,10 @@ public final class RolloutCommands {
     /** {@code update:pause}: prevents further hosts from starting the update. */
     @Service
     @RequiresRole(Role.DEPLOYER)
-    @Command(scope = "update", name = "pause", description = "Pauses the rollout. Hosts that are already updating will finish.")
+    @Command(
+            scope = "update",
+            name = "pause",
+            description = "Pauses the rollout. Hosts that are already updating will finish.")
     public static final class PauseCommand extends BowlineCommand {
         @Override
         protected int run(CommandOutput out) throws Exception {
@@ -170,7 +175,10 @@ public final class RolloutCommands {
     @RequiresRole(Role.ADMIN)
     @Command(scope = "update", name = "freeze", description = "Blocks all rollouts until you run update:unfreeze.")
     public static final class FreezeCommand extends BowlineCommand {
-        @Argument(name = "reason", description = "The reason for the freeze, which is shown to other users.", multiValued = true)
+        @Argument(
+                name = "reason",
+                description = "The reason for the freeze, which is shown to other users.",
+                multiValued = true)
         List<String> words;
 
         @Override

@@ -71,7 +71,8 @@ record RolloutFollower(CommandOutput out, Updates updates, ServiceLookup service
                 out.warn("The rollout has ended, and all hosts run their previous versions." + reason);
                 return BowlineCommand.REFUSED;
             default:
-                out.warn("The rollout has stopped." + reason + "\nRun update:resume to continue, or update:rollback to undo it.");
+                out.warn("The rollout has stopped." + reason
+                        + "\nRun update:resume to continue, or update:rollback to undo it.");
                 return BowlineCommand.PARTLY;
         }
     }

@@ -76,7 +76,9 @@ public final class UpdateStatusCommand extends ListingCommand {
         long end = System.nanoTime() + limit.toNanos();
         RolloutFollower follower = new RolloutFollower(out, updates, services());
         ConditionWait.until(
-                updates::watch, () -> follower.newest().isPresent(), limit.compareTo(STARTUP_TIMEOUT) < 0 ? limit : STARTUP_TIMEOUT);
+                updates::watch,
+                () -> follower.newest().isPresent(),
+                limit.compareTo(STARTUP_TIMEOUT) < 0 ? limit : STARTUP_TIMEOUT);
         RolloutView rollout = service(Updates.class)
                 .view()
                 .rollout()

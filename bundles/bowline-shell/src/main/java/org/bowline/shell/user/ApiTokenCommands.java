@@ -48,12 +48,17 @@ public final class ApiTokenCommands {
     /** {@code user:token-add}: prints only the token on standard output, so that a script can capture it. */
     @Service
     @RequiresRole(Role.ADMIN)
-    @Command(scope = "user", name = "token-add", description = "Creates an API token for this host. The token is shown only once.")
+    @Command(
+            scope = "user",
+            name = "token-add",
+            description = "Creates an API token for this host. The token is shown only once.")
     public static final class AddToken extends DetailCommand {
         @Argument(name = "name", description = "A name that identifies the token in the audit log.", multiValued = true)
         List<String> words;
 
-        @Option(name = "--role", description = "The token's role: metrics, pull (images), viewer, operator, deployer or admin.")
+        @Option(
+                name = "--role",
+                description = "The token's role: metrics, pull (images), viewer, operator, deployer or admin.")
         @Completion(
                 value = StringsCompleter.class,
                 values = {"metrics", "pull", "viewer", "operator", "deployer", "admin"})
@@ -69,8 +74,11 @@ public final class ApiTokenCommands {
                     days.equals("never") ? OptionalInt.empty() : OptionalInt.of(number("--days", days, 1, 3660));
             NewToken created = service(Accounts.class).makeToken(name, role, lifetime, out.actor());
             print(out, created, () -> {
-                String end = created.expiresAt().map(time -> "expires at " + time).orElse("never expires");
-                out.progress("Token %s has the role %s and %s. Copy it now; it will not be shown again:", created.id(), created.role(), end);
+                String end =
+                        created.expiresAt().map(time -> "expires at " + time).orElse("never expires");
+                out.progress(
+                        "Token %s has the role %s and %s. Copy it now; it will not be shown again:",
+                        created.id(), created.role(), end);
                 out.line(created.token());
             });
             return OK;

@@ -38,7 +38,11 @@ public final class UserCommands {
                     .column("role", UserRow::role)
                     .column("scope", UserRow::scope)
                     .column("note", row -> row.hidesGroupUser() ? "hides the group user with the same name" : "");
-            print(out, table, service(Accounts.class).users(), "There are no users yet. Add one with: user:add NAME --role admin");
+            print(
+                    out,
+                    table,
+                    service(Accounts.class).users(),
+                    "There are no users yet. Add one with: user:add NAME --role admin");
             return OK;
         }
     }
@@ -60,7 +64,9 @@ public final class UserCommands {
                 values = {"viewer", "operator", "deployer", "admin"})
         String role = "viewer";
 
-        @Option(name = "--group", description = "Lets the user sign in on all hosts of the group. Run this on a leader.")
+        @Option(
+                name = "--group",
+                description = "Lets the user sign in on all hosts of the group. Run this on a leader.")
         boolean ofGroup;
 
         @Override
@@ -103,7 +109,10 @@ public final class UserCommands {
             name = "reset",
             description = "Resets a user's password. Prompts for the password, or reads it from standard input.")
     public static final class ResetPassword extends BowlineCommand {
-        @Argument(name = "name", description = "The user name. Optional if there is only one admin.", multiValued = true)
+        @Argument(
+                name = "name",
+                description = "The user name. Optional if there is only one admin.",
+                multiValued = true)
         @Completion(Completers.UserName.class)
         List<String> words;
 
@@ -116,7 +125,8 @@ public final class UserCommands {
                 accounts.resetPassword(name, password(out, name), out.actor());
             } catch (RefusedException e) {
                 if (Set.of(Refusal.USE_THE_LEADER, Refusal.MAJORITY_LOST).contains(e.refusal())) {
-                    out.warn("Changing a group user's password needs a leader. To sign in without one," + " add a user on this host: user:add NAME --role admin");
+                    out.warn("Changing a group user's password needs a leader. To sign in without one,"
+                            + " add a user on this host: user:add NAME --role admin");
                 }
                 throw e;
             }

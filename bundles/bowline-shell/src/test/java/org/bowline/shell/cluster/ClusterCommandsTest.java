@@ -136,7 +136,7 @@ class ClusterCommandsTest {
         String line = " demo --control-plane alpha --worker beta,gamma --provider roles-only";
         Ran good = run("cluster:plan" + line);
         clusters.missing = List.of(
-                new ClusterPlan.Missing("gamma", new Reason(Refusal.HOST_NOT_SYNCED, "It has 40 %.")),
+                new ClusterPlan.Missing("gamma", new Reason(Refusal.HOST_NOT_SYNCED, "Only 40 % is synced.")),
                 new ClusterPlan.Missing("", new Reason(Refusal.CONTROL_PLANE_EVEN, "There are 2.")));
         Ran bad = run("cluster:plan" + line + " -y");
 
@@ -149,7 +149,7 @@ class ClusterCommandsTest {
                         """);
         assertThat(bad.code()).isEqualTo(5);
         assertThat(bad.out())
-                .contains("Missing: gamma: The host has not synced all content yet: It has 40 %.")
+                .contains("Missing: gamma: The host has not synced all content yet: Only 40 % is synced.")
                 .contains("Missing: The number of control-plane nodes must be odd: There are 2.");
         assertThat(clusters.orders).isEmpty();
     }
@@ -167,9 +167,7 @@ class ClusterCommandsTest {
         Ran ran = run(line + "roles-only -y");
 
         assertThat(ran.code()).as(ran.error()).isZero();
-        assertThat(ran.out())
-                .startsWith("alpha: Becomes control-plane\n")
-                .endsWith("cluster:status.\n");
+        assertThat(ran.out()).startsWith("alpha: Becomes control-plane\n").endsWith("cluster:status.\n");
         assertThat(clusters.orders).containsExactly(new Given(PAIR, LOCAL));
     }
 
@@ -191,8 +189,7 @@ class ClusterCommandsTest {
         for (String provider : List.of("etcd.tar", "0d0d0d", FakeClusters.PROVIDER.value())) {
             assertThat(run("cluster:plan demo --provider " + provider).code()).isZero();
         }
-        assertThat(run("cluster:plan demo").error())
-                .contains("--provider: roles-only, etcd 3.4 (0d0d0d0d0d0d).");
+        assertThat(run("cluster:plan demo").error()).contains("--provider: roles-only, etcd 3.4 (0d0d0d0d0d0d).");
         assertThat(run("cluster:plan demo --provider nginx").error()).contains("No such content");
         Ran notes = run("cluster:plan demo --provider notes");
         assertThat(notes.code()).isEqualTo(4);

@@ -188,7 +188,7 @@ class ContentCommandsTest {
         Ran ran = shell.run("", "content:add", file.toString());
 
         assertThat(ran.code()).isEqualTo(5);
-        assertThat(ran.error()).startsWith("The store is full: It needs 4 KiB more.");
+        assertThat(ran.error()).startsWith("The store is full: The upload needs 4 KiB more.");
     }
 
     @Test
@@ -238,8 +238,7 @@ class ContentCommandsTest {
 
         assertThat(shell.run("", "content:list", "-c", "name", "--no-format").out())
                 .isEqualTo("one.tar\ntwo.tar\n");
-        assertThat(shell.run("", "content:remove", "aaaaaa", "-y").error())
-                .contains("--name: one.tar, two.tar");
+        assertThat(shell.run("", "content:remove", "aaaaaa", "-y").error()).contains("--name: one.tar, two.tar");
         assertThat(shell.run("", "content:remove", "aaaaaa", "--name", "one.tar", "-y")
                         .out())
                 .contains("Removed one.tar");

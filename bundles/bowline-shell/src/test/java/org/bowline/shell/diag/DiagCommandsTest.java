@@ -44,8 +44,8 @@ class DiagCommandsTest {
                 FakePairing.row(FakePairing.OTHER, "beta", false, false));
         audit.record(AuditEvent.done(ADA, "leader.start", "", "alpha leads."));
         audit.record(AuditEvent.refused(BOB, "link.join", "", "token-expired", "12 s ago."));
-        audit.record(AuditEvent.done(ADA, "link.unlink", FakePairing.OTHER.value(), "It left."));
-        audit.record(AuditEvent.done(ADA, "content.add", "one", "It is here."));
+        audit.record(AuditEvent.done(ADA, "link.unlink", FakePairing.OTHER.value(), "beta left."));
+        audit.record(AuditEvent.done(ADA, "content.add", "one", "Added."));
     }
 
     @AfterEach
@@ -63,7 +63,7 @@ class DiagCommandsTest {
         assertThat(ran.out())
                 .contains("198.51.100.2:5081  no      2000  The host cannot be reached: Timed out.")
                 .contains("192.0.2.2:5081     yes     3")
-                .endsWith("It follows alpha.\n");
+                .endsWith("beta follows alpha.\n");
         JsonNode check = json(shell.run("", "diag:ping", "beta", "-o", "json"));
         assertThat(check.get("host").asText()).isEqualTo(FakePairing.OTHER.value());
         assertThat(check.at("/tries/0/failed/code").asText()).isEqualTo("peer-unreachable");
@@ -91,8 +91,8 @@ class DiagCommandsTest {
     void auditListsTheNewestFirstAndShowsHostNames() throws Exception {
         assertThat(shell.run("", "diag:audit", "--no-format", "--most", "2").out())
                 .isEqualTo("""
-                        2026-11-24T10:00:03Z\talpha\tada\tcontent.add\tone\tdone\tIt is here.
-                        2026-11-24T10:00:02Z\talpha\tada\tlink.unlink\tbeta\tdone\tIt left.
+                        2026-11-24T10:00:03Z\talpha\tada\tcontent.add\tone\tdone\tAdded.
+                        2026-11-24T10:00:02Z\talpha\tada\tlink.unlink\tbeta\tdone\tbeta left.
                         """);
     }
 
@@ -110,7 +110,7 @@ class DiagCommandsTest {
     @Test
     void auditLimitsHowFarItSearchesForRareEntries() throws Exception {
         for (int count = 0; count < 9; count++) {
-            audit.record(AuditEvent.done(ADA, "content.add", "more", "It is here."));
+            audit.record(AuditEvent.done(ADA, "content.add", "more", "Added."));
         }
 
         Ran ran = shell.run("", "diag:audit", "--all", "--action", "leader");

@@ -50,7 +50,9 @@ final class FakeAudit implements Audit {
     public AuditPage merged(int limit, Optional<Instant> before) {
         AuditPage own = own(limit, before);
         return new AuditPage(
-                own.lines(), own.before(), otherIsUnreachable ? Map.of(FakePairing.OTHER, "no answer in 5 s") : Map.of());
+                own.lines(),
+                own.before(),
+                otherIsUnreachable ? Map.of(FakePairing.OTHER, "no answer in 5 s") : Map.of());
     }
 
     @Override

@@ -128,9 +128,7 @@ class LinkCommandsTest {
 
         Ran ran = shell.run(FakePairing.TOKEN + "\n", "link:join", "--wait", "9", "-y");
 
-        assertThat(ran.out())
-                .contains("Reconnected to beta.")
-                .doesNotContain("Linked.");
+        assertThat(ran.out()).contains("Reconnected to beta.").doesNotContain("Linked.");
     }
 
     @Test
@@ -173,7 +171,7 @@ class LinkCommandsTest {
 
         assertThat(ran.code()).isEqualTo(6);
         assertThat(ran.error()).isEqualTo("""
-                        The token is not valid base64: It has 7 characters.
+                        The token is not valid base64: The text has 7 characters.
                         Copy the whole token again.
                         """);
         assertThat(shell.run("", "link:join", "-y").code()).isEqualTo(6);
@@ -248,10 +246,10 @@ class LinkCommandsTest {
                 "beta",
                 Status.FAILED,
                 List.of(),
-                Optional.of(new Reason(Refusal.TOKEN_EXPIRED, "It did 12 s ago."))));
+                Optional.of(new Reason(Refusal.TOKEN_EXPIRED, "Expired 12 s ago."))));
 
         assertThat(shell.run("", "link:status").out())
-                .contains("Link: to beta, Failed. The token has expired: It did 12 s ago. Use");
+                .contains("Link: to beta, Failed. The token has expired: Expired 12 s ago. Use");
     }
 
     @Test

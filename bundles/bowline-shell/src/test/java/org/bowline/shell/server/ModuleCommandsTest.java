@@ -2,10 +2,6 @@ package org.bowline.shell.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.nio.ByteBuffer;
-import java.nio.channels.Channels;
-import java.nio.channels.Pipe;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -16,10 +12,7 @@ import org.apache.karaf.shell.api.action.lifecycle.Manager;
 import org.apache.karaf.shell.api.action.lifecycle.Service;
 import org.apache.karaf.shell.impl.action.command.ManagerImpl;
 import org.bowline.api.Refusal;
-import org.bowline.base.shell.ShellFrame;
-import org.bowline.base.thread.NamedThreads;
 import org.bowline.shell.server.TestShell.Ran;
-import org.bowline.spi.rest.ApiJson;
 import org.bowline.spi.rest.Role;
 import org.bowline.spi.shell.CommandOutput;
 import org.bowline.spi.shell.DetailCommand;
@@ -118,6 +111,6 @@ class ModuleCommandsTest {
     }
 
     private Ran remotely(String... words) throws Exception {
-    return shell.runRemotely(Role.ADMIN, words);
+        return shell.runRemotely(Role.ADMIN, words);
     }
 }

@@ -137,7 +137,8 @@ class RemoteRolesTest {
     void argumentsAreNeverEvaluatedAndNeverNameAFileOfTheAgent() throws Exception {
         Path file = shell.base.resolve("written");
         for (String word : List.of("'; echo a > " + file + " #", "$(echo a > " + file + ")", "${karaf.home}", "/*")) {
-            assertThat(shell.runRemotely(Role.VIEWER, "content:info", word).error()).contains(word);
+            assertThat(shell.runRemotely(Role.VIEWER, "content:info", word).error())
+                    .contains(word);
         }
 
         assertThat(run(Role.OPERATOR, "content:get etcd.tar -o " + file).code()).isEqualTo(2);
@@ -152,8 +153,14 @@ class RemoteRolesTest {
         for (int count = 0; count < 7; count++) {
             Pipe pipe = Pipe.open();
             idle.add(pipe);
-            servers.add(NamedThreads.start("test-rest", () -> shell.server.serve(
-                    Channels.newInputStream(pipe.source()), OutputStream.nullOutputStream(), "idle", "viewer", "192.0.2.9")));
+            servers.add(NamedThreads.start(
+                    "test-rest",
+                    () -> shell.server.serve(
+                            Channels.newInputStream(pipe.source()),
+                            OutputStream.nullOutputStream(),
+                            "idle",
+                            "viewer",
+                            "192.0.2.9")));
         }
         await().until(() -> servers.stream().filter(Thread::isAlive).count() == 6);
 

@@ -43,7 +43,8 @@ class ShellHelpTest {
     @Test
     void listsBowlinesCommandsByTopicWithoutCuttingLines() throws Exception {
         assertThat(shell.run("", "help").out())
-                .containsSubsequence("Linking hosts\n", "link:hosts", "link:token", "\nContent\n", "content:list", "(acme)\n")
+                .containsSubsequence(
+                        "Linking hosts\n", "link:hosts", "link:token", "\nContent\n", "content:list", "(acme)\n")
                 .contains("acme:probe    " + LONG_SUMMARY + "\n")
                 .doesNotContain("shell:echo");
     }
@@ -63,7 +64,9 @@ class ShellHelpTest {
 
     @Test
     void aRemoteClientSeesOnlyTheCommandsThatItsRoleAllows() throws Exception {
-        assertThat(shell.runRemotely(Role.VIEWER, "help").out()).contains("link:hosts").doesNotContain("link:token");
+        assertThat(shell.runRemotely(Role.VIEWER, "help").out())
+                .contains("link:hosts")
+                .doesNotContain("link:token");
         assertThat(shell.runRemotely(Role.DEPLOYER, "help").out()).doesNotContain("acme:probe");
         assertThat(shell.runRemotely(Role.DEPLOYER, "acme:probe").code()).isEqualTo(3);
         assertThat(shell.runRemotely(Role.ADMIN, "acme:probe").code()).isZero();

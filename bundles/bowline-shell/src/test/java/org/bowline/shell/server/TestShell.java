@@ -53,9 +53,9 @@ public final class TestShell implements AutoCloseable {
     final List<Object> ofServer = new CopyOnWriteArrayList<>(List.of(audit));
 
     /** The refusals that the server has returned for the audit log. */
-final List<RefusedException> forbidden = new CopyOnWriteArrayList<>();
+    final List<RefusedException> forbidden = new CopyOnWriteArrayList<>();
 
-private final List<Object> services = new CopyOnWriteArrayList<>();
+    private final List<Object> services = new CopyOnWriteArrayList<>();
     ShellServer server;
 
     public TestShell(Path base) throws IOException {
@@ -89,24 +89,32 @@ private final List<Object> services = new CopyOnWriteArrayList<>();
     }
 
     /** Runs a command as the REST API does for {@code bowline --host}, with an API token of the given role. */
-public Ran runRemotely(Role role, String... words) throws IOException, InterruptedException {
-Pipe request = Pipe.open();
-Pipe response = Pipe.open();
-new ShellFrame(ShellFrame.HELLO, ApiJson.bytes(Map.of("command", words))).write(request.sink());
-Thread rest = NamedThreads.start("test-rest", () -> server.serve(Channels.newInputStream(request.source()), Channels.newOutputStream(response.sink()), "laptop", role.word(), "192.0.2.9").ifPresent(forbidden::add));
-StringBuilder out = new StringBuilder();
-StringBuilder error = new StringBuilder();
-ShellFrame frame = ShellFrame.read(response.source()).orElseThrow();
-while (frame.type() != ShellFrame.EXIT) {
-(frame.type() == ShellFrame.OUT ? out : error).append(new String(frame.bytes(), StandardCharsets.UTF_8));
-frame = ShellFrame.read(response.source()).orElseThrow();
-}
-request.sink().close();
-rest.join();
-return new Ran(ByteBuffer.wrap(frame.bytes()).getInt(), out.toString(), error.toString());
-}
+    public Ran runRemotely(Role role, String... words) throws IOException, InterruptedException {
+        Pipe request = Pipe.open();
+        Pipe response = Pipe.open();
+        new ShellFrame(ShellFrame.HELLO, ApiJson.bytes(Map.of("command", words))).write(request.sink());
+        Thread rest = NamedThreads.start(
+                "test-rest",
+                () -> server.serve(
+                                Channels.newInputStream(request.source()),
+                                Channels.newOutputStream(response.sink()),
+                                "laptop",
+                                role.word(),
+                                "192.0.2.9")
+                        .ifPresent(forbidden::add));
+        StringBuilder out = new StringBuilder();
+        StringBuilder error = new StringBuilder();
+        ShellFrame frame = ShellFrame.read(response.source()).orElseThrow();
+        while (frame.type() != ShellFrame.EXIT) {
+            (frame.type() == ShellFrame.OUT ? out : error).append(new String(frame.bytes(), StandardCharsets.UTF_8));
+            frame = ShellFrame.read(response.source()).orElseThrow();
+        }
+        request.sink().close();
+        rest.join();
+        return new Ran(ByteBuffer.wrap(frame.bytes()).getInt(), out.toString(), error.toString());
+    }
 
-/** Types the text followed by Tab, and returns the screen. */
+    /** Types the text followed by Tab, and returns the screen. */
     public String completed(String typed) throws IOException {
         try (TestClient client = TestClient.terminal(socket())) {
             client.awaitScreen("> ");

@@ -76,7 +76,9 @@ class SiteCommandsTest {
                         Time servers on edge-1, edge-2:
                           servers: default -> 192.0.2.1,192.0.2.2
                         """);
-        assertThat(shell.run("", line).code()).as("exit code without confirmation").isEqualTo(2);
+        assertThat(shell.run("", line).code())
+                .as("exit code without confirmation")
+                .isEqualTo(2);
         assertThat(servers()).isEmpty();
 
         assertThat(shell.run("", line[0], line[1], line[2], "-y").code()).isZero();

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 class UpdateCommandsTest {
     private static final List<Class<?>> COMMANDS = TestShell.commands("update");
     private static final Optional<Reason> UNSIGNED =
-            Optional.of(new Reason(Refusal.RELEASE_UNSIGNED, "It has no signature."));
+            Optional.of(new Reason(Refusal.RELEASE_UNSIGNED, "No signature was found."));
 
     private final FakeUpdates updates = new FakeUpdates();
     private TestShell shell;
@@ -56,7 +56,7 @@ class UpdateCommandsTest {
                         """);
         assertThat(shell.run("", "update:list", "-c", "version,problem", "--no-format")
                         .out())
-                .contains("0.1.2\tThe release is not signed: It has no signature. Sign it with");
+                .contains("0.1.2\tThe release is not signed: No signature was found.");
         assertThat(json(shell.run("", "update:list", "-o", "json"))
                         .at("/items/1/refused/code")
                         .asText())
@@ -82,7 +82,7 @@ class UpdateCommandsTest {
                         """);
         assertThat(refused.code()).isEqualTo(5);
         assertThat(refused.out()).startsWith("bowline 0.1.2, warm:");
-        assertThat(refused.error()).startsWith("The release is not signed: It has no signature.");
+        assertThat(refused.error()).startsWith("The release is not signed: No signature was found.");
         Ran json = shell.run("", "update:check", "bbbbbb", "-o", "json");
         assertThat(json.code()).isEqualTo(5);
         assertThat(new ObjectMapper().readTree(json.out()).at("/parts/0/grade").asText())
@@ -103,10 +103,10 @@ class UpdateCommandsTest {
         assertThat(check(List.of()).code()).isEqualTo(2);
         assertThat(check(List.of("aaaaa")).code()).isEqualTo(4);
         assertThat(check(List.of("bowline", "0.1.3")).error())
-                .startsWith(Refusal.CONTENT_UNKNOWN.title()).contains("bowline 0.1.3");
+                .startsWith(Refusal.CONTENT_UNKNOWN.title())
+                .contains("bowline 0.1.3");
         assertThat(check(List.of("bowline")).code()).isEqualTo(2);
-        assertThat(check(List.of("bowline")).error())
-                .contains("bowline 0.1.1 or bowline 0.1.2");
+        assertThat(check(List.of("bowline")).error()).contains("bowline 0.1.1 or bowline 0.1.2");
     }
 
     private Ran check(List<String> words) throws Exception {
@@ -130,7 +130,9 @@ class UpdateCommandsTest {
 
     @Test
     void tabCompletesNamesVersionsAndDigests() throws Exception {
-        assertThat(shell.completed("update:check ")).contains("update:check bowline").doesNotContain("sha256");
+        assertThat(shell.completed("update:check "))
+                .contains("update:check bowline")
+                .doesNotContain("sha256");
         assertThat(shell.completed("update:check bo")).contains("update:check bowline");
         assertThat(shell.completed("update:check bowline 0")).contains("update:check bowline 0.1.");
         assertThat(shell.completed("update:apply sha256:a")).contains("update:apply " + FakeContent.digest("a"));
@@ -149,9 +151,7 @@ class UpdateCommandsTest {
         Ran ran = shell.run("", "update:apply", "bowline", "0.1.1", "-y");
 
         assertThat(ran.code()).as(ran.error()).isZero();
-        assertThat(ran.out())
-                .startsWith("bowline 0.1.1, warm:")
-                .contains("Rollout r1 ", "update:status");
+        assertThat(ran.out()).startsWith("bowline 0.1.1, warm:").contains("Rollout r1 ", "update:status");
         assertThat(updates.acts).containsExactly("start a by local");
     }
 
@@ -207,7 +207,7 @@ class UpdateCommandsTest {
                           bowline-transport-ssh 0.1.1 -> removed, warm
                           bowline-transport-tls 0.1.0, warm
                         """);
-        updates.refused = Optional.of(new Reason(Refusal.NO_WAY_BACK, "It says so."));
+        updates.refused = Optional.of(new Reason(Refusal.NO_WAY_BACK, "The release is irreversible."));
         assertThat(shell.run("", "update:rollback", "-y").code()).isEqualTo(5);
         assertThat(updates.acts).isEmpty();
         updates.refused = Optional.empty();

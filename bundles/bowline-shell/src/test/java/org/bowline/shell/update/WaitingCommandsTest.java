@@ -97,7 +97,8 @@ class WaitingCommandsTest {
                 .contains("r1 was superseded");
     }
 
-    private String finishWith(String id, RolloutView.State state, HostRollout.State canary, Optional<String> reason, int code)
+    private String finishWith(
+            String id, RolloutView.State state, HostRollout.State canary, Optional<String> reason, int code)
             throws Exception {
         CompletableFuture<Ran> running = apply();
         updates.setRollout(id, state, canary, reason);

@@ -66,18 +66,18 @@ public abstract class BowlineCommand implements Action {
     public final @Nullable Object execute() throws Exception {
         CommandOutput out = new CommandOutput(Objects.requireNonNull(session));
         try {
-require(requiredRole(getClass()));
-LateOptions.apply(this);
-checkOptions();
-Process.Utils.current().error(run(out));
+            require(requiredRole(getClass()));
+            LateOptions.apply(this);
+            checkOptions();
+            Process.Utils.current().error(run(out));
         } catch (CommandOutput.Declined e) {
             out.warn("Nothing was changed.");
             Process.Utils.current().error(CANCELLED);
         } catch (RefusedException e) {
             if (e.refusal() == Refusal.FORBIDDEN) {
-client().onForbidden(e);
-}
-out.refused(
+                client().onForbidden(e);
+            }
+            out.refused(
                     e.refusal() == Refusal.STARTING
                             ? StartupProblem.refusal(services().installer(), "The service behind this command")
                             : e);
@@ -87,23 +87,28 @@ out.refused(
     }
 
     /** Returns the role that a command class declares with {@link RequiresRole}, or admin if it declares none. */
-public static Role requiredRole(Class<?> command) {
-RequiresRole declared = command.getAnnotation(RequiresRole.class);
-return declared == null ? Role.ADMIN : declared.value();
-}
+    public static Role requiredRole(Class<?> command) {
+        RequiresRole declared = command.getAnnotation(RequiresRole.class);
+        return declared == null ? Role.ADMIN : declared.value();
+    }
 
-/** Returns the role of the user who runs the command. */
-protected final Role role() { return client().role(); }
+    /** Returns the role of the user who runs the command. */
+    protected final Role role() {
+        return client().role();
+    }
 
-/** Refuses the command unless the user has the given role. Call it for options that need a higher role. */
-protected final void require(Role needed) throws RefusedException {
-if (!role().covers(needed)) {
-Command command = getClass().getAnnotation(Command.class);
-throw new RefusedException(Refusal.FORBIDDEN, "This use of %s:%s requires the role %s, but you have the role %s".formatted(command.scope(), command.name(), needed.word(), role().word()));
-}
-}
+    /** Refuses the command unless the user has the given role. Call it for options that need a higher role. */
+    protected final void require(Role needed) throws RefusedException {
+        if (!role().covers(needed)) {
+            Command command = getClass().getAnnotation(Command.class);
+            throw new RefusedException(
+                    Refusal.FORBIDDEN,
+                    "This use of %s:%s requires the role %s, but you have the role %s"
+                            .formatted(command.scope(), command.name(), needed.word(), role().word()));
+        }
+    }
 
-/** Lets a base class reject invalid options before the command changes anything. */
+    /** Lets a base class reject invalid options before the command changes anything. */
     void checkOptions() throws UsageException {}
 
     /**
@@ -122,8 +127,8 @@ throw new RefusedException(Refusal.FORBIDDEN, "This use of %s:%s requires the ro
     protected final <T> T service(Class<T> type) throws RefusedException {
         return services()
                 .find(type)
-                .orElseThrow(
-                        () -> new RefusedException(Refusal.STARTING, "A service that this command needs is unavailable."));
+                .orElseThrow(() ->
+                        new RefusedException(Refusal.STARTING, "A service that this command needs is unavailable."));
     }
 
     /** Returns the linked hosts. */

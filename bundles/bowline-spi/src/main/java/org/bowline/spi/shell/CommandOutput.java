@@ -202,7 +202,8 @@ public final class CommandOutput {
 
     static void requireFormat(String format, String... known) throws UsageException {
         if (!List.of(known).contains(format)) {
-            throw new UsageException("Unknown output format " + format + ". Use one of: " + String.join(", ", known) + ".");
+            throw new UsageException(
+                    "Unknown output format " + format + ". Use one of: " + String.join(", ", known) + ".");
         }
     }
 

@@ -31,7 +31,9 @@ final class LateOptions {
         for (Field field : options.fields) {
             if (field.isAnnotationPresent(Argument.class) && field.getType() == List.class) {
                 field.setAccessible(true);
-                field.set(command, field.get(command) instanceof List<?> words ? options.extractOptions(words) : List.of());
+                field.set(
+                        command,
+                        field.get(command) instanceof List<?> words ? options.extractOptions(words) : List.of());
             }
         }
     }

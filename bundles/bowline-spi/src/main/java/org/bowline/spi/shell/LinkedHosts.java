@@ -26,7 +26,8 @@ public record LinkedHosts(List<HostRow> rows) {
         return rows.stream()
                 .filter(HostRow::self)
                 .findFirst()
-                .orElseThrow(() -> new RefusedException(Refusal.HOST_UNKNOWN, "This host is not in the host table yet."));
+                .orElseThrow(
+                        () -> new RefusedException(Refusal.HOST_UNKNOWN, "This host is not in the host table yet."));
     }
 
     /**
@@ -47,7 +48,8 @@ public record LinkedHosts(List<HostRow> rows) {
                     found.size() + " hosts match " + query + ". Use the id from link:hosts -c name,id.");
         }
         if (found.isEmpty()) {
-            throw new RefusedException(Refusal.HOST_UNKNOWN, "No linked host has the name, address or id " + query + ".");
+            throw new RefusedException(
+                    Refusal.HOST_UNKNOWN, "No linked host has the name, address or id " + query + ".");
         }
         return found.get(0);
     }

@@ -8,7 +8,10 @@ import org.jspecify.annotations.Nullable;
 
 /** A command that lists records. */
 public abstract class ListingCommand extends BowlineCommand {
-    @Option(name = "-o", aliases = "--output", description = "The output format: table, wide (all columns), json, yaml or csv.")
+    @Option(
+            name = "-o",
+            aliases = "--output",
+            description = "The output format: table, wide (all columns), json, yaml or csv.")
     @Completion(
             value = StringsCompleter.class,
             values = {"table", "wide", "json", "yaml", "csv"})

@@ -54,7 +54,9 @@ public record ServiceLookup(BundleContext bundles) {
                     .ifPresentOrElse(
                             audit -> audit.record(event),
                             () -> LOG.warn(
-                                    "The audit log is unavailable, so {} was not recorded: {}", event.action(), event.detail()));
+                                    "The audit log is unavailable, so {} was not recorded: {}",
+                                    event.action(),
+                                    event.detail()));
         } finally {
             if (interrupted) {
                 Thread.currentThread().interrupt();

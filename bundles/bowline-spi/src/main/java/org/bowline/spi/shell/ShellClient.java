@@ -38,12 +38,14 @@ public interface ShellClient {
     }
 
     /** The client's role. A local client is an admin; a remote client has the role of its API token. */
-default Role role() { return Role.ADMIN; }
+    default Role role() {
+        return Role.ADMIN;
+    }
 
-/** Called when the client's role does not allow a command, so that the refusal can be audited. Never blocks. */
-default void onForbidden(RefusedException refusal) {}
+    /** Called when the client's role does not allow a command, so that the refusal can be audited. Never blocks. */
+    default void onForbidden(RefusedException refusal) {}
 
-/** Returns standard output as an unfiltered byte stream. */
+    /** Returns standard output as an unfiltered byte stream. */
     default Optional<OutputStream> binary() {
         return Optional.empty();
     }

@@ -78,7 +78,8 @@ public final class Table<T> {
             chosen.add(columns.stream()
                     .filter(column -> column.name().equalsIgnoreCase(name.strip()))
                     .findFirst()
-                    .orElseThrow(() -> new UsageException("Unknown column " + name.strip() + ". Available columns: " + known + ".")));
+                    .orElseThrow(() -> new UsageException(
+                            "Unknown column " + name.strip() + ". Available columns: " + known + ".")));
         }
         return chosen;
     }

@@ -49,15 +49,15 @@
  *   <li>Get services with {@code service(...)}, not with {@code @Reference}. Karaf would remove all commands of your
  *       bundle while a referenced service is unavailable.
  *   <li>Print only through {@link org.bowline.spi.shell.CommandOutput}, which removes control characters.
- *   <li>Use files only through {@code file}, {@code open} and {@code write}. They prevent remote clients from
- *       accessing this host's files.
- *   <li>Declare the role of the equivalent REST route with {@link org.bowline.spi.shell.RequiresRole}, and check options
- *       that need a higher role with {@code require(...)}. A command that declares no role requires an admin.
+ *   <li>Use files only through {@code file}, {@code open} and {@code write}. They prevent remote clients from accessing
+ *       this host's files.
+ *   <li>Declare the role of the equivalent REST route with {@link org.bowline.spi.shell.RequiresRole}, and check
+ *       options that need a higher role with {@code require(...)}. A command that declares no role requires an admin.
  *   <li>Read secrets with {@code askSecret}. An argument is visible in the process list and in the history.
  * </ul>
  *
- * <p>A local user is always an admin. The audit log records the name of a command, never its arguments. Each run
- * has its own instance and thread, and may block; Ctrl-C interrupts the thread.
+ * <p>A local user is always an admin. The audit log records the name of a command, never its arguments. Each run has
+ * its own instance and thread, and may block; Ctrl-C interrupts the thread.
  */
 @Header(name = "Karaf-Commands", value = "${@package}")
 @NullMarked

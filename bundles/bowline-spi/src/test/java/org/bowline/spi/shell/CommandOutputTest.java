@@ -90,7 +90,11 @@ class CommandOutputTest {
 
         String painted = "\u001B[32m" + SANITIZED + "\u001B[0m";
         assertThat(text(out).lines().skip(1))
-                .containsExactly(SANITIZED + "??  " + painted, SANITIZED + "??\t" + SANITIZED, "\"" + SANITIZED, "\t\"," + SANITIZED);
+                .containsExactly(
+                        SANITIZED + "??  " + painted,
+                        SANITIZED + "??\t" + SANITIZED,
+                        "\"" + SANITIZED,
+                        "\t\"," + SANITIZED);
     }
 
     @Test
