@@ -10,7 +10,7 @@
   </parent>
   <artifactId>bowline-content</artifactId>
   <name>Bowline :: content</name>
-  <description>What this disk holds, and getting what is missing.</description>
+  <description>Stores content and syncs it between the hosts of a group.</description>
 
   <properties>
     <tests.compilers>${tests.compilers.crypto}</tests.compilers>

@@ -64,7 +64,7 @@ class ContentIT {
         var unknown = c.rest().send("PUT", "/uploads/large.bin", ofUnknownLength(file));
 
         assertThat(List.of(known.refusal(), unknown.refusal())).containsOnly("store-full");
-        assertThat(known.body().path("detail").asText()).matches("Needs .* has .*");
+        assertThat(known.body().path("detail").asText()).matches(".* needs .* free");
         assertThat(c.rest().get("/content").path("items")).isEmpty();
         Path fits = random("fits.bin", 1 << 20);
         Site.await("the space of the refused uploads is free again", SOON, () -> {

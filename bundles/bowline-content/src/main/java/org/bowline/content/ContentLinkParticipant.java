@@ -34,26 +34,26 @@ import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
 
 /**
- * Adds the content of a joining host to the group's. The offer is the gzipped JSON of the items that the leader lacks;
- * the bytes are fetched later, from any host that has them.
+ * Adds the content of a joining host to the group's catalog. The offer is the gzipped JSON of the items that the leader
+ * lacks. The data itself is fetched later, from any host that has it.
  */
 @Component
 public final class ContentLinkParticipant implements LinkParticipant {
-    private static final int MAX_OFFER = 1 << 20; // bytes, as LinkParticipant says; some 12 000 items
+    private static final int MAX_OFFER = 1 << 20; // bytes, the limit of LinkParticipant; about 12 000 items
     private static final int MAX_JSON = 8 << 20; // bytes; a gzipped offer could expand to far more
-    private static final long MAX_SIZE = 1L << 50; // bytes of one content
-    private static final int MAX_REVISION = 1 << 20; // so that there is always a next one
-    private static final int MAX_LINES = 20; // of a preview
+    private static final long MAX_SIZE = 1L << 50; // bytes per content item
+    private static final int MAX_REVISION = 1 << 20; // leaves headroom for later revisions
+    private static final int MAX_LINES = 20; // lines in a preview
     private static final int MAX_VIA = 32; // characters
     private static final Instant MAX_TIME = Instant.parse("9999-12-31T23:59:59Z");
 
     private final DiskContentStore store;
-    private final ContentSlice listing;
+    private final ContentSlice contentSlice;
 
     @Activate
-    public ContentLinkParticipant(@Reference DiskContentStore store, @Reference ContentSlice listing) {
+    public ContentLinkParticipant(@Reference DiskContentStore store, @Reference ContentSlice contentSlice) {
         this.store = store;
-        this.listing = listing;
+        this.contentSlice = contentSlice;
     }
 
     @Override
@@ -63,14 +63,14 @@ public final class ContentLinkParticipant implements LinkParticipant {
 
     @Override
     public byte[] inventory() {
-        return NameInventory.encode(listing.items());
+        return NameInventory.encode(contentSlice.items());
     }
 
     @Override
     public byte[] offer(byte[] inventory) throws IOException {
         List<CatalogItem> missing = new NameInventory(inventory).missing(held());
         if (missing.isEmpty()) {
-            return new byte[0]; // which needs no content part on the leader
+            return new byte[0]; // an empty offer works even if the leader's content module is unavailable
         }
         byte[] json = Json.MAPPER.writeValueAsBytes(missing);
         ByteArrayOutputStream offer = new ByteArrayOutputStream();
@@ -80,7 +80,7 @@ public final class ContentLinkParticipant implements LinkParticipant {
         if (offer.size() > MAX_OFFER || json.length > MAX_JSON) {
             throw new RefusedException(
                     Refusal.CONTENT_TOO_MUCH,
-                    "This host holds " + missing.size() + " content bundles that the leader lacks");
+                    "This host has " + missing.size() + " content items that the leader does not have");
         }
         return offer.toByteArray();
     }
@@ -97,21 +97,22 @@ public final class ContentLinkParticipant implements LinkParticipant {
         return lines;
     }
 
-    /** All content except what was set aside: people can see that, but it is never merged. */
+    /** Returns all local content except set-aside items, which are visible to users but never merged. */
     private List<CatalogItem> held() {
-        Set<Digest> aside = listing.setAside().items().keySet();
+        Set<Digest> aside = contentSlice.setAside().items().keySet();
         return store.refs().all().values().stream()
-                .filter(ref -> ref.aside().isEmpty()) // also if it cannot be read now
+                .filter(ref -> ref.aside().isEmpty()) // even if the set-aside changes are currently unreadable
                 .map(ContentReference::item)
-                .map(this::asListed)
+                .map(this::withCatalogNames)
                 .filter(item -> !aside.contains(item.digest()))
                 .sorted(Comparator.comparing(CatalogItem::name).thenComparing(CatalogItem::revision))
                 .toList();
     }
 
-    /** A reference learns of a new name or revision only a moment after the catalog. */
-    private CatalogItem asListed(CatalogItem held) {
-        return listing.get(held.digest())
+    /** Applies the catalog's current name and revision, because local references lag slightly behind it. */
+    private CatalogItem withCatalogNames(CatalogItem held) {
+        return contentSlice
+                .get(held.digest())
                 .map(entry -> entry.value().withManifest(held.manifest()))
                 .orElse(held);
     }
@@ -123,19 +124,22 @@ public final class ContentLinkParticipant implements LinkParticipant {
         }
         List<CatalogItem> offered = read(offer);
         Map<Long, Long> precedences = loweredPrecedences(offered);
-        List<CatalogItem> brought = new ArrayList<>();
+        List<CatalogItem> accepted = new ArrayList<>();
         for (CatalogItem item : offered) {
             List<CatalogItem> named =
                     item.named().stream().map(one -> broughtBy(host, one)).toList();
-            brought.add(CatalogItem.joined(named).withPrecedence(precedences.getOrDefault(item.precedence(), 0L)));
+            accepted.add(CatalogItem.joined(named).withPrecedence(precedences.getOrDefault(item.precedence(), 0L)));
         }
-        listing.addAll(brought, actor);
+        contentSlice.addAll(accepted, actor);
     }
 
-    /** A new precedence for each offered one, in the same order, so that no archive takes over a tag of the group. */
+    /**
+     * Maps the offered precedences to values below all existing ones, preserving their order, so that no offered
+     * archive takes over an image tag of the group.
+     */
     private Map<Long, Long> loweredPrecedences(List<CatalogItem> offered) {
         long lowest =
-                listing.items().stream().mapToLong(CatalogItem::precedence).reduce(0, Math::min);
+                contentSlice.items().stream().mapToLong(CatalogItem::precedence).reduce(0, Math::min);
         Map<Long, Long> lowered = new HashMap<>();
         offered.stream()
                 .map(CatalogItem::precedence)
@@ -145,7 +149,10 @@ public final class ContentLinkParticipant implements LinkParticipant {
         return lowered;
     }
 
-    /** Other hosts trust content by the host that added it, so the joining host cannot name another one. */
+    /**
+     * Marks the item as added on the joining host. Other hosts decide how far to trust content by its origin, so the
+     * joining host must not be able to claim a different one.
+     */
     private static CatalogItem broughtBy(HostId host, CatalogItem item) {
         return new CatalogItem(
                 item.digest(),
@@ -163,7 +170,7 @@ public final class ContentLinkParticipant implements LinkParticipant {
                 "");
     }
 
-    private static boolean isPossible(CatalogItem item) {
+    private static boolean isValid(CatalogItem item) {
         return Stream.of(item.digest(), item.kind(), item.manifest(), item.addedBy(), item.addedOn(), item.addedAt())
                         .allMatch(Objects::nonNull)
                 && item.name() != null
@@ -177,7 +184,7 @@ public final class ContentLinkParticipant implements LinkParticipant {
                 && !item.addedAt().isAfter(MAX_TIME);
     }
 
-    /** Checks each item as it is read: an offer has space for millions of empty ones. */
+    /** Validates each item as it is read, because an offer could contain millions of empty items. */
     private static List<CatalogItem> read(byte[] offer) throws IOException {
         List<CatalogItem> items = new ArrayList<>();
         try (GZIPInputStream gzip = new BoundedGzipInputStream(new ByteArrayInputStream(offer));
@@ -185,14 +192,14 @@ public final class ContentLinkParticipant implements LinkParticipant {
                         Json.MAPPER.readerFor(CatalogItem.class).readValues(gzip.readNBytes(MAX_JSON))) {
             while (all.hasNextValue()) {
                 CatalogItem item = all.nextValue();
-                if (item == null || !item.named().stream().allMatch(ContentLinkParticipant::isPossible)) {
-                    throw new IOException("an offer of impossible content: " + item);
+                if (item == null || !item.named().stream().allMatch(ContentLinkParticipant::isValid)) {
+                    throw new IOException("The joining host offered an invalid content item: " + item);
                 }
                 items.add(item);
             }
             return items;
         } catch (JsonProcessingException e) {
-            throw new IOException("an offer that cannot be read", e);
+            throw new IOException("Cannot parse the list of content that the joining host offered", e);
         }
     }
 }

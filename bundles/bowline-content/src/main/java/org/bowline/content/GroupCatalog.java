@@ -31,11 +31,11 @@ import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
 
-/** The group's slice of content, and what the hosts report about it in presence. */
+/** Combines the group's content slice with the sync status that each host reports through presence. */
 @Component
 public final class GroupCatalog implements Catalog {
     private final Group group;
-    private final ContentSlice listing;
+    private final ContentSlice contentSlice;
     private final ContentSync sync;
     private final HostContentReports reports;
     private final ContentUsers users;
@@ -44,12 +44,12 @@ public final class GroupCatalog implements Catalog {
     @Activate
     public GroupCatalog(
             @Reference Group group,
-            @Reference ContentSlice listing,
+            @Reference ContentSlice contentSlice,
             @Reference ContentSync sync,
             @Reference ContentUsers users,
             @Reference Audit audit) {
         this.group = group;
-        this.listing = listing;
+        this.contentSlice = contentSlice;
         this.sync = sync;
         this.reports = sync.reports();
         this.users = users;
@@ -58,58 +58,63 @@ public final class GroupCatalog implements Catalog {
 
     @Override
     public List<CatalogItem> items() {
-        return listing.items();
+        return contentSlice.items();
     }
 
     @Override
     public Optional<CatalogItem> item(Digest digest) {
-        return listing.get(digest)
+        return contentSlice
+                .get(digest)
                 .map(Entry::value)
-                .or(() -> Optional.ofNullable(listing.setAside().items().get(digest))
+                .or(() -> Optional.ofNullable(contentSlice.setAside().items().get(digest))
                         .map(SetAsideContent.Item::item));
     }
 
     @Override
     public Map<HostId, Map<Digest, HostContentStatus>> holdings() {
-        WantedContent wanted = listing.wanted();
+        WantedContent desired = contentSlice.desired();
         Map<HostId, ContentReport> reported = reports.all();
         Map<HostId, Map<Digest, HostContentStatus>> all = new LinkedHashMap<>();
-        for (Member member : wanted.view().members()) {
+        for (Member member : desired.view().members()) {
             ContentReport report = reported.get(member.id());
-            if (member.id().equals(wanted.view().self())) {
-                all.put(member.id(), statuses(wanted, entry -> sync.status(entry.value())));
+            if (member.id().equals(desired.view().self())) {
+                all.put(member.id(), statuses(desired, entry -> sync.status(entry.value())));
             } else if (report != null) {
-                all.put(member.id(), statuses(wanted, entry -> report.status(entry.value(), entry.revision())));
+                all.put(member.id(), statuses(desired, entry -> report.status(entry.value(), entry.revision())));
             }
         }
         return all;
     }
 
     private static Map<Digest, HostContentStatus> statuses(
-            WantedContent wanted, Function<Entry<CatalogItem>, HostContentStatus> status) {
+            WantedContent desired, Function<Entry<CatalogItem>, HostContentStatus> status) {
         Map<Digest, HostContentStatus> statuses = new LinkedHashMap<>();
-        wanted.entries().forEach((digest, entry) -> statuses.put(digest, status.apply(entry)));
+        desired.entries().forEach((digest, entry) -> statuses.put(digest, status.apply(entry)));
         return statuses;
     }
 
     @Override
     public void retire(Digest digest, Optional<String> name, Actor actor) throws IOException {
-        sync.compare(); // else what was added a moment ago counts as never listed, and is listed again
+        sync.compare(); // otherwise a just-added item looks as if it was never in the catalog, and is re-added
         audit.during(
                 actor,
                 "content.retire",
                 digest.value(),
-                () -> listing.remove(digest, name, users, actor),
+                () -> contentSlice.remove(digest, name, users, actor),
                 ContentSlice::text);
     }
 
     @Override
     public void retireFolder(String folder, Actor actor) throws IOException {
         String prefix = folder.endsWith("/") ? folder : folder + "/";
-        sync.compare(); // as for one item
+        sync.compare(); // see retire()
         String subject = DisplayName.shown(prefix, ContentSlice.MAX_NAME_LENGTH);
         audit.during(
-                actor, "content.retire", subject, () -> listing.removeAll(prefix, users, actor), ContentSlice::text);
+                actor,
+                "content.retire",
+                subject,
+                () -> contentSlice.removeAll(prefix, users, actor),
+                ContentSlice::text);
     }
 
     @Override

@@ -9,16 +9,19 @@ import org.bowline.api.content.CatalogItem;
 import org.bowline.base.hash.Sha256;
 
 /**
- * Which bytes a group lists under which names. On the wire each pair of digest and name is the first 8 bytes of its
- * SHA-256. Immutable.
+ * A compact summary of the digests and names in a group's catalog. On the wire, each pair of digest and name is encoded
+ * as the first 8 bytes of its SHA-256. Immutable.
  */
 final class NameInventory {
-    /** 1 MiB. Names beyond this are left out, so the joining host offers them as if they were missing. */
+    /**
+     * Limits the inventory to 1 MiB. Further names are omitted, so the joining host offers them as if they were
+     * missing.
+     */
     private static final int MAX_NAMES = (1 << 20) / Long.BYTES;
 
     private final long[] sorted;
 
-    /** Any bytes are valid: at worst, the host offers too much or too little. */
+    /** Accepts any input: at worst, this host offers too many or too few items. */
     NameInventory(byte[] encoded) {
         LongBuffer fingerprints = ByteBuffer.wrap(encoded).asLongBuffer();
         sorted = new long[fingerprints.remaining()];
@@ -37,7 +40,7 @@ final class NameInventory {
         return encoded.array();
     }
 
-    /** Returns the items that have a name that the group lacks, each with only those names. */
+    /** Returns the items with names that the group does not have yet, reduced to those names. */
     List<CatalogItem> missing(List<CatalogItem> items) {
         return items.stream()
                 .map(item -> item.named().stream()

@@ -13,7 +13,7 @@ import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
 
-/** Reports when nothing more can be stored. */
+/** Reports a problem when the content store is full or not writable. */
 @Component
 public final class StoreHealth implements HealthCheck {
     private final DiskContentStore store;
@@ -37,7 +37,7 @@ public final class StoreHealth implements HealthCheck {
     public Optional<Complaint> complaint() {
         if (!store.isWritable()) {
             return Optional.of(new Complaint(
-                    "The store cannot be written", "Check the disk and the owner of the data directory."));
+                    "The content store is not writable", "Check the disk and the owner of the data directory."));
         }
         try {
             Space space = store.space();
@@ -46,7 +46,8 @@ public final class StoreHealth implements HealthCheck {
                     : Optional.of(new Complaint(
                             "The store is full: " + ByteSizes.text(space.used()) + " used", Refusal.STORE_FULL.fix()));
         } catch (UncheckedIOException e) {
-            return Optional.of(new Complaint("The disk of the store does not answer", "Check the disk."));
+            return Optional.of(
+                    new Complaint("Cannot determine the free space of the content store", "Check the disk."));
         }
     }
 }

@@ -1,4 +1,4 @@
-/** The content module: its catalog, its part in linking hosts, and its health check. */
+/** The content module: the catalog, the merging of content when hosts link, and the store's health check. */
 @NullMarked
 package org.bowline.content;
 

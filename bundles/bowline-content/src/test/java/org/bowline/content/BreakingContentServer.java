@@ -11,21 +11,21 @@ import org.bowline.api.transport.ForwardingChannel;
 import org.bowline.content.store.DiskContentStore;
 import org.bowline.content.wire.ContentServer;
 
-/** Serves content up to so many bytes in all, or to one host, then breaks off. */
+/** Serves content until a byte limit is reached, in total or for one host, and then fails. */
 final class BreakingContentServer implements ProtocolHandler {
     private final ContentServer server;
-    private final long most;
+    private final long maxBytes;
     private final Predicate<HostId> counts;
     private final AtomicLong served = new AtomicLong();
 
-    BreakingContentServer(DiskContentStore store, long most) {
-        this(store, most, host -> true);
+    BreakingContentServer(DiskContentStore store, long maxBytes) {
+        this(store, maxBytes, host -> true);
     }
 
-    /** @param counts whose bytes count; everybody else is served all */
-    BreakingContentServer(DiskContentStore store, long most, Predicate<HostId> counts) {
+    /** @param counts selects the hosts that the limit applies to; all others are served without a limit */
+    BreakingContentServer(DiskContentStore store, long maxBytes, Predicate<HostId> counts) {
         this.server = new ContentServer(store);
-        this.most = most;
+        this.maxBytes = maxBytes;
         this.counts = counts;
     }
 
@@ -33,8 +33,8 @@ final class BreakingContentServer implements ProtocolHandler {
         return served.get();
     }
 
-    boolean isDry() {
-        return served.get() > most;
+    boolean isLimitReached() {
+        return served.get() > maxBytes;
     }
 
     @Override
@@ -51,8 +51,8 @@ final class BreakingContentServer implements ProtocolHandler {
         server.handle(new ForwardingChannel(channel, new FilterOutputStream(channel.output()) {
             @Override
             public void write(byte[] bytes, int off, int len) throws IOException {
-                if (served.addAndGet(len) > most) {
-                    throw new IOException("dry");
+                if (served.addAndGet(len) > maxBytes) {
+                    throw new IOException("byte limit reached");
                 }
                 out.write(bytes, off, len);
             }

@@ -17,10 +17,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * While content goes down the chain, the leader or a follower is killed at a random frame. In the end every host has
- * the content, and no host has ever held a part of it for the whole.
+ * Kills the leader or a follower at a random frame while content is passed down the chain. Eventually every host has
+ * the content, and no host ever treats partial content as complete.
  *
- * <p>{@code -Dchain.rounds=200} for more kills, {@code -Dchain.seed=7} for others.
+ * <p>Use {@code -Dchain.rounds=200} for more rounds, and {@code -Dchain.seed=7} for a different sequence.
  */
 class ChainKillsTest {
     private static final int ROUNDS = Integer.getInteger("chain.rounds", 2);
@@ -32,7 +32,7 @@ class ChainKillsTest {
     Path base;
 
     @Test
-    void whatWasAcceptedReachesAllWhoeverIsKilled() throws Exception {
+    void anAcceptedUploadReachesAllHostsWhicheverHostIsKilled() throws Exception {
         Random random = new Random(SEED);
         try (Site site = new Site(base)) {
             List<Site.Node> hosts = new ArrayList<>(List.of(site.host("a")));
@@ -79,7 +79,7 @@ class ChainKillsTest {
         for (Site.Node host : hosts) {
             boolean holds = host.holds(item);
             assertThat(!holds || Arrays.equals(host.bytes(item.digest()), bytes))
-                    .as("%s holds all of it", host)
+                    .as("%s has the complete content", host)
                     .isTrue();
             all &= holds;
         }

@@ -35,11 +35,13 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** A leader and three followers, each behind a link of its own. Bytes are counted; speed is left to the benchmarks. */
+/**
+ * A leader and three followers, each with its own uplink. These tests count bytes and leave speed to the benchmarks.
+ */
 class ChainSyncTest {
     private static final int MIB = 1 << 20;
     private static final long RATE = 32 * MIB;
-    private static final int HEAD = 12; // bytes of a frame before its payload
+    private static final int HEAD = 12; // frame header size in bytes
 
     @TempDir
     Path base;
@@ -47,17 +49,17 @@ class ChainSyncTest {
     private Site site;
     private Site.Node leader;
     private Uplink leadersLink;
-    private final List<Site.Node> followers = new ArrayList<>(); // in the order of the chain
+    private final List<Site.Node> followers = new ArrayList<>(); // in chain order
     private final List<Uplink> links = new ArrayList<>();
 
     @BeforeEach
-    void build() throws IOException {
+    void setUp() throws IOException {
         site = new Site(base);
         for (String name : List.of("a", "b", "c", "d")) {
             followers.add(site.host(name));
         }
         followers.sort(Comparator.comparing(host -> host.identity.id()));
-        Collections.rotate(followers, 2); // so that the chain passes the end of the ring
+        Collections.rotate(followers, 2); // makes the chain wrap around the end of the ring
         leader = followers.remove(0);
         leadersLink = new Uplink(leader, RATE);
         for (Site.Node follower : followers) {
@@ -67,7 +69,7 @@ class ChainSyncTest {
     }
 
     @AfterEach
-    void end() throws Exception {
+    void tearDown() throws Exception {
         site.close();
     }
 
@@ -79,7 +81,7 @@ class ChainSyncTest {
     }
 
     @Test
-    void theLeaderSendsContentOnceAndTheFollowersPassItOn() throws IOException {
+    void theLeaderSendsContentOnceAndTheFollowersForwardIt() throws IOException {
         byte[] bytes = Site.random(8 * MIB, 1);
 
         CatalogItem item = leader.upload("bundle", bytes);
@@ -89,7 +91,7 @@ class ChainSyncTest {
     }
 
     @Test
-    void chunksTravelWhileTheUploadRunsAndNothingIsListedBeforeItsEnd() throws IOException {
+    void chunksArePrefetchedDuringAnUploadButTheItemAppearsOnlyAfterIt() throws IOException {
         byte[] bytes = Site.random(16 * MIB, 2);
         String id = leader.uploads
                 .create("bundle", OptionalLong.of(bytes.length), Site.ADMIN)
@@ -106,17 +108,17 @@ class ChainSyncTest {
         assertThat(leadersLink.sent()).isLessThan(24L * MIB);
     }
 
-    /** Cuts off all other followers: they might probe the leader, which takes bytes and channels too. */
+    /** Isolates all other followers, because their probes of the leader would also use bytes and channels. */
     private Site.Node onlyFollower() {
         followers.subList(1, 3).forEach(host -> site.network.isolate(host.identity.id()));
         return followers.get(0);
     }
 
     /**
-     * What was asked for takes longer here than a transfer may take to give way, so a new one would need a new channel.
+     * The outstanding requests outlast the grace period for yielding, so a restarted transfer would need a new channel.
      */
     @Test
-    void theTransferOfAnUploadGoesOnWhenTheContentIsListed() throws IOException {
+    void aPrefetchContinuesWhenTheItemIsAddedToTheCatalog() throws IOException {
         Site.Node follower = onlyFollower();
         leadersLink.limit(MIB);
         byte[] bytes = Site.random(16 * MIB, 10);
@@ -137,7 +139,7 @@ class ChainSyncTest {
 
     @ParameterizedTest
     @CsvSource({"1, 1, 1", "20, 6, 16"})
-    void onlyAFarHostIsAskedOnSeveralChannels(int millis, int least, int most) throws IOException {
+    void onlyAHighLatencySourceGetsSeveralChannels(int millis, int min, int max) throws IOException {
         Site.Node follower = onlyFollower();
         follower.connectTime = Duration.ofMillis(millis);
         leadersLink.limit(8 * MIB);
@@ -145,11 +147,11 @@ class ChainSyncTest {
 
         assertReaches(List.of(follower), leader.upload("bundle", bytes), bytes);
 
-        assertThat(leadersLink.bulkChannels()).isBetween(least, most);
+        assertThat(leadersLink.bulkChannels()).isBetween(min, max);
     }
 
     @Test
-    void whoWatchesTheItemsHearsWhenOneIsHereButNothingOfItsProgress() throws IOException {
+    void itemWatchersAreNotifiedOfCompletionButNotOfProgress() throws IOException {
         Site.Node follower = onlyFollower();
         leadersLink.limit(2 * MIB);
         CatalogItem item = leader.upload("bundle", Site.random(8 * MIB, 12));
@@ -166,8 +168,8 @@ class ChainSyncTest {
     }
 
     @Test
-    void aSlowHostIsPassedOver() throws IOException {
-        links.get(0).limit(128 << 10); // it would take a minute
+    void aSlowHostIsBypassed() throws IOException {
+        links.get(0).limit(128 << 10); // the transfer would take a minute
         byte[] bytes = Site.random(8 * MIB, 3);
 
         CatalogItem item = leader.upload("bundle", bytes);
@@ -177,7 +179,7 @@ class ChainSyncTest {
     }
 
     @Test
-    void theChainClosesBehindAHostThatDies() throws IOException {
+    void theChainRoutesAroundAHostThatDies() throws IOException {
         leadersLink.limit(8 * MIB);
         byte[] bytes = Site.random(8 * MIB, 4);
         CatalogItem item = leader.upload("bundle", bytes);
@@ -192,7 +194,7 @@ class ChainSyncTest {
     static Stream<Named<Consumer<Uplink>>> attacks() {
         return Stream.of(
                 Named.of(
-                        "wrong bytes",
+                        "corrupt data",
                         link -> link.tamper(frame -> {
                             frame[frame.length - 1] ^= 1;
                             return frame;
@@ -200,7 +202,7 @@ class ChainSyncTest {
                 Named.of("too many bytes", link -> link.tamper(frame -> withLength(frame, frame.length - HEAD + 1))),
                 Named.of("too few bytes", link -> link.tamper(frame -> withLength(frame, frame.length - HEAD - 1))),
                 Named.of("no bytes", Uplink::fallSilent),
-                Named.of("a byte now and then", link -> link.trickleIf(() -> true)));
+                Named.of("a trickle of bytes", link -> link.trickleIf(() -> true)));
     }
 
     private static byte[] withLength(byte[] frame, int length) {
@@ -211,7 +213,7 @@ class ChainSyncTest {
 
     @ParameterizedTest
     @MethodSource("attacks")
-    void aHostileRelayIsNamedAndBypassed(Consumer<Uplink> attack, TestInfo test) throws IOException {
+    void aHostileRelayIsAuditedAndBypassed(Consumer<Uplink> attack, TestInfo test) throws IOException {
         attack.accept(links.get(0));
         byte[] bytes = Site.random(3 * MIB, 5);
 
@@ -228,11 +230,11 @@ class ChainSyncTest {
     }
 
     @Test
-    void aHostThatHasSmallContentAndTricklesIsNamedAndLeft() throws IOException {
+    void aSourceThatTricklesSmallContentIsAuditedAndAbandoned() throws IOException {
         byte[] bytes = Site.random(MIB / 2, 6);
         CatalogItem item = leader.upload("bundle", bytes);
         assertReaches(followers, item, bytes);
-        AtomicReference<Site.Node> hostile = new AtomicReference<>(); // whoever is asked first
+        AtomicReference<Site.Node> hostile = new AtomicReference<>(); // the first host that is asked
         for (Site.Node host : followers) {
             links.get(followers.indexOf(host)).trickleIf(() -> isFirst(hostile, host));
         }
@@ -254,7 +256,7 @@ class ChainSyncTest {
     }
 
     @Test
-    void textTravelsCompressed() throws IOException {
+    void textIsTransferredCompressed() throws IOException {
         StringBuilder text = new StringBuilder();
         new Random(7).ints(200_000, 0, 1000).forEach(number -> text.append("line with " + number + "\n"));
         byte[] bytes = text.toString().getBytes(StandardCharsets.US_ASCII);
@@ -265,7 +267,7 @@ class ChainSyncTest {
         assertThat(leadersLink.sent()).isLessThan(bytes.length / 2);
     }
 
-    /** A byte is changed in every other MiB, and some are inserted and deleted. */
+    /** Changes one byte in every other MiB, and inserts and deletes some bytes. */
     private static byte[] update(byte[] before) {
         byte[] after = before.clone();
         for (int at = MIB + MIB / 2; at < after.length; at += 2 * MIB) {
@@ -276,7 +278,7 @@ class ChainSyncTest {
     }
 
     @Test
-    void anUpdateMovesOnlyWhatChangedWhateverItsName() throws IOException {
+    void anUpdateTransfersOnlyTheDeltaRegardlessOfItsName() throws IOException {
         List<Site.Node> one = List.of(onlyFollower());
         byte[] before = Site.random(8 * MIB, 8);
         assertReaches(one, leader.upload("app-1.tar", before), before);
@@ -290,7 +292,7 @@ class ChainSyncTest {
     }
 
     @Test
-    void anUpdateArrivesThoughTheEarlierVersionIsDamagedAndNobodyIsBlamed() throws IOException {
+    void anUpdateSyncsWithoutBlamingAHostIfTheEarlierVersionIsCorrupt() throws IOException {
         byte[] before = Site.random(4 * MIB, 9);
         CatalogItem old = leader.upload("app-1.tar", before);
         assertReaches(followers, old, before);

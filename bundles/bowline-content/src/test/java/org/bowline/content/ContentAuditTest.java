@@ -20,16 +20,16 @@ import org.bowline.api.content.Digest;
 import org.bowline.api.content.Uploads.Upload;
 import org.junit.jupiter.api.Test;
 
-/** What people and other hosts do to content stands in the audit log, each act once. */
+/** Each action that users or other hosts perform on content is recorded in the audit log exactly once. */
 class ContentAuditTest extends ContentSiteFixture {
     private static final Digest OTHER = Site.digest(new byte[] {9});
 
-    private static void refused(ThrowingCallable act) {
+    private static void assertRefused(ThrowingCallable act) {
         assertThatThrownBy(act).isInstanceOf(RefusedException.class);
     }
 
     @Test
-    void whoUploadedAndWhoRetiredIsWrittenDown() throws Exception {
+    void uploadsAndRetirementsAreAuditedWithTheirActor() throws Exception {
         CatalogItem item = a.upload("os.tar", Site.random(2000, 1));
         a.catalog.retire(item.digest(), Optional.empty(), new Actor("ben", "shell"));
 
@@ -45,12 +45,12 @@ class ContentAuditTest extends ContentSiteFixture {
     }
 
     @Test
-    void aRefusalIsWrittenDownWithItsCause() throws Exception {
+    void aRefusalIsAuditedWithItsCause() throws Exception {
         CatalogItem item = a.upload("os.tar", Site.random(20, 2));
         b.follow(a);
-        refused(() -> b.uploads.create("x", OptionalLong.empty(), Site.ADMIN));
-        refused(() -> b.catalog.retire(item.digest(), Optional.empty(), Site.ADMIN));
-        refused(() -> a.catalog.retire(OTHER, Optional.empty(), Site.ADMIN));
+        assertRefused(() -> b.uploads.create("x", OptionalLong.empty(), Site.ADMIN));
+        assertRefused(() -> b.catalog.retire(item.digest(), Optional.empty(), Site.ADMIN));
+        assertRefused(() -> a.catalog.retire(OTHER, Optional.empty(), Site.ADMIN));
 
         assertThat(b.audit.acts())
                 .extracting(AuditEvent::outcome, AuditEvent::action, AuditEvent::subject, AuditEvent::cause)
@@ -65,11 +65,11 @@ class ContentAuditTest extends ContentSiteFixture {
     }
 
     @Test
-    void whatAClusterRunsIsNotRetired() throws Exception {
+    void contentThatAClusterUsesCannotBeRetired() throws Exception {
         CatalogItem item = a.upload("etcd.provider", Site.random(20, 3));
         a.need(item.digest());
 
-        refused(() -> a.catalog.retire(item.digest(), Optional.empty(), Site.ADMIN));
+        assertRefused(() -> a.catalog.retire(item.digest(), Optional.empty(), Site.ADMIN));
 
         assertThat(a.catalog.items()).containsExactly(item);
         assertThat(a.audit.acts())
@@ -87,13 +87,13 @@ class ContentAuditTest extends ContentSiteFixture {
     }
 
     @Test
-    void anUploadThatIsRefusedOnTheWayHasItsActor() throws Exception {
+    void anUploadThatIsRefusedMidwayIsAuditedWithItsActor() throws Exception {
         Upload upload = a.uploads.create("os.tar", OptionalLong.of(3), Site.ADMIN);
-        refused(() -> append(upload.id(), 1, 2));
-        refused(() -> append(upload.id(), 0, 4));
+        assertRefused(() -> append(upload.id(), 1, 2));
+        assertRefused(() -> append(upload.id(), 0, 4));
         Upload wrong = a.uploads.create("os.tar", OptionalLong.of(3), Site.ADMIN);
         append(wrong.id(), 0, 3);
-        refused(() -> a.uploads.finish(wrong.id(), Optional.of(OTHER)));
+        assertRefused(() -> a.uploads.finish(wrong.id(), Optional.of(OTHER)));
 
         assertThat(a.audit.acts())
                 .extracting(AuditEvent::actor, AuditEvent::action, AuditEvent::cause)
@@ -108,8 +108,8 @@ class ContentAuditTest extends ContentSiteFixture {
     }
 
     @Test
-    void aNameThatIsRefusedIsNotShown() {
-        refused(() -> a.uploads.create("evil\u001b[2J", OptionalLong.empty(), Site.ADMIN));
+    void anInvalidNameIsNotWrittenToTheAuditLog() {
+        assertRefused(() -> a.uploads.create("evil\u001b[2J", OptionalLong.empty(), Site.ADMIN));
 
         assertThat(a.audit.acts()).hasSize(1);
         assertThat(a.audit.acts().get(0).cause()).isEqualTo("content-name-invalid");
@@ -117,8 +117,8 @@ class ContentAuditTest extends ContentSiteFixture {
     }
 
     @Test
-    void whoGivesTamperedChunksIsNamedOnce() throws Exception {
-        CatalogItem item = a.upload("bundle", Site.random(40 << 20, 3)); // worth several channels
+    void aHostThatSendsTamperedChunksIsAuditedOnce() throws Exception {
+        CatalogItem item = a.upload("bundle", Site.random(40 << 20, 3)); // large enough for several channels
         a.serve(new Liar(a.store));
 
         b.follow(a);

@@ -29,18 +29,18 @@ import org.bowline.content.store.DiskContentStore;
 import org.bowline.content.wire.ContentServer;
 import org.junit.jupiter.api.Test;
 
-/** Whole content modules of several hosts over a network in memory. */
+/** Runs the complete content modules of several hosts over an in-memory network. */
 class ContentGroupTest extends ContentSiteFixture {
     private static final int MIB = 1 << 20;
 
-    private static void refused(Refusal refusal, ThrowingCallable act) {
+    private static void assertRefused(Refusal refusal, ThrowingCallable act) {
         assertThatThrownBy(act)
                 .isInstanceOfSatisfying(
                         RefusedException.class, e -> assertThat(e.refusal()).isEqualTo(refusal));
     }
 
     @Test
-    void whatIsUploadedOnTheLeaderReachesEveryFollower() throws Exception {
+    void anUploadOnTheLeaderReachesEveryFollower() throws Exception {
         Site.Node c = site.host("c");
         b.follow(a);
         c.follow(a);
@@ -58,7 +58,7 @@ class ContentGroupTest extends ContentSiteFixture {
     }
 
     @Test
-    void whoWaitsForAPlaceIsSyncing() throws Exception {
+    void aHostThatWaitsForABusySourceIsSyncing() throws Exception {
         CatalogItem item = a.upload("bundle", Site.random(1000, 2));
         AtomicInteger closed = new AtomicInteger();
         a.serve(new ProtocolHandler() {
@@ -104,7 +104,7 @@ class ContentGroupTest extends ContentSiteFixture {
     }
 
     @Test
-    void aLatecomerGetsEverything() throws Exception {
+    void aHostThatLinksLaterReceivesAllContent() throws Exception {
         CatalogItem one = a.upload("one", Site.random(2 * MIB, 3));
         CatalogItem two = a.upload("two", Site.random(300, 4));
 
@@ -122,16 +122,16 @@ class ContentGroupTest extends ContentSiteFixture {
                         RefusedException.class, e -> assertThat(e.refusal()).isEqualTo(Refusal.USE_THE_LEADER))
                 .hasMessageContaining("https://127.0.0.1:5080");
         CatalogItem item = a.upload("bundle", Site.random(10, 5));
-        refused(Refusal.USE_THE_LEADER, () -> b.retire(item));
+        assertRefused(Refusal.USE_THE_LEADER, () -> b.retire(item));
     }
 
     @Test
-    void aFollowerKilledOnTheWayGoesOnWithWhatItHas() throws Exception {
+    void aFollowerResumesAnInterruptedTransferAfterARestart() throws Exception {
         CatalogItem item = a.upload("bundle", Site.random(24 * MIB, 6));
         BreakingContentServer tap = new BreakingContentServer(a.store, 6 * MIB);
         a.serve(tap);
         b.follow(a);
-        await().until(tap::isDry);
+        await().until(tap::isLimitReached);
         assertThat(b.store.held()).isEmpty();
 
         b.restart();
@@ -163,7 +163,7 @@ class ContentGroupTest extends ContentSiteFixture {
     }
 
     @Test
-    void theSameNameWithOtherBytesIsAnotherRevision() throws Exception {
+    void differentContentUnderTheSameNameIsANewRevision() throws Exception {
         byte[] bytes = Site.random(1000, 8);
         CatalogItem first = a.upload("bundle", bytes);
         CatalogItem again = a.upload("bundle", bytes);
@@ -177,7 +177,7 @@ class ContentGroupTest extends ContentSiteFixture {
     }
 
     @Test
-    void whoLeavesKeepsTheContentUnderItsNamesAndRevisions() throws Exception {
+    void anUnlinkedHostKeepsItsContentNamesAndRevisions() throws Exception {
         b.follow(a);
         CatalogItem first = a.upload("bundle", Site.random(1000, 10));
         CatalogItem second = a.upload("bundle", Site.random(2 * MIB, 11));
@@ -214,21 +214,21 @@ class ContentGroupTest extends ContentSiteFixture {
     }
 
     @Test
-    void whatAJoiningHostBringsBecomesTheGroups() throws Exception {
+    void theContentOfAJoiningHostIsAddedToTheGroup() throws Exception {
         CatalogItem own = a.upload("bundle", Site.random(1000, 12));
-        CatalogItem brought = b.upload("bundle", Site.random(2 * MIB, 13));
+        CatalogItem joined = b.upload("bundle", Site.random(2 * MIB, 13));
         CatalogItem other = b.upload("other", Site.random(100, 14));
-        assertThat(new ContentLinkParticipant(b.store, b.listing).brings())
+        assertThat(new ContentLinkParticipant(b.store, b.contentSlice).brings())
                 .containsExactly("bundle, revision 1, 2.0 MiB", "other, revision 1, 100 bytes");
 
         b.follow(a);
 
-        await().until(() -> a.holds(brought) && a.holds(other) && b.holds(own));
+        await().until(() -> a.holds(joined) && a.holds(other) && b.holds(own));
         assertThat(a.catalog.items())
                 .extracting(CatalogItem::name, CatalogItem::revision, CatalogItem::digest)
                 .containsExactly(
                         tuple("bundle", 1, own.digest()),
-                        tuple("bundle", 2, brought.digest()),
+                        tuple("bundle", 2, joined.digest()),
                         tuple("other", 1, other.digest()));
         assertThat(b.catalog.items()).isEqualTo(a.catalog.items());
     }
@@ -242,14 +242,14 @@ class ContentGroupTest extends ContentSiteFixture {
     }
 
     @Test
-    void whoHoldsNothingOffersNothing() throws IOException {
-        assertThat(new ContentLinkParticipant(b.store, b.listing).offer(new byte[0]))
+    void aHostWithoutContentSendsAnEmptyOffer() throws IOException {
+        assertThat(new ContentLinkParticipant(b.store, b.contentSlice).offer(new byte[0]))
                 .isEmpty();
     }
 
     @Test
     void anOfferThatCannotBeReadChangesNothing() {
-        ContentLinkParticipant link = new ContentLinkParticipant(a.store, a.listing);
+        ContentLinkParticipant link = new ContentLinkParticipant(a.store, a.contentSlice);
 
         assertThatThrownBy(() -> link.accept(b.identity.id(), new byte[] {1, 2, 3}, Site.ADMIN))
                 .isInstanceOf(IOException.class);
@@ -261,25 +261,25 @@ class ContentGroupTest extends ContentSiteFixture {
     }
 
     @Test
-    void retiredContentComesFreeOnEveryHost() throws Exception {
+    void retiringContentFreesSpaceOnEveryHost() throws Exception {
         b.follow(a);
         CatalogItem kept = a.upload("kept", Site.random(MIB, 15));
-        CatalogItem gone = a.upload("gone", Site.random(3 * MIB, 16));
-        await().until(() -> b.holds(kept) && b.holds(gone));
+        CatalogItem retired = a.upload("gone", Site.random(3 * MIB, 16));
+        await().until(() -> b.holds(kept) && b.holds(retired));
 
-        a.retire(gone);
+        a.retire(retired);
 
         for (Site.Node node : List.of(a, b)) {
             await().until(() -> node.store.space().used() < 2 * MIB);
             assertThat(node.store.held()).containsExactly(kept.digest());
             assertThat(node.bytes(kept.digest())).hasSize(MIB);
         }
-        refused(Refusal.CONTENT_UNKNOWN, () -> a.retire(gone));
-        refused(Refusal.CONTENT_NOT_HERE, () -> b.store.open(gone.digest(), 0));
+        assertRefused(Refusal.CONTENT_UNKNOWN, () -> a.retire(retired));
+        assertRefused(Refusal.CONTENT_NOT_HERE, () -> b.store.open(retired.digest(), 0));
     }
 
     @Test
-    void aFullFollowerSaysWhatItNeedsAndGoesOnWhenThereIsSpace() throws Exception {
+    void aFullFollowerReportsTheSpaceItNeedsAndResumesOnceItIsFree() throws Exception {
         Site.Node small = site.host("small", 5 * MIB);
         CatalogItem first = a.upload("first", Site.random(3 * MIB, 17));
         small.follow(a);
@@ -288,10 +288,10 @@ class ContentGroupTest extends ContentSiteFixture {
         CatalogItem second = a.upload("second", Site.random(4 * MIB, 18));
 
         await().until(() -> small.sync.status(second).state() == HostContentStatus.State.NOT_SYNCED);
-        assertThat(small.sync.status(second).reason()).isEqualTo("The store is full: needs 4.0 MiB, has 2.0 MiB");
-        assertThat(small.sync.status(second).fix()).contains("Remove content");
+        assertThat(small.sync.status(second).reason()).contains("4.0 MiB needed", "2.0 MiB free");
+        assertThat(small.sync.status(second).fix()).isEqualTo(Refusal.STORE_FULL.fix());
         await().until(() -> a.sees(small, second)
-                .filter(h -> h.reason().contains("needs 4.0 MiB"))
+                .filter(h -> h.reason().contains("4.0 MiB needed"))
                 .isPresent());
         assertThat(small.bytes(first.digest())).hasSize(3 * MIB);
 
@@ -314,19 +314,19 @@ class ContentGroupTest extends ContentSiteFixture {
     }
 
     @Test
-    void whatAJoiningHostBringsUnderAWrongDigestIsNotTaken() throws Exception {
-        CatalogItem right = b.upload("bundle", Site.random(1000, 20));
-        CatalogItem offered = b.forge(right, Site.digest(new byte[] {1}));
+    void contentThatAJoiningHostOffersUnderAWrongDigestIsRejected() throws Exception {
+        CatalogItem intact = b.upload("bundle", Site.random(1000, 20));
+        CatalogItem offered = b.forge(intact, Site.digest(new byte[] {1}));
 
         b.follow(a);
 
-        await().until(() -> a.holds(right));
-        await().until(() -> a.sync.status(offered).reason().equals("The bytes do not have its digest"));
-        assertThat(a.store.held()).containsExactly(right.digest());
+        await().until(() -> a.holds(intact));
+        await().until(() -> a.sync.status(offered).reason().contains("does not match its digest"));
+        assertThat(a.store.held()).containsExactly(intact.digest());
     }
 
     @Test
-    void manySmallBundlesArriveInNoTime() throws Exception {
+    void manySmallItemsSyncQuickly() throws Exception {
         b.follow(a);
         for (int i = 0; i < 30; i++) {
             a.upload("bundle " + i, Site.random(1000 + i, 100 + i));
@@ -340,7 +340,7 @@ class ContentGroupTest extends ContentSiteFixture {
     }
 
     @Test
-    void twoContentsOfOneNameAndRevisionAreToldApart() throws Exception {
+    void itemsWithTheSameNameAndRevisionAreRenumbered() throws Exception {
         CatalogItem first = a.upload("bundle", Site.random(10, 21));
         CatalogItem second = Site.renamed(first, Site.digest(new byte[] {2}));
         var slice = a.group.slice(ContentSlice.SLICE, CatalogItem.class);
@@ -353,23 +353,23 @@ class ContentGroupTest extends ContentSiteFixture {
     }
 
     @Test
-    void aManifestThatIsNotTheItemsIsNamedAndHarmsNothing() throws Exception {
+    void aMismatchedManifestIsReportedAndDoesNotAffectOtherContent() throws Exception {
         CatalogItem first = a.upload("bundle", Site.random(MIB, 23));
         CatalogItem second = Site.renamed(first, Site.digest(new byte[] {3}));
         var slice = a.group.slice(ContentSlice.SLICE, CatalogItem.class);
 
         a.group.commit(Commit.of(Site.ADMIN, slice.put(second.digest().value(), second)));
 
-        await().until(() -> a.sync.status(second).reason().equals("Its list of chunks is not valid"));
+        await().until(() -> a.sync.status(second).reason().contains("manifest is invalid"));
         assertThat(a.store.fetches().all()).isEmpty();
-        CatalogItem gone = a.upload("gone", Site.random(MIB, 24));
-        a.retire(gone);
+        CatalogItem retired = a.upload("gone", Site.random(MIB, 24));
+        a.retire(retired);
         await().until(() -> a.store.space().used() < 2 * MIB);
         assertThat(a.bytes(first.digest())).hasSize(MIB);
     }
 
     @Test
-    void watchersHearOfChanges() throws Exception {
+    void watchersAreNotifiedOfChanges() throws Exception {
         AtomicInteger calls = new AtomicInteger();
         Subscription watch = a.catalog.watch(calls::incrementAndGet);
 

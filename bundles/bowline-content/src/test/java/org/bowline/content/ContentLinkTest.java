@@ -51,8 +51,8 @@ class ContentLinkTest {
                 new MemoryGroup.World(), new Member(self.id(), self.key(), TestHost.linkableFacts("a"), 0)));
     }
 
-    /** A store with that many references; an offer needs nothing else. */
-    private DiskContentStore holding(int count, Path data) throws IOException {
+    /** Creates a store with the given number of references, which is all that an offer needs. */
+    private DiskContentStore storeWith(int count, Path data) throws IOException {
         Path references = Files.createDirectories(data.resolve("refs"));
         for (int i = 0; i < count; i++) {
             Digest digest = Site.digest(Site.random(8, i));
@@ -77,8 +77,8 @@ class ContentLinkTest {
     }
 
     @Test
-    void aHostBringsTenThousandFilesAndThePreviewSumsThemUp(@TempDir Path data) throws Exception {
-        DiskContentStore store = holding(10_000, data);
+    void aHostCanOfferTenThousandFilesAndThePreviewSummarisesThem(@TempDir Path data) throws Exception {
+        DiskContentStore store = storeWith(10_000, data);
         ContentLinkParticipant joining = new ContentLinkParticipant(store, newCatalog());
         ContentSlice leaders = newCatalog();
 
@@ -91,7 +91,7 @@ class ContentLinkTest {
 
     @Test
     void onlyContentThatTheLeaderLacksCountsTowardsTheLimit(@TempDir Path data) throws Exception {
-        DiskContentStore store = holding(20_000, data);
+        DiskContentStore store = storeWith(20_000, data);
         ContentLinkParticipant joining = new ContentLinkParticipant(store, newCatalog());
         ContentSlice catalog = newCatalog();
         ContentLinkParticipant leader = new ContentLinkParticipant(store, catalog);
@@ -113,21 +113,21 @@ class ContentLinkTest {
     }
 
     @Test
-    void anyOffer(@TempDir Path data) throws Exception {
+    void arbitraryOffersAreAcceptedOrRejectedCleanly(@TempDir Path data) throws Exception {
         DiskContentStore store = DiskContentStore.at(data, 0);
         String item = String.format(ITEM, DIGEST, DIGEST, self.id());
 
         Fuzz.feed(
                 json -> {
-                    ContentSlice listing = newCatalog();
+                    ContentSlice contentSlice = newCatalog();
                     byte[] offer;
                     try {
                         offer = gzip(json);
                     } catch (Exception e) {
                         throw new IllegalStateException(e);
                     }
-                    new ContentLinkParticipant(store, listing).accept(self.id(), offer, Actor.SYSTEM);
-                    return listing.all().values();
+                    new ContentLinkParticipant(store, contentSlice).accept(self.id(), offer, Actor.SYSTEM);
+                    return contentSlice.all().values();
                 },
                 ("[" + item + "]").getBytes(StandardCharsets.UTF_8));
         store.close();

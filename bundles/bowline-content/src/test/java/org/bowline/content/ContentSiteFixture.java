@@ -16,14 +16,14 @@ abstract class ContentSiteFixture {
     Site.Node b;
 
     @BeforeEach
-    void build() throws IOException {
+    void setUp() throws IOException {
         site = new Site(base);
         a = site.host("a");
         b = site.host("b");
     }
 
     @AfterEach
-    void end() throws Exception {
+    void tearDown() throws Exception {
         site.close();
     }
 }

@@ -17,30 +17,30 @@ import org.bowline.api.RefusedException;
 import org.bowline.api.content.CatalogItem;
 import org.junit.jupiter.api.Test;
 
-/** Disks change bytes, and lose them: content becomes whole again, and no host is blamed. */
+/** Content that is corrupted or lost on disk is repaired, and no other host is blamed for it. */
 class DamageTest extends ContentSiteFixture {
     private static final int MIB = 1 << 20;
 
     private final byte[] bytes = Site.random(4 * MIB, 1);
 
     @Test
-    void damagedChunksAreFetchedAgainBeforeTheyAreGivenToOthers() throws Exception {
+    void corruptChunksAreFetchedAgainBeforeTheyAreServed() throws Exception {
         CatalogItem item = onBoth();
         a.damageChunks(item);
 
-        assertPassesOn(item);
+        assertServesIntactCopy(item);
     }
 
     @Test
-    void aDamagedManifestIsFetchedAgainBeforeItIsGivenToOthers() throws Exception {
+    void aCorruptManifestIsFetchedAgainBeforeItIsServed() throws Exception {
         CatalogItem item = onBoth();
         a.damageManifest(item);
 
-        assertPassesOn(item);
+        assertServesIntactCopy(item);
     }
 
     @Test
-    void chunksThatARestoreLeftOutAreFetchedBeforeAnybodyReadsThem() throws Exception {
+    void chunksMissingAfterARestoreAreFetchedWithoutWaitingForARead() throws Exception {
         CatalogItem item = onBoth();
         b.stop();
         Path chunk;
@@ -62,8 +62,8 @@ class DamageTest extends ContentSiteFixture {
         return item;
     }
 
-    /** To a third host that reaches nobody else. */
-    private void assertPassesOn(CatalogItem item) throws Exception {
+    /** Asserts that host a serves the item to a third host that can reach no other source. */
+    private void assertServesIntactCopy(CatalogItem item) throws Exception {
         Site.Node c = site.host("c");
         site.network.cut(b.identity.id(), c.identity.id());
 
@@ -76,19 +76,19 @@ class DamageTest extends ContentSiteFixture {
     }
 
     @Test
-    void whatAJoiningHostBringsIsNotBlamedForDamagedChunksOfOldContent() throws Exception {
+    void aJoiningHostsContentSyncsEvenIfItSharesCorruptLocalChunks() throws Exception {
         CatalogItem old = a.upload("old", Arrays.copyOf(bytes, 3 * MIB));
-        CatalogItem brought = b.upload("bundle", bytes);
+        CatalogItem joined = b.upload("bundle", bytes);
         a.damageChunks(old);
 
         b.follow(a);
 
-        await().until(() -> a.holds(brought));
-        assertThat(a.bytes(brought.digest())).isEqualTo(bytes);
+        await().until(() -> a.holds(joined));
+        assertThat(a.bytes(joined.digest())).isEqualTo(bytes);
     }
 
     @Test
-    void anUploadGoesBackToWhereTheDiskHasLostSomething() throws Exception {
+    void anUploadRewindsToTheFirstLostChunk() throws Exception {
         String id = a.uploads.create("bundle", OptionalLong.empty(), Site.ADMIN).id();
         a.uploads.append(id, 0, new ByteArrayInputStream(bytes));
 
@@ -111,7 +111,7 @@ class DamageTest extends ContentSiteFixture {
         }
     }
 
-    /** What is missing, to the end. */
+    /** Sends the rest of the upload. */
     private void send(String id) throws IOException {
         int from = (int) a.uploads.find(id).orElseThrow().offset();
         assertThat(from).isLessThan(bytes.length);

@@ -26,11 +26,11 @@ import org.bowline.base.archive.TarHeader;
 import org.bowline.testkit.TestTar;
 import org.junit.jupiter.api.Test;
 
-/** Many files in one upload. */
+/** Tests uploading and retiring folders with many files. */
 class FolderTest extends ContentSiteFixture {
     private static final byte[] SMALL = Site.random(700, 1);
 
-    /** A tar archive that is being written. */
+    /** Builds a tar archive. */
     private static final class Tar {
         private final ByteArrayOutputStream out = new ByteArrayOutputStream();
 
@@ -74,11 +74,11 @@ class FolderTest extends ContentSiteFixture {
         List<CatalogItem> items =
                 unpack(a, new Tar().files(600, i -> Site.random(100, i)).end()).items();
 
-        assertThat(a.listing.all().values().stream().map(Entry::revision).distinct())
+        assertThat(a.contentSlice.all().values().stream().map(Entry::revision).distinct())
                 .hasSize(2);
         assertThat(a.audit.acts())
                 .containsExactly(
-                        AuditEvent.done(Site.ADMIN, "content.add", "", "600 files, 58.6 KiB, the first is maps/0"));
+                        AuditEvent.done(Site.ADMIN, "content.add", "", "600 files, 58.6 KiB, starting with maps/0"));
         await().until(() -> b.store.held().size() == 600);
         await().until(() -> a.sees(b, items.get(599))
                 .filter(HostContentStatus.SYNCED::equals)
@@ -99,14 +99,14 @@ class FolderTest extends ContentSiteFixture {
         b.follow(a);
 
         for (CatalogItem lost : List.of(items.get(3), items.get(11))) {
-            await().until(() -> b.sync.status(lost).reason().equals("No host that answers has it"));
+            await().until(() -> b.sync.status(lost).reason().contains("No reachable host"));
         }
         assertThat(b.store.held()).hasSize(18);
         assertThat(b.bytes(items.get(19).digest())).isEqualTo(Site.random(2000, 19));
     }
 
     @Test
-    void aHolderThatSendsFileAfterFileSlowlyIsLeft() throws Exception {
+    void aSourceThatSendsEveryFileSlowlyIsAbandoned() throws Exception {
         b.follow(a);
         List<CatalogItem> items =
                 unpack(a, new Tar().files(100, i -> Site.random(2000, i)).end()).items();
@@ -119,7 +119,7 @@ class FolderTest extends ContentSiteFixture {
             Uplink link = new Uplink(holder, 1 << 20);
             link.tamper(frame -> {
                 if (!slowed.getAndSet(true)) {
-                    link.limit(2000); // the one that is asked first would take 100 s
+                    link.limit(2000); // the first source would take 100 s
                 }
                 return frame;
             });
@@ -132,7 +132,7 @@ class FolderTest extends ContentSiteFixture {
     }
 
     @Test
-    void aNearlyFullFollowerTakesTheFilesThatFit() throws Exception {
+    void aNearlyFullFollowerFetchesTheFilesThatFit() throws Exception {
         Site.Node small = site.host("small", 55_000);
         List<CatalogItem> items =
                 unpack(a, new Tar().files(8, i -> Site.random(10_000, i)).end()).items();
@@ -147,7 +147,7 @@ class FolderTest extends ContentSiteFixture {
     }
 
     @Test
-    void eachFileBecomesWhatItWouldBeAlone() throws Exception {
+    void eachFileProducesTheSameItemAsASeparateUpload() throws Exception {
         byte[] gzip = Site.random(3 << 20, 2);
         gzip[0] = 0x1f;
         gzip[1] = (byte) 0x8b;
@@ -158,17 +158,17 @@ class FolderTest extends ContentSiteFixture {
 
         assertThat(items.get(3).kind()).isEqualTo(Kind.PROVIDER);
         for (int i = 0; i < files.size(); i++) {
-            CatalogItem alone = b.upload("maps/" + i, files.get(i));
+            CatalogItem separate = b.upload("maps/" + i, files.get(i));
             assertThat(items.get(i))
                     .usingRecursiveComparison()
                     .ignoringFields("addedOn", "addedAt")
-                    .isEqualTo(alone);
-            assertThat(a.bytes(alone.digest())).isEqualTo(files.get(i));
+                    .isEqualTo(separate);
+            assertThat(a.bytes(separate.digest())).isEqualTo(files.get(i));
         }
     }
 
     @Test
-    void onlyWhatChangedGetsANewRevisionAndEqualFilesShareAnItem() throws Exception {
+    void onlyChangedFilesGetANewRevisionAndIdenticalFilesShareAnItem() throws Exception {
         unpack(a, new Tar().file("./a", SMALL).file("./K\u00fcste/b", SMALL).end());
 
         Uploads.Unpacked again = unpack(
@@ -187,7 +187,7 @@ class FolderTest extends ContentSiteFixture {
     }
 
     @Test
-    void aFolderIsRemovedInFewCommitsWithOneAuditLineAndComesFreeOnAFollower() throws Exception {
+    void retiringAFolderTakesFewCommitsAndOneAuditLineAndFreesSpaceOnFollowers() throws Exception {
         b.follow(a);
         unpack(a, new Tar().files(1500, i -> Site.random(100, i)).end());
         await().until(() -> b.store.held().size() == 1500);
@@ -201,12 +201,12 @@ class FolderTest extends ContentSiteFixture {
                 .hasSize(2)
                 .last()
                 .isEqualTo(AuditEvent.done(
-                        Site.ADMIN, "content.retire", "maps/", "1500 files, 146.5 KiB, the first is maps/0"));
+                        Site.ADMIN, "content.retire", "maps/", "1500 files, 146.5 KiB, starting with maps/0"));
         await().until(() -> b.store.held().isEmpty() && b.store.space().used() < 16 << 10);
     }
 
     @Test
-    void allRevisionsOfAFolderGoAndNamesOutsideItStay() throws Exception {
+    void retiringAFolderRemovesAllRevisionsButKeepsNamesOutsideIt() throws Exception {
         unpack(
                 a,
                 new Tar()
@@ -228,22 +228,22 @@ class FolderTest extends ContentSiteFixture {
                 .containsExactly("maps.txt", "maps2/a");
         assertThat(a.bytes(Site.digest(SMALL))).isEqualTo(SMALL);
         for (String empty : List.of("maps", "map", "", "/")) {
-            assertStays(a, empty, Refusal.CONTENT_UNKNOWN, "No content in");
+            assertRetireRefused(a, empty, Refusal.CONTENT_UNKNOWN, "does not contain files");
         }
     }
 
     @Test
-    void aFolderStaysWholeIfOneFileIsInUseOrAFollowerIsAsked() throws Exception {
+    void aFolderCannotBeRetiredOnAFollowerOrIfOneFileIsInUse() throws Exception {
         b.follow(a);
         unpack(a, new Tar().files(1500, i -> Site.random(10, i)).end());
-        CatalogItem used = List.copyOf(a.listing.all().values()).get(1499).value(); // not in the first commit
+        CatalogItem used = List.copyOf(a.contentSlice.all().values()).get(1499).value(); // not in the first commit
         a.need(used.digest());
 
-        assertStays(a, "maps", Refusal.CONTENT_IN_USE, used.name());
-        assertStays(b, "maps", Refusal.USE_THE_LEADER, "");
+        assertRetireRefused(a, "maps", Refusal.CONTENT_IN_USE, used.name());
+        assertRetireRefused(b, "maps", Refusal.USE_THE_LEADER, "");
     }
 
-    private void assertStays(Site.Node host, String folder, Refusal refusal, String detail) {
+    private void assertRetireRefused(Site.Node host, String folder, Refusal refusal, String detail) {
         List<CatalogItem> before = a.catalog.items();
         assertThatThrownBy(() -> host.catalog.retireFolder(folder, Site.ADMIN))
                 .isInstanceOfSatisfying(RefusedException.class, e -> {
@@ -254,12 +254,12 @@ class FolderTest extends ContentSiteFixture {
     }
 
     @Test
-    void anArchiveThatIsCutOffAnywhereLeavesNothing() {
+    void aTruncatedArchiveLeavesNothingBehind() {
         byte[] archive =
                 new Tar().file("a", SMALL).file("b", Site.random(700, 2)).end();
 
         for (int length = 0; length <= archive.length - 2 * TarHeader.BLOCK; length += TarHeader.BLOCK / 2) {
-            assertRefused(a, Arrays.copyOf(archive, length), Refusal.ARCHIVE_INVALID, "is truncated");
+            assertRefused(a, Arrays.copyOf(archive, length), Refusal.ARCHIVE_INVALID, "truncated");
         }
     }
 
@@ -279,35 +279,35 @@ class FolderTest extends ContentSiteFixture {
     }
 
     @Test
-    void oneBadNameRefusesAllFiles() {
+    void oneInvalidNameRejectsTheWholeFolder() {
         for (String name : List.of("../b", "/etc/b", "c//b", "c/./b", "b\nc", "x".repeat(201))) {
             byte[] archive = new Tar().file("a", SMALL).file(name, SMALL).end();
-            assertRefused(a, archive, Refusal.CONTENT_NAME_INVALID, "One of the files is called");
+            assertRefused(a, archive, Refusal.CONTENT_NAME_INVALID, "invalid name");
         }
         for (String again : List.of("a", "./a")) {
             byte[] archive = new Tar().file("a", SMALL).file(again, SMALL).end();
-            assertRefused(a, archive, Refusal.ARCHIVE_INVALID, "two members in one place: a");
+            assertRefused(a, archive, Refusal.ARCHIVE_INVALID, "duplicate path: a");
         }
     }
 
     @Test
-    void whatIsNoArchiveOfFilesIsRefused() {
-        assertRefused(a, SMALL, Refusal.ARCHIVE_INVALID, "is not an uncompressed tar archive");
-        assertRefused(a, new Tar().end(), Refusal.ARCHIVE_INVALID, "has no file");
+    void anEmptyOrInvalidArchiveIsRefused() {
+        assertRefused(a, SMALL, Refusal.ARCHIVE_INVALID, "tar archive");
+        assertRefused(a, new Tar().end(), Refusal.ARCHIVE_INVALID, "no files");
     }
 
     @Test
-    void tooManyFilesOrNamesOfTheSameBytesAreRefused() {
+    void tooManyFilesOrTooManyIdenticalFilesAreRefused() {
         assertRefused(a, new Tar().files(2001, i -> new byte[0]).end(), Refusal.FILES_TOO_MANY, "more than 2000");
-        assertRefused(a, new Tar().files(101, i -> SMALL).end(), Refusal.FILES_TOO_MANY, "would have 101 names");
+        assertRefused(a, new Tar().files(101, i -> SMALL).end(), Refusal.FILES_TOO_MANY, "101 names");
     }
 
     @Test
-    void aFullStoreAndAFollowerTakeNothing() throws Exception {
+    void aFullStoreAndAFollowerRefuseTheFolder() throws Exception {
         byte[] archive = new Tar().files(3, i -> Site.random(1 << 20, i)).end();
         b.follow(a);
 
-        assertRefused(site.host("small", 2 << 20), archive, Refusal.STORE_FULL, "Needs");
+        assertRefused(site.host("small", 2 << 20), archive, Refusal.STORE_FULL, "free");
         assertRefused(b, archive, Refusal.USE_THE_LEADER, "");
     }
 }

@@ -29,11 +29,11 @@ import org.bowline.content.image.StoredImages;
 import org.bowline.testkit.TestImages;
 import org.junit.jupiter.api.Test;
 
-/** Images are found wherever they are in an archive, and uploads cannot amplify beyond their budgets. */
+/** Images are found anywhere in an archive, and no upload can exceed its resource budgets. */
 class ImageLayoutsTest extends ContentSiteFixture {
 
     private static final byte[] LAYER = TestImages.layer(3000, 2);
-    private static final byte[] LARGE = Site.random(400_000, 1); // more than the bytes that detect a file's type
+    private static final byte[] LARGE = Site.random(400_000, 1); // longer than the prefix used for file type detection
 
     private final TestImages archive = new TestImages();
 
@@ -94,7 +94,7 @@ class ImageLayoutsTest extends ContentSiteFixture {
 
         assertThat(item.images()).flatMap(Image::names).containsExactly("ghcr.io/team/app:1");
         assertThat(other.images()).flatMap(Image::names).containsExactly("localhost/other:latest");
-        Images images = new StoredImages(a.store, a.listing);
+        Images images = new StoredImages(a.store, a.contentSlice);
         try (InputStream in = images.open(item, images.blobs(item).get(new Digest(TestImages.digest(LAYER))), 0)) {
             assertThat(in.readAllBytes()).isEqualTo(LAYER);
         }
@@ -126,10 +126,10 @@ class ImageLayoutsTest extends ContentSiteFixture {
     }
 
     @Test
-    void aRegistryWithCapitalsIsFoundInAnyCase() throws Exception {
+    void registryNamesAreCaseInsensitive() throws Exception {
         archive.list("Example.org/app:V1", archive.image("amd64", LAYER));
         Image image = upload("app.tar", archive.tar()).images().get(0);
-        Images images = new StoredImages(a.store, a.listing);
+        Images images = new StoredImages(a.store, a.contentSlice);
 
         assertThat(images.find("example.org/app:V1")).contains(image);
         assertThat(images.find("EXAMPLE.org/app:V1")).contains(image);
@@ -161,7 +161,7 @@ class ImageLayoutsTest extends ContentSiteFixture {
     }
 
     @Test
-    void filesInAFolderKeepTheirBytesWhenOthersAreDecompressedOrFailToBe() throws Exception {
+    void decompressingOneFileOfAFolderDoesNotAffectTheOthers() throws Exception {
         archive.list("app:1", archive.image("amd64", LAYER));
         byte[] images = tar("README", archive.layout(""));
         archive.files().put("padding", Site.random(3 << 20, 6));
@@ -214,7 +214,7 @@ class ImageLayoutsTest extends ContentSiteFixture {
         }
         CatalogItem first = upload("first.tar", archive.tar());
         CatalogItem second = upload("second.tar", tar("README", archive.layout("")));
-        Images images = new StoredImages(a.store, a.listing);
+        Images images = new StoredImages(a.store, a.contentSlice);
         Digest digest = new Digest(TestImages.digest(LAYER));
         Images.Blob cached = images.blobs(first).get(digest);
         assertThat(images.blobs(first).get(digest)).isSameAs(cached);

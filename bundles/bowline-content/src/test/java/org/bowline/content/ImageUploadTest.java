@@ -29,7 +29,7 @@ import org.bowline.content.image.StoredImages;
 import org.bowline.testkit.TestImages;
 import org.junit.jupiter.api.Test;
 
-/** Archives of images are recognised when they are uploaded, and their blobs are read from the store. */
+/** Image archives are recognised on upload, and their blobs are read from the store. */
 class ImageUploadTest extends ContentSiteFixture {
 
     private static final byte[] BASE = TestImages.layer(700_000, 1);
@@ -45,7 +45,7 @@ class ImageUploadTest extends ContentSiteFixture {
     }
 
     private static Images images(Site.Node host) {
-        return new StoredImages(host.store, host.listing);
+        return new StoredImages(host.store, host.contentSlice);
     }
 
     private static byte[] read(Images images, CatalogItem item, String digest, long offset) throws IOException {
@@ -86,7 +86,7 @@ class ImageUploadTest extends ContentSiteFixture {
         assertThat(images.sharing(item)).map(Images.ImageSharing::shared).containsOnly((long) BASE.length);
     }
 
-    /** An archive with one image of its own under all these names. */
+    /** Builds an archive with one unique image under all of the given names. */
     private static byte[] tagged(int seed, String... names) {
         TestImages images = new TestImages();
         for (String name : names) {
@@ -123,7 +123,7 @@ class ImageUploadTest extends ContentSiteFixture {
     }
 
     @Test
-    void anArchiveOfDockerSaveGetsAManifestThatNeverChanges() throws Exception {
+    void aDockerSaveArchiveGetsAStableManifest() throws Exception {
         CatalogItem item = upload("app.tar", archive.save("app:2", APP).tar());
 
         Image image = item.images().get(0);
@@ -149,7 +149,7 @@ class ImageUploadTest extends ContentSiteFixture {
     }
 
     @Test
-    void anImageWithoutANameIsCalledAfterItsFile() throws Exception {
+    void anUnnamedImageIsNamedAfterItsFile() throws Exception {
         archive.list("", archive.image("amd64", APP));
 
         assertThat(upload("new/My App.oci.tar", archive.tar()).images())
@@ -175,11 +175,11 @@ class ImageUploadTest extends ContentSiteFixture {
         var file = new Uploads.Announced("app.tar.zst", OptionalLong.of(bomb.length), Optional.empty());
 
         assertThatThrownBy(() -> small.uploads.take(file, 0, new ByteArrayInputStream(bomb), Site.ADMIN))
-                .hasMessageContaining("Decompressed it has more than");
+                .hasMessageContaining("decompressed archive is larger");
     }
 
     @Test
-    void aCompressedArchiveIsKeptOnceAndDecompressed() throws Exception {
+    void aCompressedArchiveIsStoredOnceInDecompressedForm() throws Exception {
         byte[] plain = archive.save("app:2", BASE, APP).tar();
 
         CatalogItem gzip = upload("app.tgz", TestImages.gzip(plain));
@@ -205,7 +205,7 @@ class ImageUploadTest extends ContentSiteFixture {
     }
 
     @Test
-    void otherFilesAreToldByTheirBytesAndStayAsTheyAre() throws Exception {
+    void otherFileTypesAreDetectedByContentAndStoredUnchanged() throws Exception {
         byte[] yaml = "# web\n---\napiVersion: apps/v1\nkind: Deployment\n".getBytes(StandardCharsets.UTF_8);
         byte[] chart = TestImages.gzip(TestImages.tar(Map.of("web/Chart.yaml", yaml)));
         byte[] site = TestImages.gzip(TestImages.tar(Map.of("manifest.json", "{}".getBytes(StandardCharsets.UTF_8))));
@@ -224,14 +224,14 @@ class ImageUploadTest extends ContentSiteFixture {
     }
 
     @Test
-    void digestsThatLieAreRefused() {
+    void mismatchedDigestsAreRefused() {
         archive.list("app:1", archive.image("amd64", BASE));
         archive.files().put(TestImages.path(TestImages.digest(BASE)), TestImages.layer(700_000, 3));
         TestImages saved = new TestImages().save("app:1", APP);
         saved.files().replaceAll((path, bytes) -> path.endsWith("layer.tar") ? BASE : bytes);
 
-        assertRefused(archive.tar(), "than those of " + TestImages.digest(BASE));
-        assertRefused(saved.tar(), "than those of " + TestImages.digest(APP));
+        assertRefused(archive.tar(), "the digest " + TestImages.digest(BASE));
+        assertRefused(saved.tar(), "the digest " + TestImages.digest(APP));
     }
 
     @Test
@@ -239,15 +239,15 @@ class ImageUploadTest extends ContentSiteFixture {
         archive.list("app:1", archive.image("amd64", BASE, APP));
         byte[] whole = archive.tar();
 
-        assertRefused(Arrays.copyOf(whole, 300_000), "is truncated");
+        assertRefused(Arrays.copyOf(whole, 300_000), "truncated");
         assertRefused(Arrays.copyOf(TestImages.gzip(whole), 300_000), "cannot be decompressed");
         archive.files().remove(TestImages.path(TestImages.digest(APP)));
-        assertRefused(archive.tar(), "lacks the blob " + TestImages.digest(APP));
+        assertRefused(archive.tar(), "the blob " + TestImages.digest(APP));
     }
 
     @Test
     void aNameThatNoEngineCouldPullIsRefused() {
-        assertRefused(archive.save("docker.io/x\"\n[[registry]]:1", APP).tar(), "invalid image name");
+        assertRefused(archive.save("docker.io/x\"\n[[registry]]:1", APP).tar(), "invalid image");
     }
 
     @Test
@@ -255,11 +255,11 @@ class ImageUploadTest extends ContentSiteFixture {
         byte[] manifest = ("[" + "{},".repeat(1_300_000) + "{}]").getBytes(StandardCharsets.US_ASCII);
         archive.list("app:1", archive.blob(TestImages.MANIFEST, manifest));
 
-        assertRefused(archive.tar(), "too much JSON");
+        assertRefused(archive.tar(), "oversized JSON");
     }
 
     @Test
-    void aWindowOfZstandardAbove128MibIsRefused() throws Exception {
+    void aZstandardWindowAbove128MibIsRefused() throws Exception {
         ByteArrayOutputStream compressed = new ByteArrayOutputStream();
         try (ZstdOutputStream out = new ZstdOutputStream(compressed).setWindowLog(28)) {
             out.write(archive.save("app:1", BASE).tar());

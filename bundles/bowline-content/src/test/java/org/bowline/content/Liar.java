@@ -8,9 +8,9 @@ import org.bowline.api.transport.ForwardingChannel;
 import org.bowline.content.store.DiskContentStore;
 import org.bowline.content.wire.ContentServer;
 
-/** Serves content with one bit turned in every large frame. */
+/** Serves content with one bit flipped in every large frame. */
 final class Liar implements ProtocolHandler {
-    private static final int LARGE = 1000; // bytes; a manifest's frames are smaller here
+    private static final int LARGE = 1000; // bytes; manifest frames are smaller in these tests
 
     private final ContentServer server;
 

@@ -11,13 +11,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Measures a chain of many hosts in one JVM, whose links are so slow that the first bytes take 10 s to the last host.
+ * Measures a chain of many hosts in one JVM, whose links are so slow that data takes 10 s to reach the last host.
  *
  * <p>Run on demand: {@code ./mvnw -o -pl bundles/bowline-content test -Dtest=LongChainMeasurement -Dchain.hosts=100}.
  */
 class LongChainMeasurement {
     private static final int HOSTS = Integer.getInteger("chain.hosts", 100);
-    private static final long RATE = 600_000; // bytes a second
+    private static final long RATE = 600_000; // bytes per second
     private static final int SIZE = 4_000_000; // bytes
 
     @Test
@@ -38,7 +38,7 @@ class LongChainMeasurement {
 
             await().atMost(Duration.ofMinutes(10)).until(() -> hosts.stream().allMatch(host -> host.holds(item)));
             System.out.printf(
-                    "%d followers: %.1f s, where one takes %.1f s; the busiest link carries %.2f times the size%n",
+                    "%d followers: %.1f s (single transfer: %.1f s); the busiest link carries %.2f times the size%n",
                     HOSTS,
                     (System.nanoTime() - began) / 1e9,
                     (double) SIZE / RATE,

@@ -30,14 +30,17 @@ class QuarantineTest extends ContentSiteFixture {
         item = a.upload("app.tar", archive);
     }
 
-    private Path marker(Site.Node host, String folder) {
-        return host.data.resolve("store").resolve(folder).resolve(item.digest().hex());
+    private Path marker(Site.Node host, String directory) {
+        return host.data
+                .resolve("store")
+                .resolve(directory)
+                .resolve(item.digest().hex());
     }
 
-    /** Restarts the host with the marker that an interrupted parser leaves, in the given folder. */
-    private void dieWhileParsing(Site.Node host, String folder) throws Exception {
+    /** Restarts the host with the marker of an interrupted parser in the given directory. */
+    private void dieWhileParsing(Site.Node host, String directory) throws Exception {
         byte[] marker = host.store.parse(item.digest(), () -> Files.readAllBytes(marker(host, "parsing")));
-        Files.write(marker(host, folder), marker);
+        Files.write(marker(host, directory), marker);
         host.restart();
     }
 
@@ -60,14 +63,14 @@ class QuarantineTest extends ContentSiteFixture {
         dieWhileParsing(b, "quarantined");
 
         await().until(() -> stateOf(b) == State.NOT_SYNCED);
-        assertQuarantined(() -> new StoredImages(b.store, b.listing).blobs(item));
+        assertQuarantined(() -> new StoredImages(b.store, b.contentSlice).blobs(item));
         assertThat(b.bytes(item.digest())).isEqualTo(archive);
 
         b.catalog.retryNow();
 
         await().until(() -> stateOf(b) == State.SYNCED);
         b.restart();
-        assertThat(new StoredImages(b.store, b.listing).blobs(item)).isNotEmpty();
+        assertThat(new StoredImages(b.store, b.contentSlice).blobs(item)).isNotEmpty();
     }
 
     @Test

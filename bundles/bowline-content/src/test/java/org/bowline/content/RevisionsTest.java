@@ -9,12 +9,12 @@ import org.bowline.api.content.CatalogItem;
 import org.bowline.api.content.ContentItem;
 import org.junit.jupiter.api.Test;
 
-/** Which bytes are the newest revision of a name. */
+/** Tests which content becomes the newest revision of a name. */
 class RevisionsTest extends ContentSiteFixture {
     private static final byte[] A = {'A'};
     private static final byte[] B = {'B', 'B'};
 
-    /** Each as name@revision=A or B. */
+    /** Formats each catalog item as {@code name@revision=A} or {@code name@revision=B}. */
     private static List<String> listed(Site.Node host) {
         return ContentItem.all(host.catalog).stream()
                 .map(item -> item.name() + "@" + item.revision() + "=" + (item.size() == A.length ? "A" : "B"))
@@ -48,7 +48,7 @@ class RevisionsTest extends ContentSiteFixture {
     }
 
     @Test
-    void aJoiningHostKeepsTheOrderOfRevisionsWhoseBytesHaveSeveralNames() throws IOException {
+    void aJoiningHostKeepsTheRevisionOrderOfItemsWithSeveralNames() throws IOException {
         b.upload("x", A);
         b.upload("x", B);
         b.upload("y", B);
@@ -60,7 +60,7 @@ class RevisionsTest extends ContentSiteFixture {
     }
 
     @Test
-    void aJoiningHostBringsANewNameOfBytesThatTheLeaderHas() throws IOException {
+    void aJoiningHostAddsANewNameForContentThatTheLeaderHas() throws IOException {
         a.upload("x", A);
         b.upload("x", A);
         b.upload("y", A);

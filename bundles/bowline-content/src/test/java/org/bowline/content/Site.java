@@ -54,7 +54,7 @@ import org.bowline.testkit.MemoryTrust;
 import org.bowline.testkit.TestHost;
 import org.bowline.testkit.TestIdentity;
 
-/** Hosts of one test: everything below the content module is in memory, the stores are on disk. */
+/** The hosts of one test. The stores are on disk, and everything that the content module depends on is in memory. */
 final class Site implements AutoCloseable {
     static final Actor ADMIN = new Actor("admin", "rest");
 
@@ -68,7 +68,7 @@ final class Site implements AutoCloseable {
         this.base = base;
     }
 
-    /** A host in a group of one, with a store of that quota; 0: the disk decides. */
+    /** Creates a standalone host whose store has the given quota, or no quota if it is 0. */
     Node host(String name, long quota) throws IOException {
         Node node = new Node(name, quota);
         nodes.add(node);
@@ -91,7 +91,7 @@ final class Site implements AutoCloseable {
         return Digests.digest(bytes, 0, bytes.length);
     }
 
-    /** The same under another digest. */
+    /** Returns a copy of the item with a different digest. */
     static CatalogItem renamed(CatalogItem item, Digest digest) {
         return new CatalogItem(
                 digest,
@@ -130,9 +130,9 @@ final class Site implements AutoCloseable {
         final ContentUsers users = new ContentUsers();
         final Member member;
         private final long quota;
-        volatile Duration connectTime = Duration.ZERO; // of the channels that it opens
+        volatile Duration connectTime = Duration.ZERO; // reported by the channels that this host opens
         DiskContentStore store;
-        ContentSlice listing;
+        ContentSlice contentSlice;
         DiskUploads uploads;
         ContentSync sync;
         GroupCatalog catalog;
@@ -146,7 +146,7 @@ final class Site implements AutoCloseable {
             member = new Member(identity.id(), identity.key(), TestHost.linkableFacts(name, endpoint), 0);
             group = new MemoryGroup(world, member);
             presence = new MemoryPresence(board, identity.id(), "boot-" + name);
-            listing = new ContentSlice(group);
+            contentSlice = new ContentSlice(group);
             start();
         }
 
@@ -155,7 +155,7 @@ final class Site implements AutoCloseable {
             users.addUser(() -> new ContentUser.Needs(Map.of(digest, "cluster edge"), List.of()));
         }
 
-        /** Puts another handler before the content's. */
+        /** Replaces this host's content protocol handler. */
         void serve(ProtocolHandler handler) {
             peers.host(handler);
         }
@@ -165,15 +165,15 @@ final class Site implements AutoCloseable {
             store.close();
         }
 
-        /** As an agent that was stopped and started again. */
+        /** Simulates a clean restart of the agent. */
         void restart() throws Exception {
             stop();
             start();
         }
 
         /**
-         * As an agent that was killed and started again: it finds the files that were there before anything could be
-         * put in order. References are copied first, because what they need was written before them.
+         * Simulates a crash and restart: the agent finds the files as they were before any shutdown cleanup. References
+         * are copied first, because the data they need was written before them.
          */
         void kill() throws Exception {
             Path root = data.resolve("store");
@@ -203,7 +203,7 @@ final class Site implements AutoCloseable {
                     copy(inner, to.resolve(inner.getFileName()));
                 }
             } catch (NoSuchFileException e) {
-                AtomicFiles.deleteTree(to); // it was deleted meanwhile
+                AtomicFiles.deleteTree(to); // deleted concurrently
             }
         }
 
@@ -214,10 +214,10 @@ final class Site implements AutoCloseable {
 
         void start() throws IOException {
             store = DiskContentStore.at(data.resolve("store"), quota);
-            uploads = new DiskUploads(store, listing, group, audit);
+            uploads = new DiskUploads(store, contentSlice, group, audit);
             sync = new ContentSync(
-                    store, listing, group, new DistantPeers(), presence, audit, TransferRateLimit.unlimited());
-            catalog = new GroupCatalog(group, listing, sync, users, audit);
+                    store, contentSlice, group, new DistantPeers(), presence, audit, TransferRateLimit.unlimited());
+            catalog = new GroupCatalog(group, contentSlice, sync, users, audit);
             peers.host(new ContentServer(store));
             sync.start();
         }
@@ -240,10 +240,10 @@ final class Site implements AutoCloseable {
             }
         }
 
-        /** Becomes a follower of that leader, its content coming along as pairing does it. */
+        /** Links this host to the leader and merges its content, as pairing does. */
         void follow(Node leader) throws IOException {
-            ContentLinkParticipant leaders = new ContentLinkParticipant(leader.store, leader.listing);
-            byte[] offer = new ContentLinkParticipant(store, listing).offer(leaders.inventory());
+            ContentLinkParticipant leaders = new ContentLinkParticipant(leader.store, leader.contentSlice);
+            byte[] offer = new ContentLinkParticipant(store, contentSlice).offer(leaders.inventory());
             leader.group.commit(Commit.of(ADMIN, new Change.Admit(member)));
             leaders.accept(identity.id(), offer, ADMIN);
             group.follow(leader.group.invitation(identity.id()));
@@ -255,12 +255,12 @@ final class Site implements AutoCloseable {
             return uploads.finish(upload.id(), Optional.of(digest(bytes)));
         }
 
-        /** Holds the bytes of that content under another digest too, as no honest host would. */
+        /** Stores the item's data under a second, wrong digest, as a malicious host might. */
         CatalogItem forge(CatalogItem item, Digest other) throws IOException {
             try (ChunkList.Opened opened = store.manifests().open(item.manifest());
                     ManifestFiles.Draft draft = store.manifests().draft()) {
                 Manifest honest = opened.manifest();
-                draft.head(new Manifest(other, item.size(), honest.cutting(), honest.chunks()));
+                draft.head(new Manifest(other, item.size(), honest.chunking(), honest.chunks()));
                 for (var next = opened.chunks().next();
                         next.isPresent();
                         next = opened.chunks().next()) {
@@ -273,12 +273,12 @@ final class Site implements AutoCloseable {
             }
         }
 
-        /** Turns one bit of each of its chunks on this host's disk. */
+        /** Flips one bit in each of the item's chunks on this host's disk. */
         void damageChunks(CatalogItem item) throws IOException {
             store.manifests().open(item.manifest()).chunks().forEach(this::damage);
         }
 
-        /** The same for the chunk that has the byte at that offset. */
+        /** Flips one bit in the chunk that contains the given offset. */
         void damageChunkAt(CatalogItem item, long offset) throws IOException {
             try (ChunkList list = store.manifests().open(item.manifest()).chunks()) {
                 Chunk chunk = list.next().orElseThrow();
@@ -319,7 +319,7 @@ final class Site implements AutoCloseable {
             return store.held().contains(item.digest());
         }
 
-        /** How that host stands with the item, as seen from this one. */
+        /** Returns the item's status on the given host, as seen from this host. */
         Optional<HostContentStatus> sees(Node host, CatalogItem item) {
             return Optional.ofNullable(catalog.holdings()
                     .getOrDefault(host.identity.id(), Map.of())

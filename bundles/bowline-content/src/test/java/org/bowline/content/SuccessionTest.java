@@ -26,7 +26,9 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A takeover makes a new group of the same content: nothing is lost, listed anew or revived. */
+/**
+ * A takeover creates a new group with the same content: nothing is lost, added twice or brought back after retirement.
+ */
 class SuccessionTest {
     private static final int MIB = 1 << 20;
 
@@ -34,7 +36,7 @@ class SuccessionTest {
     Path base;
 
     private Site site;
-    private Site.Node a; // led
+    private Site.Node a; // the original leader
     private Site.Node b; // takes over
     private Site.Node c;
     private CatalogItem kept;
@@ -52,7 +54,7 @@ class SuccessionTest {
     }
 
     @AfterEach
-    void end() throws Exception {
+    void tearDown() throws Exception {
         site.close();
     }
 
@@ -66,11 +68,11 @@ class SuccessionTest {
         host.group.consider(takeover, takeover.by());
     }
 
-    /** Waits until the host's content module has looked at the group's newest state. */
-    private static void looks(Site.Node host) {
+    /** Waits until the host's content module has reconciled the group's latest state. */
+    private static void awaitReconciled(Site.Node host) {
         AtomicInteger calls = new AtomicInteger();
         Subscription watch = host.sync.watch(calls::incrementAndGet);
-        for (int i = 0; i < 2; i++) { // the first call may be of a look that had begun before
+        for (int i = 0; i < 2; i++) { // the first callback may come from a round that started earlier
             int before = calls.get();
             host.sync.retryNow();
             await().until(() -> calls.get() > before);
@@ -79,14 +81,14 @@ class SuccessionTest {
     }
 
     @Test
-    void contentGoesOnUnderTheNewLeaderAsIfNothingHadHappened() throws Exception {
+    void contentIsUnchangedAndKeepsSyncingUnderTheNewLeader() throws Exception {
         Takeover takeover = takeOver(b);
         long before = b.group.view().revision();
         follow(c, takeover);
-        looks(b);
-        looks(c);
+        awaitReconciled(b);
+        awaitReconciled(c);
 
-        assertThat(b.group.view().revision()).isEqualTo(before); // nothing was listed anew
+        assertThat(b.group.view().revision()).isEqualTo(before); // nothing was added again
         assertThat(b.catalog.items()).containsExactly(kept);
         assertThat(c.catalog.items()).containsExactly(kept);
         assertThat(c.bytes(kept.digest())).hasSize(2 * MIB);
@@ -97,12 +99,12 @@ class SuccessionTest {
     }
 
     @Test
-    void whatWasRetiredBeforeIsNotRevivedByTheNewLeader() throws Exception {
-        CatalogItem gone = a.upload("gone", Site.random(3 * MIB, 3));
-        await().until(() -> b.holds(gone) && c.holds(gone));
-        looks(b);
-        b.stop(); // so that it does not notice
-        a.catalog.retire(gone.digest(), Optional.empty(), Site.ADMIN);
+    void theNewLeaderDoesNotRestoreRetiredContent() throws Exception {
+        CatalogItem retired = a.upload("gone", Site.random(3 * MIB, 3));
+        await().until(() -> b.holds(retired) && c.holds(retired));
+        awaitReconciled(b);
+        b.stop(); // so that b misses the retirement
+        a.catalog.retire(retired.digest(), Optional.empty(), Site.ADMIN);
         Takeover takeover = takeOver(b);
         b.restart();
         follow(c, takeover);
@@ -115,18 +117,18 @@ class SuccessionTest {
     }
 
     @Test
-    void nothingIsDroppedBeforeTheNewStateIsHere() throws Exception {
-        Site.Node d = followerOfTheOldLeaderAlone();
-        CatalogItem late = partly(d, 4);
+    void nothingIsDeletedBeforeTheNewGroupStateArrives() throws Exception {
+        Site.Node d = followerThatReachesOnlyTheOldLeader();
+        CatalogItem late = uploadAndFetchPartly(d, 4);
         await().until(() -> b.holds(late) && c.holds(late));
-        looks(d);
+        awaitReconciled(d);
         long held = d.store.space().used();
         Takeover takeover = takeOver(b);
 
-        for (long revision : new long[] {0, 1}) { // nothing yet, then a part
+        for (long revision : new long[] {0, 1}) { // first no state, then partial state
             d.group.starve(OptionalLong.of(revision));
             follow(d, takeover);
-            looks(d);
+            awaitReconciled(d);
             assertThat(d.holds(kept)).isTrue();
             assertThat(d.store.fetches().get(late.digest())).isPresent();
         }
@@ -140,11 +142,11 @@ class SuccessionTest {
 
         await().until(() -> d.holds(late));
         assertThat(d.holds(kept)).isTrue();
-        assertThat(fromB.served()).isLessThan(22L * MIB); // what it had counts
+        assertThat(fromB.served()).isLessThan(22L * MIB); // the partial download was reused
     }
 
-    /** It holds what is kept, and gets nothing from the others. */
-    private Site.Node followerOfTheOldLeaderAlone() throws Exception {
+    /** Creates a follower that has the kept item and can reach only the old leader. */
+    private Site.Node followerThatReachesOnlyTheOldLeader() throws Exception {
         Site.Node d = site.host("d");
         site.network.cut(b.identity.id(), d.identity.id());
         site.network.cut(c.identity.id(), d.identity.id());
@@ -153,19 +155,19 @@ class SuccessionTest {
         return d;
     }
 
-    /** Uploads 24 MiB to the old leader, of which that host gets a part only. */
-    private CatalogItem partly(Site.Node host, long seed) throws Exception {
+    /** Uploads 24 MiB to the old leader, and lets the given host fetch only part of it. */
+    private CatalogItem uploadAndFetchPartly(Site.Node host, long seed) throws Exception {
         BreakingContentServer tap = new BreakingContentServer(a.store, 6 * MIB, host.identity.id()::equals);
         a.serve(tap);
         CatalogItem late = a.upload("late", Site.random(24 * MIB, seed));
-        await().until(tap::isDry);
+        await().until(tap::isLimitReached);
         return late;
     }
 
-    private CatalogItem listedByTheOldLeaderAlone() throws Exception {
-        CatalogItem alone = a.upload("alone", Site.random(3 * MIB, 5));
-        looks(a);
-        return alone;
+    private CatalogItem uploadOnlyToTheOldLeader() throws Exception {
+        CatalogItem orphan = a.upload("alone", Site.random(3 * MIB, 5));
+        awaitReconciled(a);
+        return orphan;
     }
 
     private static SetAsideChanges aside(Takeover takeover, CatalogItem item) throws IOException {
@@ -178,7 +180,7 @@ class SuccessionTest {
                 Site.ADMIN,
                 item.addedOn(),
                 Instant.EPOCH);
-        SetAsideChanges.Item strange = new SetAsideChanges.Item(
+        SetAsideChanges.Item malformed = new SetAsideChanges.Item(
                 SetAsideChanges.What.PUT,
                 ContentSlice.SLICE,
                 "x",
@@ -193,11 +195,11 @@ class SuccessionTest {
                 takeover.parent().generation(),
                 takeover.group(),
                 Instant.EPOCH,
-                List.of(put, strange));
+                List.of(put, malformed));
     }
 
     @Test
-    void aLeaderThatIsChallengedTakesNoUploadMore() throws Exception {
+    void aSupersededLeaderRefusesUploads() throws Exception {
         Takeover takeover = takeOver(b);
         a.group.consider(takeover, b.identity.id());
 
@@ -208,40 +210,40 @@ class SuccessionTest {
     }
 
     @Test
-    void whatWasSetAsideKeepsItsBytesUntilItIsDropped() throws Exception {
+    void setAsideContentIsKeptUntilItIsDiscarded() throws Exception {
         Takeover takeover = takeOver(b);
-        CatalogItem alone = listedByTheOldLeaderAlone();
+        CatalogItem orphan = uploadOnlyToTheOldLeader();
         a.group.consider(takeover, b.identity.id());
-        a.group.setAside(List.of(aside(takeover, alone)));
+        a.group.setAside(List.of(aside(takeover, orphan)));
         a.group.yieldTo(takeover);
-        looks(a);
+        awaitReconciled(a);
         a.restart();
-        CatalogItem gone = b.upload("gone", Site.random(MIB, 6));
-        await().until(() -> a.holds(gone));
-        b.catalog.retire(gone.digest(), Optional.empty(), Site.ADMIN); // makes every host sweep
+        CatalogItem retired = b.upload("gone", Site.random(MIB, 6));
+        await().until(() -> a.holds(retired));
+        b.catalog.retire(retired.digest(), Optional.empty(), Site.ADMIN); // triggers a sweep on every host
         await().until(() -> a.store.space().used() < 6 * MIB);
 
         assertThat(a.catalog.items()).containsExactly(kept);
-        assertThat(a.catalog.item(alone.digest())).contains(alone);
-        assertThat(b.catalog.item(alone.digest())).isEmpty();
-        assertThat(a.bytes(alone.digest())).isEqualTo(Site.random(3 * MIB, 5));
+        assertThat(a.catalog.item(orphan.digest())).contains(orphan);
+        assertThat(b.catalog.item(orphan.digest())).isEmpty();
+        assertThat(a.bytes(orphan.digest())).isEqualTo(Site.random(3 * MIB, 5));
 
         a.group.dropAside("aside1");
 
         await().until(() -> a.store.space().used() < 3 * MIB);
-        assertThat(a.holds(alone)).isFalse();
-        assertThat(a.catalog.item(alone.digest())).isEmpty();
+        assertThat(a.holds(orphan)).isFalse();
+        assertThat(a.catalog.item(orphan.digest())).isEmpty();
         assertThat(a.holds(kept)).isTrue();
     }
 
     private CatalogItem setAsideOnTheOldLeader() throws Exception {
         Takeover takeover = takeOver(b);
-        CatalogItem alone = listedByTheOldLeaderAlone();
+        CatalogItem orphan = uploadOnlyToTheOldLeader();
         a.group.consider(takeover, b.identity.id());
-        a.group.setAside(List.of(aside(takeover, alone)));
+        a.group.setAside(List.of(aside(takeover, orphan)));
         a.group.yieldTo(takeover);
-        looks(a);
-        return alone;
+        awaitReconciled(a);
+        return orphan;
     }
 
     private static SetAsideChanges unreadable(String id) {
@@ -249,49 +251,49 @@ class SuccessionTest {
     }
 
     @Test
-    void whatWasSetAsideStaysForAsLongAsItCannotBeRead() throws Exception {
-        CatalogItem alone = setAsideOnTheOldLeader();
+    void setAsideContentIsKeptWhileItsRecordIsUnreadable() throws Exception {
+        CatalogItem orphan = setAsideOnTheOldLeader();
 
         a.group.setAside(List.of(unreadable("aside1")));
-        looks(a);
+        awaitReconciled(a);
         a.restart();
-        looks(a);
+        awaitReconciled(a);
 
-        assertThat(a.bytes(alone.digest())).isEqualTo(Site.random(3 * MIB, 5));
-        assertThat(new ContentLinkParticipant(a.store, a.listing).brings())
+        assertThat(a.bytes(orphan.digest())).isEqualTo(Site.random(3 * MIB, 5));
+        assertThat(new ContentLinkParticipant(a.store, a.contentSlice).brings())
                 .containsExactly("kept, revision 1, 2.0 MiB");
 
         a.group.setAside(List.of(unreadable("another")));
 
-        await().until(() -> !a.holds(alone));
+        await().until(() -> !a.holds(orphan));
     }
 
     @Test
-    void whatWasSetAsideTwiceStaysUntilBothAreDropped() throws Exception {
-        CatalogItem alone = setAsideOnTheOldLeader();
+    void contentSetAsideTwiceIsKeptUntilBothRecordsAreDiscarded() throws Exception {
+        CatalogItem orphan = setAsideOnTheOldLeader();
         SetAsideChanges first = a.group.aside().get(0);
         SetAsideChanges second = new SetAsideChanges(
                 "aside2", first.group(), first.generation(), first.successor(), Instant.EPOCH, first.items());
 
         a.group.setAside(List.of(second, first));
         a.group.dropAside("aside1");
-        looks(a);
+        awaitReconciled(a);
         a.group.setAside(List.of(unreadable("aside2")));
-        looks(a);
-        assertThat(a.holds(alone)).isTrue();
+        awaitReconciled(a);
+        assertThat(a.holds(orphan)).isTrue();
 
         a.group.dropAside("aside2");
-        await().until(() -> !a.holds(alone));
+        await().until(() -> !a.holds(orphan));
     }
 
     @Test
-    void aPartThatIsOnItsWayStaysWhileSomethingSetAsideCannotBeRead() throws Exception {
-        Site.Node d = followerOfTheOldLeaderAlone();
-        CatalogItem late = partly(d, 7);
+    void aPartialFetchIsKeptWhileASetAsideRecordIsUnreadable() throws Exception {
+        Site.Node d = followerThatReachesOnlyTheOldLeader();
+        CatalogItem late = uploadAndFetchPartly(d, 7);
         d.group.setAside(List.of(unreadable("aside1")));
 
         a.catalog.retire(late.digest(), Optional.empty(), Site.ADMIN);
-        looks(d);
+        awaitReconciled(d);
         assertThat(d.store.fetches().get(late.digest())).isPresent();
 
         d.group.dropAside("aside1");
@@ -299,32 +301,32 @@ class SuccessionTest {
     }
 
     @Test
-    void whatWasSetAsideIsNeverMerged() throws Exception {
+    void setAsideContentIsNeverMerged() throws Exception {
         Takeover takeover = takeOver(b);
-        CatalogItem alone = listedByTheOldLeaderAlone();
+        CatalogItem orphan = uploadOnlyToTheOldLeader();
         a.group.consider(takeover, b.identity.id());
-        a.group.setAside(List.of(aside(takeover, alone)));
+        a.group.setAside(List.of(aside(takeover, orphan)));
         a.group.yieldTo(takeover);
-        looks(a);
-        assertThat(new ContentLinkParticipant(a.store, a.listing).brings())
+        awaitReconciled(a);
+        assertThat(new ContentLinkParticipant(a.store, a.contentSlice).brings())
                 .containsExactly("kept, revision 1, 2.0 MiB");
 
         takeOver(a);
-        looks(a);
+        awaitReconciled(a);
         assertThat(a.catalog.items()).containsExactly(kept);
-        assertThat(a.holds(alone)).isTrue();
+        assertThat(a.holds(orphan)).isTrue();
     }
 
     @Test
-    void whatOneHostAloneSawStaysEvenIfNothingSaysThatItWasSetAside() throws Exception {
+    void contentOnlyOnTheOldLeaderIsKeptEvenWithoutASetAsideRecord() throws Exception {
         Takeover takeover = takeOver(b);
-        CatalogItem alone = listedByTheOldLeaderAlone();
+        CatalogItem orphan = uploadOnlyToTheOldLeader();
         a.group.consider(takeover, b.identity.id());
 
         a.group.yieldTo(takeover);
 
-        looks(a);
-        assertThat(a.holds(alone)).isTrue();
+        awaitReconciled(a);
+        assertThat(a.holds(orphan)).isTrue();
         assertThat(a.catalog.items()).containsExactly(kept);
     }
 }

@@ -21,9 +21,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Prints the bytes that a leader sends to a follower for a file, and then for its next version. Both hosts run in this
- * JVM, so TLS and TCP are not counted. It runs only if it is named: {@code docs/measurements.md} has the command and
- * the figures.
+ * Prints how many bytes a leader sends to a follower for a file and then for its next version. Both hosts run in this
+ * JVM, so TLS and TCP overhead is not counted. Runs only on demand; see {@code docs/measurements.md} for the command
+ * and the results.
  */
 class UpdateMeasurement extends ContentSiteFixture {
     private static final double MB = 1e6;

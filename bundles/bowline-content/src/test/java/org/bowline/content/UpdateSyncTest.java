@@ -13,7 +13,7 @@ import org.bowline.content.chunk.Tars;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** What a follower is sent of a content that resembles one it has. */
+/** Tests how much is transferred when a follower already has similar content. */
 class UpdateSyncTest extends ContentSiteFixture {
     private static final int MIB = 1 << 20;
 
@@ -25,7 +25,7 @@ class UpdateSyncTest extends ContentSiteFixture {
         b.follow(a);
     }
 
-    /** Uploads the bytes; answers how many were sent until the follower had them. */
+    /** Uploads the data, and returns the number of bytes sent to sync it to the follower. */
     private long sync(String name, byte[] bytes) throws IOException {
         long before = link.sent();
         CatalogItem item = a.upload(name, bytes);
@@ -35,7 +35,7 @@ class UpdateSyncTest extends ContentSiteFixture {
     }
 
     @Test
-    void ofAnotherArchiveOnlyTheNewLayerTravels() throws IOException {
+    void onlyTheNewLayerOfAnArchiveIsTransferred() throws IOException {
         byte[] first = Tars.gzipMember(2 * MIB + 1);
         byte[] second = Tars.member(2 * MIB + 2);
         byte[] added = Tars.gzipMember(MIB + 3);
@@ -60,7 +60,7 @@ class UpdateSyncTest extends ContentSiteFixture {
     }
 
     @Test
-    void anArchiveIsCutInTheSameWayIfItsUploadIsResumedAfterRestarts() throws Exception {
+    void anArchiveIsChunkedIdenticallyIfItsUploadResumesAfterRestarts() throws Exception {
         byte[] archive = Tars.of(Tars.gzipMember(2 * MIB + 1), Tars.member(900), Tars.member(2 * MIB + 2));
         String id = a.uploads.create("a.tar", OptionalLong.empty(), Site.ADMIN).id();
         for (int at = 0, part = 0; at < archive.length; at += 400_000, part++) {

@@ -18,23 +18,23 @@ import org.bowline.api.transport.Channel;
 import org.bowline.api.transport.ForwardingChannel;
 import org.bowline.content.wire.ContentServer;
 
-/** Serves a host's content over a link with a limited rate, counts the bytes, and may change them. */
+/** Serves a host's content over a rate-limited link, counts the bytes, and can tamper with them. */
 final class Uplink implements ProtocolHandler {
-    private static final int LARGE = 1000; // bytes; smaller frames carry no chunks here
-    private static final int BULK = 32 << 10; // bytes; larger frames carry nothing but chunks here
-    private static final int HEAD = 12; // bytes of a frame before its payload
+    private static final int LARGE = 1000; // bytes; smaller frames carry no chunks in these tests
+    private static final int BULK = 32 << 10; // bytes; larger frames carry only chunks in these tests
+    private static final int HEAD = 12; // frame header size in bytes
     private static final Duration DRIP = Duration.ofMillis(100);
 
     private final ContentServer server;
     private final AtomicLong sent = new AtomicLong();
-    private final AtomicLong free = new AtomicLong(System.nanoTime()); // from when on the link is free
+    private final AtomicLong free = new AtomicLong(System.nanoTime()); // the time at which the link becomes idle
     private final Set<Channel> bulkChannels = ConcurrentHashMap.newKeySet();
     private volatile long bytesPerSecond;
     private volatile UnaryOperator<byte[]> change = frame -> frame;
     private volatile boolean silent;
     private volatile BooleanSupplier trickles = () -> false;
 
-    /** From now on that host serves through this link. */
+    /** Makes the host serve its content through this link. */
     Uplink(Site.Node host, long bytesPerSecond) {
         this.server = new ContentServer(host.store);
         this.bytesPerSecond = bytesPerSecond;
@@ -45,7 +45,7 @@ final class Uplink implements ProtocolHandler {
         return sent.get();
     }
 
-    /** How many channels have carried chunks. */
+    /** Returns the number of channels that have carried chunks. */
     int bulkChannels() {
         return bulkChannels.size();
     }
@@ -54,17 +54,19 @@ final class Uplink implements ProtocolHandler {
         bytesPerSecond = rate;
     }
 
-    /** Sends something else instead of each large frame. */
+    /** Replaces each large frame with the result of the function. */
     void tamper(UnaryOperator<byte[]> with) {
         change = with;
     }
 
-    /** From its first large frame on, a channel stays open and sends nothing. */
+    /** Makes each channel stay open but stop sending at its first large frame. */
     void fallSilent() {
         silent = true;
     }
 
-    /** If that holds at a large frame, the channel only sends a valid frame of one byte now and then. */
+    /**
+     * If the condition is true at a large frame, the channel sends only occasional valid one-byte frames from then on.
+     */
     void trickleIf(BooleanSupplier condition) {
         trickles = condition;
     }
@@ -101,10 +103,10 @@ final class Uplink implements ProtocolHandler {
         }));
     }
 
-    /** Ends only when the channel is closed. */
+    /** Sends one-byte frames until the channel is closed. */
     private static void drip(byte[] frame, OutputStream out) throws IOException {
         byte[] one = ByteBuffer.wrap(Arrays.copyOf(frame, HEAD + 1))
-                .put(1, (byte) (frame[1] & ~1)) // not the last of its answer
+                .put(1, (byte) (frame[1] & ~1)) // clears the LAST flag
                 .putInt(HEAD - Integer.BYTES, 1)
                 .array();
         while (true) {

@@ -15,7 +15,7 @@ import org.bowline.api.group.Entry;
 import org.bowline.api.group.Precondition;
 import org.bowline.api.group.Slice;
 
-/** Decides whether content can be removed, given what the modules need. */
+/** Checks whether content can be removed or is still needed by a module. */
 final class ContentInUse {
     private ContentInUse() {}
 
@@ -55,7 +55,10 @@ final class ContentInUse {
         return preconditions.stream().distinct().toList();
     }
 
-    /** An archive may have the same digest under another name, or without the layers of some platforms. */
+    /**
+     * Compares more than the digest, because another archive may contain the same image under a different name, or
+     * without the layers of some platforms.
+     */
     private static boolean provides(CatalogItem archive, Image image) {
         return archive.images().stream()
                 .anyMatch(other -> other.digest().equals(image.digest())

@@ -32,33 +32,36 @@ import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
 
 /**
- * The group's slice {@code content}: items by digest. Only this class writes it.
+ * The group's {@code content} slice, which maps digests to catalog items. Only this class writes it.
  *
- * <p>Safe for use by any thread. Changes wait for the group's commit. They are made one after another, so that two
- * contents with the same name get different revisions.
+ * <p>Thread-safe. Changes block until the group has committed them. They are serialised, so that two items with the
+ * same name get different revisions.
  */
 @Component(immediate = true, service = ContentSlice.class)
 public final class ContentSlice {
     /** The slice's name. */
     public static final String SLICE = CatalogItem.SLICE;
 
-    /** Names that the same bytes may have: they are one value in the log. */
+    /** The maximum number of names per digest. All names of an item are stored in a single log value. */
     public static final int MAX_NAMES = 100;
 
-    /** Characters that a name may have. */
+    /** The maximum length of a name, in characters. */
     public static final int MAX_NAME_LENGTH = 200;
 
-    private static final int ATTEMPTS = 5; // other leaders commit too
-    private static final int MAX_COMMIT = 400 << 10; // bytes; an entry of the log has 512 KiB at most
-    private static final int CHANGE_OVERHEAD = 300; // bytes of a change and its precondition, besides the value
-    private static final Set<String> NO_NAMES = Set.of("", ".", "..");
+    private static final int ATTEMPTS = 5; // other leaders may commit concurrently
+    private static final int MAX_COMMIT = 400 << 10; // bytes; a log entry is limited to 512 KiB
+    private static final int CHANGE_OVERHEAD = 300; // bytes for a change and its precondition, excluding the value
+    private static final Set<String> INVALID_SEGMENTS = Set.of("", ".", "..");
 
     private final Group group;
     private final Slice<CatalogItem> slice;
     private volatile Index index = new Index(Map.of(), Map.of(), List.of());
-    private Map<Digest, Entry<CatalogItem>> checked = Map.of(); // by settleRevisions; guarded by this
+    private Map<Digest, Entry<CatalogItem>> checked = Map.of(); // last seen by settleRevisions; guarded by this
 
-    /** One state of the slice, by digest and by name. Many ask after each change of anything, so it is made once. */
+    /**
+     * A snapshot of the slice, indexed by digest and sorted by name. Cached, because many callers read it after every
+     * change.
+     */
     private record Index(
             Map<String, Entry<CatalogItem>> of, Map<Digest, Entry<CatalogItem>> entries, List<CatalogItem> items) {}
 
@@ -69,24 +72,25 @@ public final class ContentSlice {
     }
 
     /**
-     * Whether content may have that name: at most 200 visible characters. Files of a folder have slashes in their
-     * names. Bowline never uses a name as a path, but a script may: so no name leads out of a folder.
+     * Returns whether the text is a valid content name: at most 200 visible characters. The names of files in a folder
+     * contain slashes. Bowline never uses a name as a path, but a script might, so names that would escape a directory
+     * are rejected.
      */
     public static boolean isName(String name) {
         return DisplayName.isValid(name, MAX_NAME_LENGTH)
-                && Stream.of(name.split("/", -1)).noneMatch(NO_NAMES::contains);
+                && Stream.of(name.split("/", -1)).noneMatch(INVALID_SEGMENTS::contains);
     }
 
-    /** An item in a few words, such as {@code os.tar, revision 2, 1.2 GiB}. */
+    /** Returns a short description of an item, such as {@code os.tar, revision 2, 1.2 GiB}. */
     public static String text(CatalogItem item) {
         return item.name() + ", revision " + item.revision() + ", " + ByteSizes.text(item.size());
     }
 
-    /** One item or more, such as {@code 12 files, 1.2 MiB, the first is maps/north.png}. */
+    /** Describes one or more items, such as {@code 12 files, 1.2 MiB, starting with maps/north.png}. */
     public static String text(List<CatalogItem> items) {
         String size = ByteSizes.text(items.stream().mapToLong(CatalogItem::size).sum());
         CatalogItem first = items.get(0);
-        return items.size() == 1 ? text(first) : items.size() + " files, " + size + ", the first is " + first.name();
+        return items.size() == 1 ? text(first) : items.size() + " files, " + size + ", starting with " + first.name();
     }
 
     /** All entries by digest. */
@@ -94,7 +98,7 @@ public final class ContentSlice {
         return index().entries();
     }
 
-    /** All items, by name and revision. */
+    /** Returns all items, sorted by name and revision. */
     public List<CatalogItem> items() {
         return index().items();
     }
@@ -120,10 +124,10 @@ public final class ContentSlice {
     }
 
     /**
-     * All entries together with the group that they belong to. Between the two reads this host may leave one group for
-     * another: if the empty catalog of the new group were taken for that of the old one, all content would be deleted.
+     * Returns a consistent snapshot of the catalog and the group it belongs to. This host may switch groups between the
+     * two reads, and mistaking the new group's empty catalog for the old group's would delete all content.
      */
-    public WantedContent wanted() {
+    public WantedContent desired() {
         while (true) {
             GroupView before = group.view();
             Map<Digest, Entry<CatalogItem>> entries = all();
@@ -135,15 +139,15 @@ public final class ContentSlice {
     }
 
     /**
-     * What only this host had listed when it followed a takeover, and nobody has dropped yet.
+     * Returns the content that was set aside after a takeover and has not been discarded yet.
      *
-     * @throws java.io.UncheckedIOException as {@link Group#aside}: then nothing is known about it
+     * @throws java.io.UncheckedIOException if {@link Group#aside} fails, in which case the set-aside content is unknown
      */
     public SetAsideContent setAside() {
         return SetAsideContent.of(group.aside());
     }
 
-    /** Puts the changes of one commit together, from the newest state; no changes if nothing is to be done. */
+    /** Builds the changes of one commit from the latest state. Adds no changes if there is nothing to do. */
     private interface Draft<T> {
         T write(List<Change> changes, List<Precondition> preconditions) throws RefusedException;
     }
@@ -167,10 +171,10 @@ public final class ContentSlice {
     }
 
     /**
-     * Adds one uploaded item, as {@link #addUploads} does.
+     * Adds one uploaded item; see {@link #addUploads}.
      *
-     * @param draft its revision is the lowest that it gets
-     * @return the item with that name
+     * @param draft the item to add; its revision is a lower bound
+     * @return the catalog item with the draft's name
      */
     public CatalogItem add(CatalogItem draft, Actor actor) throws IOException {
         addUploads(List.of(draft), actor);
@@ -178,7 +182,7 @@ public final class ContentSlice {
     }
 
     /**
-     * The item with the bytes and the name of a draft that was added.
+     * Returns the catalog item with the digest and name of a previously added draft.
      *
      * @throws RefusedException {@code CONTENT_UNKNOWN}
      */
@@ -189,21 +193,24 @@ public final class ContentSlice {
                 .findFirst()
                 .orElseThrow(() -> new RefusedException(
                         Refusal.CONTENT_UNKNOWN,
-                        "%s was retired at the same time, or its bytes have %d names already"
+                        "%s was retired concurrently, or identical content is already stored under %d names"
                                 .formatted(draft.name(), MAX_NAMES)));
     }
 
     /**
-     * Adds all that is not listed yet, in this order, some 500 items in one commit. Names beyond the hundredth are left
-     * out.
+     * Adds the drafts that are not in the catalog yet, in order, with about 500 items per commit. Names beyond
+     * {@link #MAX_NAMES} are omitted.
      *
-     * @param drafts each with another digest
+     * @param drafts items with distinct digests
      */
     public void addAll(List<CatalogItem> drafts, Actor actor) throws IOException {
         add(drafts, false, actor);
     }
 
-    /** Like {@link #addAll}, but each draft becomes the newest revision of its names even if it is already listed. */
+    /**
+     * Like {@link #addAll}, but each draft becomes the newest revision of its names even if it is already in the
+     * catalog.
+     */
     public void addUploads(List<CatalogItem> drafts, Actor actor) throws IOException {
         add(drafts, true, actor);
     }
@@ -217,7 +224,7 @@ public final class ContentSlice {
         }
     }
 
-    /** Adds as many drafts as fit into one commit; answers how many. */
+    /** Adds as many drafts as fit into one commit, and returns their number. */
     private int addFirst(List<CatalogItem> drafts, List<Change> changes, List<Precondition> preconditions) {
         Map<Digest, Entry<CatalogItem>> listed = all();
         int bytes = 0;
@@ -225,7 +232,8 @@ public final class ContentSlice {
             CatalogItem draft = drafts.get(count);
             Digest digest = draft.digest();
             Optional<Entry<CatalogItem>> entry = Optional.ofNullable(listed.get(digest));
-            List<CatalogItem> before = entry.map(there -> there.value().named()).orElse(List.of());
+            List<CatalogItem> before =
+                    entry.map(existing -> existing.value().named()).orElse(List.of());
             List<CatalogItem> after = withNames(before, draft.named());
             CatalogItem item = CatalogItem.joined(after);
             if (!after.equals(before) || draft.precedence() > item.precedence()) {
@@ -258,12 +266,12 @@ public final class ContentSlice {
     }
 
     /**
-     * Removes one name of an item, and with its last name the item itself.
+     * Removes one name of an item. Removing the last name removes the item itself.
      *
-     * @param name which one; if empty, the only one
-     * @return what was removed
-     * @throws RefusedException {@code CONTENT_UNKNOWN}, {@code CONTENT_HAS_NAMES}, {@code CONTENT_IN_USE}, or as
-     *     {@link GroupView#cannotChange}
+     * @param name the name to remove; may be empty if the item has only one
+     * @return the removed item
+     * @throws RefusedException {@code CONTENT_UNKNOWN}, {@code CONTENT_HAS_NAMES}, {@code CONTENT_IN_USE}, or a refusal
+     *     from {@link GroupView#cannotChange}
      */
     public CatalogItem remove(Digest digest, Optional<String> name, ContentUsers users, Actor actor)
             throws IOException {
@@ -279,22 +287,23 @@ public final class ContentSlice {
                 preconditions.addAll(
                         ContentInUse.requireUnused(slice, item -> item.digest().equals(digest), users.needs()));
             }
-            changes.add(leaving(key, rest));
+            changes.add(retainNames(key, rest));
             return removed;
         });
     }
 
-    /** The change after which an item has only these names. */
-    private Change leaving(String key, List<CatalogItem> named) {
+    /** Returns a change that keeps only the given names of an item, or removes the item if there are none. */
+    private Change retainNames(String key, List<CatalogItem> named) {
         return named.isEmpty() ? slice.remove(key) : slice.put(key, CatalogItem.joined(named));
     }
 
     /**
-     * Removes all names that begin with a prefix, some 1300 items in one commit. Nothing is removed if one of the items
-     * is in use.
+     * Removes all names that start with the prefix, with about 1300 items per commit. Nothing is removed if any of the
+     * items is in use.
      *
-     * @return what was removed, once for each name
-     * @throws RefusedException {@code CONTENT_UNKNOWN}, {@code CONTENT_IN_USE}, or as {@link GroupView#cannotChange}
+     * @return the removed items, one per name
+     * @throws RefusedException {@code CONTENT_UNKNOWN}, {@code CONTENT_IN_USE}, or a refusal from
+     *     {@link GroupView#cannotChange}
      */
     public synchronized List<CatalogItem> removeAll(String prefix, ContentUsers users, Actor actor) throws IOException {
         RefusedException.throwIf(group.view().cannotChange(Instant.now()));
@@ -304,13 +313,13 @@ public final class ContentSlice {
             part = commit(actor, (changes, preconditions) -> removeFirst(prefix, users, changes, preconditions));
         } while (removed.addAll(part));
         if (removed.isEmpty()) {
-            throw unknown("in " + DisplayName.shown(prefix, MAX_NAME_LENGTH));
+            throw unknown("files in " + DisplayName.shown(prefix, MAX_NAME_LENGTH));
         }
         removed.sort(Comparator.comparing(CatalogItem::name));
         return removed;
     }
 
-    /** Checks all items with that prefix, and removes as many as fit into one commit. */
+    /** Checks that no item with the prefix is in use, and removes as many as fit into one commit. */
     private List<CatalogItem> removeFirst(
             String prefix, ContentUsers users, List<Change> changes, List<Precondition> preconditions)
             throws RefusedException {
@@ -323,7 +332,7 @@ public final class ContentSlice {
                     .collect(Collectors.partitioningBy(item -> item.name().startsWith(prefix)));
             if (!inside.get(true).isEmpty()) {
                 String key = entry.value().digest().value();
-                Change change = leaving(key, inside.get(false));
+                Change change = retainNames(key, inside.get(false));
                 bytes += bytesInLog(change);
                 if (bytes <= MAX_COMMIT || changes.isEmpty()) {
                     changes.add(change);
@@ -348,12 +357,12 @@ public final class ContentSlice {
     }
 
     private static RefusedException unknown(String content) {
-        return new RefusedException(Refusal.CONTENT_UNKNOWN, "No content " + content);
+        return new RefusedException(Refusal.CONTENT_UNKNOWN, "The catalog does not contain " + content);
     }
 
     /**
-     * Gives each content with the same name its own revision, in the group's order: two leaders may have added one at
-     * the same moment.
+     * Renumbers items that share a name and a revision, in commit order. This happens when two leaders add the same
+     * name at the same time.
      */
     public synchronized void settleRevisions() throws IOException {
         Map<Digest, Entry<CatalogItem>> entries = all();

@@ -13,7 +13,7 @@ import org.osgi.service.component.annotations.ReferencePolicy;
 /** The whiteboard of {@link ContentUser} services. Thread-safe. */
 @Component(immediate = true, service = ContentUsers.class)
 public final class ContentUsers {
-    /** By class name, which stays the same when a module is updated. */
+    /** Keyed by class name, which stays the same when a module is updated. */
     private final Map<String, ContentUser> users = new HashMap<>();
 
     @Reference(cardinality = ReferenceCardinality.MULTIPLE, policy = ReferencePolicy.DYNAMIC)
@@ -21,7 +21,7 @@ public final class ContentUsers {
         users.put(user.getClass().getName(), user);
     }
 
-    /** Keeps the last answer, because a cluster continues to run while its module is being replaced. */
+    /** Remembers the user's last needs, because a cluster continues to run while its module is being replaced. */
     public synchronized void removeUser(ContentUser user) {
         Needs last = user.needs();
         users.replace(user.getClass().getName(), user, () -> last);

@@ -20,13 +20,13 @@ import org.bowline.api.content.Image;
 public final class ImageBudget {
 
     private static final int IMAGE = 200; // the record, its lists and its digest
-    private static final int TEXT = 50; // a string, besides its characters
-    private static final int MAX_ARCHIVE = 200_000; // one value in the group's log, whose entries have 512 KiB
+    private static final int TEXT = 50; // overhead of a string, excluding its characters
+    private static final int MAX_ARCHIVE = 200_000; // must fit into one log entry of 512 KiB
     private static final int MAX_CATALOG = 2 << 20; // about 6000 images with one name and one platform
 
     private ImageBudget() {}
 
-    /** Whether one item of the catalog may have these images. */
+    /** Returns whether these images fit into a single catalog item. */
     public static boolean fitsInItem(List<Image> images) {
         return images.size() <= Image.MAX_PER_ARCHIVE && size(images) <= MAX_ARCHIVE;
     }
@@ -41,8 +41,8 @@ public final class ImageBudget {
     }
 
     /**
-     * Checks that further items fit into the catalog. An archive counts once for each of its names, because it is
-     * listed under each.
+     * Checks that the additional items fit into the catalog. An archive counts once per name, because it appears under
+     * each of them.
      *
      * @throws RefusedException {@code IMAGES_TOO_MANY}
      */
@@ -52,7 +52,7 @@ public final class ImageBudget {
             return;
         }
         Map<Digest, Set<String>> names = new HashMap<>();
-        Map<Digest, Long> sizes = new HashMap<>(); // a listed item keeps its images, whatever a draft claims
+        Map<Digest, Long> sizes = new HashMap<>(); // an existing item keeps its images, whatever a draft claims
         Stream.concat(listed.stream(), drafts.stream())
                 .filter(item -> !item.images().isEmpty())
                 .forEach(item -> {

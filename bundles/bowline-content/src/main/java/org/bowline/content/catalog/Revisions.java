@@ -10,7 +10,7 @@ import org.bowline.api.content.CatalogItem;
 import org.bowline.api.content.Digest;
 import org.bowline.api.group.Entry;
 
-/** Numbers the revisions of each name in one state of the catalog. Not thread-safe. */
+/** Assigns revision numbers per name, based on a snapshot of the catalog. Not thread-safe. */
 final class Revisions {
     private record Key(Digest digest, String name) {
         static Key of(CatalogItem item) {
@@ -28,7 +28,9 @@ final class Revisions {
         });
     }
 
-    /** Returns the item with a new revision: higher than all others of its name, and not lower than its own. */
+    /**
+     * Returns the item with a revision that is higher than all others of its name, and no lower than its current one.
+     */
     CatalogItem next(CatalogItem item) {
         int revision = Math.max(item.revision(), newest.getOrDefault(item.name(), 0) + 1);
         newest.put(item.name(), revision);
@@ -39,7 +41,7 @@ final class Revisions {
     /**
      * Returns the drafts with their final revisions. Drafts that share a name keep their relative order.
      *
-     * @param promote whether bytes that are listed as an older revision of a name become its newest revision
+     * @param promote whether a draft that matches an older revision of a name becomes the newest revision
      */
     List<CatalogItem> assign(List<CatalogItem> drafts, boolean promote) {
         List<CatalogItem> oldestFirst = new ArrayList<>();

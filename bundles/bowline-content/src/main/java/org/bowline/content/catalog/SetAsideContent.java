@@ -15,19 +15,19 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The content that only this host had listed when it followed a takeover, and that nobody has dropped yet.
+ * Content that only this host had in its catalog at the time of a takeover, and that has not been discarded yet.
  *
- * @param ids of all changes that were set aside, with or without content
- * @param complete false if some of them cannot be read now: they may contain more items
- * @param items that can be read, by digest
+ * @param ids the ids of all set-aside changes, whether or not they include content
+ * @param complete false if some changes are currently unreadable and may contain more items
+ * @param items the readable items, by digest
  */
 public record SetAsideContent(Set<String> ids, boolean complete, Map<Digest, Item> items) {
-    /** Nothing was set aside. */
+    /** The value used when nothing was set aside. */
     public static final SetAsideContent NONE = new SetAsideContent(Set.of(), true, Map.of());
 
     private static final Logger LOG = LoggerFactory.getLogger(SetAsideContent.class);
 
-    /** One item, and the id of the {@link SetAsideChanges} it is part of. */
+    /** An item and the id of the {@link SetAsideChanges} it belongs to. */
     public record Item(String id, CatalogItem item) {}
 
     public SetAsideContent {
@@ -35,14 +35,14 @@ public record SetAsideContent(Set<String> ids, boolean complete, Map<Digest, Ite
         items = Map.copyOf(items);
     }
 
-    /** @param all what was set aside, the newest first */
+    /** @param all the set-aside changes, newest first */
     static SetAsideContent of(List<SetAsideChanges> all) {
         Set<String> ids = new HashSet<>();
         boolean complete = true;
         Map<Digest, Item> items = new HashMap<>();
         for (SetAsideChanges changes : all) {
             ids.add(changes.id());
-            complete &= !changes.items().isEmpty(); // nothing is set aside without items
+            complete &= !changes.items().isEmpty(); // an empty list means that the changes could not be read
             for (SetAsideChanges.Item change : changes.items()) {
                 if (change.slice().equals(ContentSlice.SLICE) && change.what() == SetAsideChanges.What.PUT) {
                     read(change).ifPresent(item -> items.putIfAbsent(item.digest(), new Item(changes.id(), item)));
@@ -61,7 +61,7 @@ public record SetAsideContent(Set<String> ids, boolean complete, Map<Digest, Ite
             return Optional.ofNullable(Json.MAPPER.readValue(value, CatalogItem.class))
                     .filter(item -> item.digest() != null && item.name() != null);
         } catch (IOException e) {
-            LOG.debug("{} was set aside and cannot be read", put.key(), e);
+            LOG.debug("Cannot read the set-aside content item {}", put.key(), e);
             return Optional.empty();
         }
     }

@@ -9,13 +9,16 @@ import org.bowline.api.group.GroupView;
 import org.bowline.api.group.Takeover;
 
 /**
- * What the group wants on every host, as of one moment.
+ * A snapshot of the content that every host of the group should have.
  *
- * @param view the group to which the entries belong
- * @param entries its catalog
+ * @param view the group that the entries belong to
+ * @param entries the group's catalog
  */
 public record WantedContent(GroupView view, Map<Digest, Entry<CatalogItem>> entries) {
-    /** The group with that id, if this group came from it by a takeover: revisions count on from there. */
+    /**
+     * Returns the ancestor with the given id, if this group descends from it through a takeover. Revision numbers
+     * continue across a takeover.
+     */
     public Optional<Takeover.Ancestor> ancestor(String group) {
         return view.origin().stream()
                 .flatMap(takeover -> takeover.ancestors().stream())
@@ -23,7 +26,7 @@ public record WantedContent(GroupView view, Map<Digest, Entry<CatalogItem>> entr
                 .findFirst();
     }
 
-    /** The newest revision that any entry has. */
+    /** Returns the highest revision of any entry. */
     public long newest() {
         return entries.values().stream().mapToLong(Entry::revision).max().orElse(0);
     }

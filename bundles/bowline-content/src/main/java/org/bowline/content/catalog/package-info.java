@@ -1,4 +1,4 @@
-/** What the group lists as its content, and what only this host had listed before it followed a takeover. */
+/** The group's content catalog, and the content that was set aside after a takeover. */
 @NullMarked
 package org.bowline.content.catalog;
 

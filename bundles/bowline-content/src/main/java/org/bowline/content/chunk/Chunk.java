@@ -4,22 +4,22 @@ import java.nio.ByteBuffer;
 import org.bowline.api.content.Digest;
 
 /**
- * One slice of a content, named by what it holds.
+ * A part of a content item, identified by its digest.
  *
- * @param digest of its bytes
- * @param length bytes, 1 to {@link ChunkingParameters#MAX_CHUNK}
+ * @param digest the SHA-256 of the chunk's data
+ * @param length the length in bytes, from 1 to {@link ChunkingParameters#MAX_CHUNK}
  */
 public record Chunk(Digest digest, int length) {
-    /** Bytes of a chunk in a list of chunks: the hash and the length, big endian. */
+    /** The size of one entry in a chunk list: the hash followed by the big-endian length. */
     public static final int ENCODED = Digests.LENGTH + Integer.BYTES;
 
     public Chunk {
         if (length < 1 || length > ChunkingParameters.MAX_CHUNK) {
-            throw new IllegalArgumentException("chunk of " + length + " bytes");
+            throw new IllegalArgumentException("Invalid chunk length: " + length + " bytes");
         }
     }
 
-    /** The {@link #ENCODED} bytes of this chunk in a list. */
+    /** Encodes this chunk as a list entry of {@link #ENCODED} bytes. */
     public byte[] encode() {
         return ByteBuffer.allocate(ENCODED)
                 .put(Digests.bytes(digest))

@@ -4,28 +4,28 @@ import java.util.List;
 import org.bowline.api.content.Digest;
 
 /**
- * The form in which a chunk travels between hosts. On a disk it is always as it was uploaded.
+ * The encoding of a chunk on the wire. On disk, chunks are always stored as they were uploaded.
  *
- * @param compressed whether it is one frame of Zstandard (RFC 8878)
- * @param bases chunks that both hosts have, and whose bytes are the dictionary of that frame: so only the difference to
- *     them travels. At most {@link #MAX_BASES}
+ * @param compressed whether the chunk is sent as one Zstandard frame (RFC 8878)
+ * @param bases up to {@link #MAX_BASES} chunks that both hosts have. They serve as the frame's dictionary, so only the
+ *     delta is transferred
  */
 public record ChunkEncoding(boolean compressed, List<Digest> bases) {
-    /** The bytes as they are. */
+    /** Uncompressed. */
     public static final ChunkEncoding RAW = new ChunkEncoding(false, List.of());
     /** Compressed without a dictionary. */
     public static final ChunkEncoding COMPRESSED = new ChunkEncoding(true, List.of());
-    /** How many bases a chunk may have. */
+    /** The maximum number of base chunks. */
     public static final int MAX_BASES = 6;
 
     public ChunkEncoding {
         bases = List.copyOf(bases);
         if (bases.size() > (compressed ? MAX_BASES : 0)) {
-            throw new IllegalArgumentException(bases.size() + " bases");
+            throw new IllegalArgumentException("Too many base chunks: " + bases.size());
         }
     }
 
-    /** Whether a host that asked for this encoding can read the other one. */
+    /** Returns whether a host that requested this encoding can also decode the other one. */
     public boolean allows(ChunkEncoding other) {
         return other.equals(RAW) || other.equals(this) || compressed && other.equals(COMPRESSED);
     }

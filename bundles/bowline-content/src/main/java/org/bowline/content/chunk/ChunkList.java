@@ -13,32 +13,32 @@ import java.nio.file.Path;
 import java.util.Optional;
 
 /**
- * Reads the chunks of a manifest or of an upload one after another. One thread.
+ * Reads the chunks of a manifest or an upload sequentially. Not thread-safe.
  *
- * <p>Manifests come from other hosts. If the chunks of one are not cut as its head says, it is refused with
+ * <p>Manifests come from other hosts. If the chunk sizes contradict the header, reading fails with
  * {@link MalformedException}, so that no host can make others fetch and store millions of tiny chunks.
  */
 public final class ChunkList implements Closeable {
     private static final int BUFFER = 4 << 10; // bytes; hundreds of lists may be open at once
 
     private final DataInputStream in;
-    private final int shortest; // bytes
-    private final int longest;
-    private final boolean own;
+    private final int minLength; // bytes
+    private final int maxLength;
+    private final boolean local;
     private long left;
-    private long shortLeft; // how many more chunks may be shorter, besides the last
+    private long shortLeft; // how many more chunks may be below the minimum, not counting the last one
 
-    /** @param own whether this host wrote it, and a power cut may have left anything at its end */
-    private ChunkList(DataInputStream in, int shortest, int longest, boolean own, long left, long shortLeft) {
-        this.own = own;
+    /** @param local whether this host wrote the list, in which case a power failure may have left garbage at its end */
+    private ChunkList(DataInputStream in, int minLength, int maxLength, boolean local, long left, long shortLeft) {
+        this.local = local;
         this.in = in;
-        this.shortest = shortest;
-        this.longest = longest;
+        this.minLength = minLength;
+        this.maxLength = maxLength;
         this.left = left;
         this.shortLeft = shortLeft;
     }
 
-    /** A manifest behind its opened head. */
+    /** An open manifest: its header, and a reader for its chunks. */
     public record Opened(Manifest manifest, ChunkList chunks) implements Closeable {
         @Override
         public void close() throws IOException {
@@ -46,41 +46,41 @@ public final class ChunkList implements Closeable {
         }
     }
 
-    /** Opens a manifest; closing closes the stream. */
+    /** Opens a manifest. Closing the result closes the stream. */
     public static Opened manifest(InputStream stream) throws IOException {
         DataInputStream in = new DataInputStream(new BufferedInputStream(stream, BUFFER));
         try {
             Manifest manifest = Manifest.read(in);
-            ChunkingParameters cutting = manifest.cutting();
-            long shortChunks = cutting.maxShortChunks(manifest.size()) - 1;
+            ChunkingParameters chunking = manifest.chunking();
+            long shortChunks = chunking.maxShortChunks(manifest.size()) - 1;
             return new Opened(
-                    manifest, new ChunkList(in, cutting.min(), cutting.max(), false, manifest.chunks(), shortChunks));
+                    manifest, new ChunkList(in, chunking.min(), chunking.max(), false, manifest.chunks(), shortChunks));
         } catch (IOException e) {
             in.close();
             throw e;
         }
     }
 
-    /** Opens a bare list; no file is an empty list, and it ends before what can be no chunk. */
-    public static ChunkList bare(Path file) throws IOException {
+    /** Opens a list without a header. A missing file is an empty list, and the list ends at the first invalid entry. */
+    public static ChunkList headerless(Path file) throws IOException {
         try {
             long chunks = Files.size(file) / Chunk.ENCODED;
-            return bare(new BufferedInputStream(Files.newInputStream(file), BUFFER), chunks);
+            return headerless(new BufferedInputStream(Files.newInputStream(file), BUFFER), chunks);
         } catch (NoSuchFileException e) {
-            return bare(InputStream.nullInputStream(), 0);
+            return headerless(InputStream.nullInputStream(), 0);
         }
     }
 
-    /** The same for a list in memory. */
-    public static ChunkList bare(byte[] entries) {
-        return bare(new ByteArrayInputStream(entries), entries.length / Chunk.ENCODED);
+    /** Opens an in-memory list without a header. */
+    public static ChunkList headerless(byte[] entries) {
+        return headerless(new ByteArrayInputStream(entries), entries.length / Chunk.ENCODED);
     }
 
-    private static ChunkList bare(InputStream stream, long chunks) {
+    private static ChunkList headerless(InputStream stream, long chunks) {
         return new ChunkList(new DataInputStream(stream), 1, ChunkingParameters.MAX_CHUNK, true, chunks, 0);
     }
 
-    /** The next chunk; empty at the end. */
+    /** Returns the next chunk, or empty at the end of the list. */
     public Optional<Chunk> next() throws IOException {
         if (left == 0) {
             return Optional.empty();
@@ -92,25 +92,25 @@ public final class ChunkList implements Closeable {
             in.readFully(hash);
             length = in.readInt();
         } catch (EOFException e) {
-            throw new MalformedException("list that ends early", e);
+            throw new MalformedException("The chunk list is truncated", e);
         }
-        boolean possible = length >= 1 && length <= longest && (left == 0 || length >= shortest || shortLeft-- > 0);
-        if (!possible && own) {
+        boolean valid = length >= 1 && length <= maxLength && (left == 0 || length >= minLength || shortLeft-- > 0);
+        if (!valid && local) {
             left = 0;
             return Optional.empty();
         }
-        if (!possible) {
-            throw new MalformedException("list with a chunk of " + length + " bytes");
+        if (!valid) {
+            throw new MalformedException("The chunk list contains an invalid chunk length: " + length + " bytes");
         }
-        return Optional.of(new Chunk(Digests.named(hash), length));
+        return Optional.of(new Chunk(Digests.from(hash), length));
     }
 
-    /** How many chunks are still to be read. */
+    /** Returns the number of unread chunks. */
     public long left() {
         return left;
     }
 
-    /** Is called for each chunk. */
+    /** A callback that receives each chunk. */
     public interface Visitor {
         void visit(Chunk chunk) throws IOException;
     }

@@ -5,19 +5,19 @@ import java.io.InputStream;
 import java.util.Arrays;
 
 /**
- * Cuts a stream that may come in several parts. Holds at most 4 MiB; whatever the parts, the cuts are the same. Not
- * safe for use by several threads at once.
+ * Splits a stream into chunks, buffering at most 4 MiB. The stream may arrive in several parts, which does not affect
+ * the chunk boundaries. Not thread-safe.
  */
 public final class Chunker {
     private static final int BUFFER = 4 << 20; // bytes
-    private static final int READ = 256 << 10; // bytes; what is read is hashed while it is in cache
+    private static final int READ = 256 << 10; // bytes; small enough to be hashed while still in the CPU cache
 
-    /** Takes what the chunker finds. The bytes are only valid during the call. */
+    /** Receives the chunker's output. The buffers are valid only during the call. */
     public interface Sink {
-        /** Bytes as they came in, in order. */
+        /** Receives the input bytes in order, as they are read. */
         void read(byte[] bytes, int off, int len) throws IOException;
 
-        /** One whole chunk. */
+        /** Receives one complete chunk. */
         void chunk(byte[] bytes, int off, int len) throws IOException;
     }
 
@@ -26,28 +26,28 @@ public final class Chunker {
     private int start;
     private int end;
 
-    /** Begins a content; its first bytes decide how it is cut. */
+    /** Starts a new content item. Its first bytes determine the chunking parameters. */
     public Chunker() {
         this(new Cutter());
     }
 
-    /** Goes on with a content where that cutter stands. If a sink fails to take a chunk, the cutter has passed it. */
+    /** Resumes at the cutter's position. The cutter advances past a chunk even if the sink fails to accept it. */
     public Chunker(Cutter cutter) {
         this.cutter = cutter;
     }
 
-    /** How the content was cut; after {@link #finish}. */
-    public ChunkingParameters cutting() {
-        return cutter.cutting();
+    /** Returns the chunking parameters that were used. Call this after {@link #finish}. */
+    public ChunkingParameters chunking() {
+        return cutter.chunking();
     }
 
-    /** Takes in the bytes after the last cut, without telling a sink that they were read. */
+    /** Restores the bytes after the last chunk boundary, without passing them to {@link Sink#read}. */
     public void restore(byte[] bytes) {
         System.arraycopy(bytes, 0, buffer, end, bytes.length);
         end += bytes.length;
     }
 
-    /** Reads the stream to its end and hands out every chunk that is certain. */
+    /** Reads the stream to its end, and emits every chunk whose boundary no longer depends on further input. */
     public void feed(InputStream in, Sink sink) throws IOException {
         while (true) {
             while (end - start >= ChunkingParameters.MAX_CHUNK) {
@@ -67,21 +67,21 @@ public final class Chunker {
         }
     }
 
-    /** Hands out what is left: the content ends here. */
+    /** Emits the remaining chunks at the end of the content. */
     public void finish(Sink sink) throws IOException {
         while (end > start) {
             cut(sink);
         }
     }
 
-    /** Begins another content, without the cost of another buffer. */
+    /** Starts a new content item, reusing the buffer. */
     public void reset() {
         cutter = new Cutter();
         start = 0;
         end = 0;
     }
 
-    /** The bytes after the last cut. */
+    /** Returns the bytes after the last chunk boundary. */
     public byte[] tail() {
         return Arrays.copyOfRange(buffer, start, end);
     }

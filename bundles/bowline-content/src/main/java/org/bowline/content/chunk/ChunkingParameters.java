@@ -4,37 +4,37 @@ import java.util.Arrays;
 import org.bowline.base.archive.TarHeader;
 
 /**
- * How a content is cut into chunks; its manifest says so. Two contents share chunks only if they were cut in the same
- * way, so there are just three ways.
+ * Describes how a content item is split into chunks, as recorded in its manifest. Two items share chunks only if they
+ * were split with the same parameters, so there are only three methods.
  *
- * @param way {@link #FIXED}, {@link #CONTENT_DEFINED} or {@link #BY_MEMBERS}
- * @param min bytes of the shortest chunk, but see {@link #maxShortChunks}
- * @param average bytes aimed at
- * @param max bytes of the longest chunk
+ * @param method the chunking method: {@link #FIXED}, {@link #CONTENT_DEFINED} or {@link #BY_MEMBERS}
+ * @param min the minimum chunk size in bytes; see {@link #maxShortChunks} for exceptions
+ * @param average the target chunk size in bytes
+ * @param max the maximum chunk size in bytes
  */
-public record ChunkingParameters(int way, int min, int average, int max) {
-    /** Chunks of one size. */
+public record ChunkingParameters(int method, int min, int average, int max) {
+    /** Fixed-size chunks. */
     public static final int FIXED = 0;
 
-    /** Chunks that end where the content says so. */
+    /** Chunk boundaries are determined by the data. */
     public static final int CONTENT_DEFINED = 1;
 
     /**
-     * As {@link #CONTENT_DEFINED}, but the data of each large member of a tar archive begins and ends with a chunk. So
-     * an image layer has the same chunks in every archive. A compressed member is cut as {@link #COMPRESSED}.
+     * Like {@link #CONTENT_DEFINED}, but with additional boundaries at the start and end of each large member of a tar
+     * archive, so that an image layer has the same chunks in every archive. Compressed members use {@link #COMPRESSED}.
      */
     public static final int BY_MEMBERS = 2;
 
-    /** Bytes that a chunk may have, in whichever way. */
+    /** The maximum chunk size in bytes, for all methods. */
     public static final int MAX_CHUNK = 1 << 20;
 
-    /** Bytes at the beginning that tell how to cut. */
+    /** The number of leading bytes that are used to select the parameters. */
     public static final int MAGIC_LENGTH = TarHeader.BLOCK;
 
-    /** For content that is compressed: an update shares nothing with it wherever it is cut. */
+    /** For compressed content, whose versions share no chunks regardless of where the boundaries are. */
     public static final ChunkingParameters COMPRESSED = new ChunkingParameters(FIXED, MAX_CHUNK, MAX_CHUNK, MAX_CHUNK);
 
-    /** For everything else; {@code docs/measurements.md} has the figures behind the sizes. */
+    /** The default parameters. See {@code docs/measurements.md} for how the sizes were chosen. */
     public static final ChunkingParameters PLAIN =
             new ChunkingParameters(CONTENT_DEFINED, 64 << 10, 256 << 10, MAX_CHUNK);
 
@@ -50,18 +50,18 @@ public record ChunkingParameters(int way, int min, int average, int max) {
     };
 
     public ChunkingParameters {
-        if (way != FIXED && way != CONTENT_DEFINED && way != BY_MEMBERS) {
-            throw new IllegalArgumentException("chunks cut in way " + way);
+        if (method != FIXED && method != CONTENT_DEFINED && method != BY_MEMBERS) {
+            throw new IllegalArgumentException("Unknown chunking method: " + method);
         }
         if (min < 1 || min > average || average > max || max > MAX_CHUNK) {
-            throw new IllegalArgumentException("chunks of " + min + ", " + average + ", " + max + " bytes");
+            throw new IllegalArgumentException("Invalid chunk sizes: " + min + ", " + average + ", " + max + " bytes");
         }
     }
 
     /**
-     * The way to cut a content.
+     * Selects the parameters for a content item.
      *
-     * @param bytes begin with its first bytes: {@link #MAGIC_LENGTH} of them, or all there are
+     * @param bytes the first {@link #MAGIC_LENGTH} bytes of the item, or the whole item if it is shorter
      */
     public static ChunkingParameters of(byte[] bytes) {
         if (bytes.length >= TarHeader.BLOCK && new TarHeader(bytes).isValid()) {
@@ -76,14 +76,14 @@ public record ChunkingParameters(int way, int min, int average, int max) {
     }
 
     /**
-     * How many chunks of a content of that size may be shorter than {@link #min}: the last one, and two for each large
-     * member. A truncated archive may have one more, before the member that it lacks.
+     * Returns how many chunks of an item of this size may be shorter than {@link #min}: the last chunk, and two per
+     * large member. A truncated archive may have one more, before its missing member.
      */
     public long maxShortChunks(long size) {
-        return way == BY_MEMBERS ? 2 + 2 * Math.min(size / TarMemberScanner.LARGE, TarMemberScanner.MAX_MEMBERS) : 1;
+        return method == BY_MEMBERS ? 2 + 2 * Math.min(size / TarMemberScanner.LARGE, TarMemberScanner.MAX_MEMBERS) : 1;
     }
 
-    /** How many chunks a content of that size can have. */
+    /** Returns the maximum number of chunks for an item of this size. */
     public long maxChunks(long size) {
         return size / min + maxShortChunks(size);
     }

@@ -4,42 +4,42 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the ends of the chunks of one content, in their order. All that it remembers follows from the chunks so far, so
- * after a restart {@link #replay} brings a new one to the same place. Not safe for use by several threads at once.
+ * Finds the chunk boundaries of one content item, in order. Its state depends only on the preceding chunks, so
+ * {@link #replay} can rebuild it after a restart. Not thread-safe.
  */
 public final class Cutter {
     private final TarMemberScanner tar = new TarMemberScanner();
     private @Nullable ChunkingParameters content; // chosen by the first chunk
-    private ChunkingParameters member = ChunkingParameters.PLAIN; // of the large member that was entered last
+    private ChunkingParameters member = ChunkingParameters.PLAIN; // for the most recent large tar member
     private boolean ended;
 
-    /** How the content is cut. */
-    public ChunkingParameters cutting() {
+    /** Returns the chunking parameters of the content. */
+    public ChunkingParameters chunking() {
         return content == null ? ChunkingParameters.PLAIN : content;
     }
 
-    /** Passes a chunk that was cut before. */
+    /** Advances past a chunk that was cut earlier. */
     public void replay(byte[] chunk) {
         choose(chunk, 0, chunk.length);
-        pass(chunk, 0, chunk.length);
+        advance(chunk, 0, chunk.length);
     }
 
-    /** Whether the last chunk was so short that no other may follow it. */
+    /** Returns whether the last chunk was so short that it must be the final one. */
     public boolean hasEnded() {
         return ended;
     }
 
     /**
-     * Passes the chunk that begins at {@code from}, and answers its length.
+     * Advances past the chunk that starts at {@code from}, and returns its length.
      *
-     * @param to the end of the available bytes: at least the longest chunk, or the end of the content
+     * @param to the end of the available data, which must cover a maximum-size chunk or reach the end of the content
      */
     int cut(byte[] bytes, int from, int to) {
         choose(bytes, from, to);
         int length = tar.memberLeft() > 0
                 ? FastCdc.cut(member, bytes, from, (int) Math.min(to, from + tar.memberLeft()))
-                : FastCdc.cut(cutting(), bytes, from, to);
-        return pass(bytes, from, length);
+                : FastCdc.cut(chunking(), bytes, from, to);
+        return advance(bytes, from, length);
     }
 
     private void choose(byte[] bytes, int from, int to) {
@@ -55,9 +55,9 @@ public final class Cutter {
                 Arrays.copyOfRange(bytes, from, Math.min(to, from + ChunkingParameters.MAGIC_LENGTH)));
     }
 
-    private int pass(byte[] bytes, int from, int length) {
-        int passed = cutting().way() == ChunkingParameters.BY_MEMBERS ? tar.pass(bytes, from, length) : length;
-        ended = passed < cutting().min() && !tar.isAtMemberStart() && !tar.isAtMemberEnd();
+    private int advance(byte[] bytes, int from, int length) {
+        int passed = chunking().method() == ChunkingParameters.BY_MEMBERS ? tar.advance(bytes, from, length) : length;
+        ended = passed < chunking().min() && !tar.isAtMemberStart() && !tar.isAtMemberEnd();
         return passed;
     }
 }

@@ -9,37 +9,37 @@ import java.util.HexFormat;
 import org.bowline.api.content.Digest;
 import org.bowline.base.hash.Sha256;
 
-/** Makes the {@link Digest}s by which the store names content, manifests and chunks. */
+/** Creates the {@link Digest}s that identify content items, manifests and chunks in the store. */
 public final class Digests {
-    /** Bytes of a hash. */
+    /** The length of a SHA-256 hash in bytes. */
     public static final int LENGTH = 32;
 
     private Digests() {}
 
-    /** The digest of those bytes. */
+    /** Returns the digest of a byte range. */
     public static Digest digest(byte[] bytes, int off, int len) {
         MessageDigest sha = Sha256.digest();
         sha.update(bytes, off, len);
-        return named(sha.digest());
+        return from(sha.digest());
     }
 
-    /** The digest of all that a stream still has; does not close it. */
+    /** Returns the digest of the rest of the stream. Does not close the stream. */
     public static Digest digest(InputStream in) throws IOException {
         return new Digest(Digest.PREFIX + Sha256.copy(in, Long.MAX_VALUE, OutputStream.nullOutputStream()));
     }
 
-    /** The name of a hash that was taken. */
-    public static Digest named(byte[] hash) {
+    /** Converts a raw hash to a digest. */
+    public static Digest from(byte[] hash) {
         return new Digest(Digest.PREFIX + HexFormat.of().formatHex(hash));
     }
 
-    /** The 32 bytes of a digest. */
+    /** Converts a digest to its raw 32-byte hash. */
     public static byte[] bytes(Digest digest) {
         return HexFormat.of().parseHex(digest.hex());
     }
 
-    /** The digest that a file of the store is named by. */
-    public static Digest named(Path file) {
+    /** Parses the digest from the name of a file in the store. */
+    public static Digest from(Path file) {
         return new Digest(Digest.PREFIX + file.getFileName());
     }
 }

@@ -5,12 +5,12 @@ import java.nio.charset.StandardCharsets;
 import org.bowline.base.hash.Sha256;
 
 /**
- * Cuts where the content says so, hence at the same places after bytes were put in or taken out: FastCDC (Xia et al.,
- * USENIX ATC 2016) with a gear hash and normalised chunk sizes.
+ * Content-defined chunking, which finds the same boundaries even after bytes are inserted or removed. Implements
+ * FastCDC (Xia et al., USENIX ATC 2016) with a gear hash and normalised chunk sizes.
  *
- * <p>The hash of each byte is {@code h = (h << 1) + gear[byte]}, begun with 0 at the shortest length. A chunk ends
- * after the byte at which the top bits of {@code h} are zero: two bits more than the average asks for while the chunk
- * is shorter than the average, two bits fewer beyond it.
+ * <p>The rolling hash is {@code h = (h << 1) + gear[byte]}, starting from 0 at the minimum chunk size. A chunk ends
+ * after the byte at which the top bits of {@code h} are zero. The mask has two bits more than the average size requires
+ * while the chunk is shorter than the average, and two bits fewer after that.
  */
 final class FastCdc {
     private static final int NORMALISED = 2; // bits; level 2 of the paper
@@ -19,9 +19,9 @@ final class FastCdc {
     private FastCdc() {}
 
     /**
-     * The 256 numbers behind the rolling hash. Number {@code i} is the first eight bytes, big endian, of the SHA-256 of
-     * the text {@code bowline gear 1: i} (i in decimal). They must never change: other numbers cut other chunks, and no
-     * chunk would match those that hosts have.
+     * Computes the 256 constants of the rolling hash. Entry {@code i} is the first eight bytes, big-endian, of the
+     * SHA-256 of the text {@code bowline gear 1: i} (i in decimal). The constants must never change, or new chunks
+     * would no longer match the ones that hosts already have.
      */
     static long[] gearTable() {
         long[] table = new long[256];
@@ -37,10 +37,10 @@ final class FastCdc {
     }
 
     /**
-     * The length of the chunk that begins at {@code from}. If the shortest and the longest size are equal, all chunks
-     * have that size.
+     * Returns the length of the chunk that starts at {@code from}. If the minimum and maximum sizes are equal, all
+     * chunks have that size.
      *
-     * @param to the end of the available bytes: at least the longest chunk, or the end of the content
+     * @param to the end of the available data, which must cover a maximum-size chunk or reach the end of the content
      */
     static int cut(ChunkingParameters sizes, byte[] bytes, int from, int to) {
         int bits = Integer.numberOfTrailingZeros(sizes.average());

@@ -2,7 +2,7 @@ package org.bowline.content.chunk;
 
 import java.io.IOException;
 
-/** A manifest that no honest host writes; reading it again does not help. */
+/** Thrown for a manifest that a well-behaved host would never write. Retrying does not help. */
 public final class MalformedException extends IOException {
     private static final long serialVersionUID = 1L;
 

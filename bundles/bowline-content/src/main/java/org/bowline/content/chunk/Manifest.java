@@ -7,20 +7,19 @@ import java.io.IOException;
 import org.bowline.api.content.Digest;
 
 /**
- * The head of a manifest, which lists the chunks of one content. A manifest is itself named by the SHA-256 of its
- * bytes.
+ * The header of a manifest, which lists the chunks of one content item. A manifest is identified by its own SHA-256.
  *
- * <p>Format 1, big endian: {@code BWLM}, version (1 byte, 1), way of cutting (1 byte), shortest, average and longest
- * chunk (4 bytes each), size of the content (8), SHA-256 of the content (32), number of chunks (8); then each chunk in
- * order: SHA-256 (32) and length (4). So 100 GB in chunks of 256 KiB are 14 MB, read as a stream.
+ * <p>Format 1, big-endian: {@code BWLM}, version (1 byte, 1), chunking method (1 byte), minimum, average and maximum
+ * chunk size (4 bytes each), content size (8), content SHA-256 (32), number of chunks (8); then each chunk in order:
+ * SHA-256 (32) and length (4). The manifest of 100 GB in 256 KiB chunks takes 14 MB, so it is read as a stream.
  *
- * @param content digest of the whole content
- * @param size of it in bytes
- * @param cutting how it was cut
- * @param chunks how many follow
+ * @param content the digest of the whole item
+ * @param size the size of the item in bytes
+ * @param chunking the chunking parameters
+ * @param chunks the number of chunks that follow the header
  */
-public record Manifest(Digest content, long size, ChunkingParameters cutting, long chunks) {
-    /** Bytes before the first chunk. */
+public record Manifest(Digest content, long size, ChunkingParameters chunking, long chunks) {
+    /** The size of the header in bytes. */
     public static final int HEAD = 4 + 1 + 1 + 3 * 4 + 8 + Digests.LENGTH + 8;
 
     private static final int MAGIC = 'B' << 24 | 'W' << 16 | 'L' << 8 | 'M';
@@ -28,60 +27,61 @@ public record Manifest(Digest content, long size, ChunkingParameters cutting, lo
 
     public Manifest {
         if (size < 0 || chunks < 0 || chunks > size) {
-            throw new IllegalArgumentException(size + " bytes in " + chunks + " chunks");
+            throw new IllegalArgumentException("Invalid manifest header: " + size + " bytes in " + chunks + " chunks");
         }
-        if (cutting.min() < ChunkingParameters.PLAIN.min() || chunks > cutting.maxChunks(size)) {
-            throw new IllegalArgumentException(chunks + " chunks of " + cutting.min() + " bytes and more in " + size);
+        if (chunking.min() < ChunkingParameters.PLAIN.min() || chunks > chunking.maxChunks(size)) {
+            throw new IllegalArgumentException("Invalid manifest header: %d bytes in %d chunks of at least %d bytes"
+                    .formatted(size, chunks, chunking.min()));
         }
     }
 
-    /** The bytes that the whole manifest has. */
+    /** Returns the size of the whole manifest in bytes. */
     public long length() {
         return HEAD + chunks * Chunk.ENCODED;
     }
 
-    /** Bytes that a manifest of a content of that size can have, whichever way it was cut. */
-    public static long longest(long size) {
+    /** Returns the maximum manifest size in bytes for an item of this size, with any chunking method. */
+    public static long maxLength(long size) {
         return HEAD + ChunkingParameters.TAR.maxChunks(size) * Chunk.ENCODED;
     }
 
     public void write(DataOutputStream out) throws IOException {
         out.writeInt(MAGIC);
         out.writeByte(VERSION);
-        out.writeByte(cutting.way());
-        out.writeInt(cutting.min());
-        out.writeInt(cutting.average());
-        out.writeInt(cutting.max());
+        out.writeByte(chunking.method());
+        out.writeInt(chunking.min());
+        out.writeInt(chunking.average());
+        out.writeInt(chunking.max());
         out.writeLong(size);
         out.write(Digests.bytes(content));
         out.writeLong(chunks);
     }
 
     /**
-     * Reads the head.
+     * Reads the header.
      *
-     * @throws MalformedException if it is none, or of another version
+     * @throws MalformedException if the data is not a manifest, or has an unsupported version
      */
     public static Manifest read(DataInputStream in) throws IOException {
         try {
             if (in.readInt() != MAGIC) {
-                throw new MalformedException("not a manifest");
+                throw new MalformedException("The data is not a content manifest");
             }
             int version = in.readUnsignedByte();
             if (version != VERSION) {
-                throw new MalformedException("manifest of version " + version);
+                throw new MalformedException("Unsupported manifest version " + version);
             }
-            ChunkingParameters cutting =
+            ChunkingParameters chunking =
                     new ChunkingParameters(in.readUnsignedByte(), in.readInt(), in.readInt(), in.readInt());
             long size = in.readLong();
             byte[] hash = new byte[Digests.LENGTH];
             in.readFully(hash);
-            Digest content = Digests.named(hash);
-            return new Manifest(content, size, cutting, in.readLong());
+            Digest content = Digests.from(hash);
+            return new Manifest(content, size, chunking, in.readLong());
         } catch (EOFException e) {
-            throw new MalformedException("manifest that ends early", e);
+            throw new MalformedException("The manifest is truncated", e);
         } catch (IllegalArgumentException e) {
-            throw new MalformedException("manifest with an impossible value", e);
+            throw new MalformedException("The manifest header contains an invalid value", e);
         }
     }
 }

@@ -3,28 +3,28 @@ package org.bowline.content.chunk;
 import org.bowline.base.archive.TarHeader;
 
 /**
- * Follows the headers of a tar archive to find the data of its large members. It refuses nothing: behind a header whose
- * size it cannot read, such as the end mark, it finds no more members. It only chooses chunk boundaries from the size
- * fields of bytes that are pushed to it, and interprets no names or extended headers. One thread.
+ * Scans the headers of a tar archive to locate the data of its large members. It never rejects input: after a header
+ * without a readable size, such as the end-of-archive marker, it simply finds no more members. It reads only the size
+ * fields in order to choose chunk boundaries, and ignores names and extended headers. Not thread-safe.
  */
 final class TarMemberScanner {
-    /** Bytes from which a member is large. */
+    /** The minimum size of a large member, in bytes. */
     static final int LARGE = 1 << 20;
 
-    /** Only so many large members of one archive are found, because each brings two short chunks. */
+    /** The maximum number of large members per archive. It is limited because each one adds two short chunks. */
     static final int MAX_MEMBERS = 4096;
 
     private static final long NEVER = Long.MAX_VALUE;
 
     private final byte[] header = new byte[TarHeader.BLOCK];
-    private int filled; // bytes of the header that were passed
+    private int filled; // header bytes read so far
     private long untilHeader; // bytes, not counting the data of a large member
-    private long memberSize; // bytes of the large member that was found last
+    private long memberSize; // size of the most recent large member, in bytes
     private long memberLeft;
     private boolean atMemberEnd;
     private int members;
 
-    /** Bytes from here to the end of a large member's data; 0 outside of one. */
+    /** Returns the number of bytes left in the current large member, or 0 outside of one. */
     long memberLeft() {
         return memberLeft;
     }
@@ -37,16 +37,16 @@ final class TarMemberScanner {
         return atMemberEnd;
     }
 
-    /** Passes the next bytes, but stops where a large member's data begins or ends. Answers how many it passed. */
-    int pass(byte[] bytes, int from, int length) {
+    /** Consumes the next bytes, stopping at the start or end of a large member's data. Returns the number consumed. */
+    int advance(byte[] bytes, int from, int length) {
         boolean inMember = memberLeft > 0;
-        int passed = inMember ? (int) Math.min(length, memberLeft) : passHeaders(bytes, from, length);
-        memberLeft -= inMember ? passed : 0;
+        int consumed = inMember ? (int) Math.min(length, memberLeft) : skipHeaders(bytes, from, length);
+        memberLeft -= inMember ? consumed : 0;
         atMemberEnd = inMember && memberLeft == 0;
-        return passed;
+        return consumed;
     }
 
-    private int passHeaders(byte[] bytes, int from, int length) {
+    private int skipHeaders(byte[] bytes, int from, int length) {
         int at = 0;
         while (untilHeader < length - at) {
             at += (int) untilHeader;
@@ -63,7 +63,7 @@ final class TarMemberScanner {
         return length;
     }
 
-    /** Answers whether it is a large member. */
+    /** Starts the next member, and returns whether it is large. */
     private boolean enter(long size) {
         if (size < 0 || members == MAX_MEMBERS) {
             untilHeader = NEVER;

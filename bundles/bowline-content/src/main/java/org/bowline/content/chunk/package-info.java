@@ -1,4 +1,4 @@
-/** Cuts content into chunks; a manifest lists them. */
+/** Splits content into chunks, and lists them in manifests. */
 @NullMarked
 package org.bowline.content.chunk;
 

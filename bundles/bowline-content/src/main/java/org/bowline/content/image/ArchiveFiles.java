@@ -38,17 +38,17 @@ final class ArchiveFiles {
     private static final int MAX_TOTAL_JSON = 256 << 20; // bytes; a few seconds of parsing
     private static final int MAX_DOCUMENTS = 10_000;
     private static final int MAX_SEEKS = 4000; // each one hashes a whole chunk, which takes about a millisecond
-    private static final int MAX_KEPT = 4 << 20; // bytes of small JSON files that are kept to avoid seeks
-    private static final int MAX_KEPT_FILE = 32 << 10; // bytes
-    private static final int MAX_REFERENCES = 30_000; // each one keeps up to 400 bytes of heap
+    private static final int MAX_CACHED = 4 << 20; // bytes of small JSON files that are cached to avoid seeks
+    private static final int MAX_CACHED_FILE = 32 << 10; // bytes
+    private static final int MAX_REFERENCES = 30_000; // each one retains up to 400 bytes of heap
     private static final int MAX_NAMES = 1 << 20; // bytes of heap for names and platforms
-    private static final int ENTRY_OVERHEAD = 80; // bytes of a string or an array, and its map entry
+    private static final int ENTRY_OVERHEAD = 80; // bytes for a string or an array, and its map entry
 
     /**
-     * @param path normalized
-     * @param offset of its first byte in the archive
-     * @param size in bytes
-     * @param magic its first four bytes, big-endian; 0 if it is shorter
+     * @param path the normalised path
+     * @param offset the offset of the file's first byte in the archive
+     * @param size the size in bytes
+     * @param magic the first four bytes, big-endian; 0 if the file is shorter
      */
     record File(String path, long offset, long size, int magic) {}
 
@@ -57,15 +57,15 @@ final class ArchiveFiles {
     private final Map<String, File> files = new HashMap<>();
     private final SortedSet<String> lists = new TreeSet<>();
     private final Map<File, Digest> hashed = new HashMap<>();
-    private final Map<File, byte[]> kept = new HashMap<>();
-    private int keptBytes;
+    private final Map<File, byte[]> cached = new HashMap<>();
+    private int cachedBytes;
     private int seeks;
     private long jsonBytes;
     private int documents;
     private int references;
     private int nameBytes;
 
-    /** @param name of the archive, for refusals */
+    /** @param name the name of the archive, for error messages */
     ArchiveFiles(String name, long size, ImageArchive.Source source) throws IOException {
         this.name = name;
         this.source = source;
@@ -94,7 +94,7 @@ final class ArchiveFiles {
                 case FILE -> add(path, entry, tar.content());
                 case HARD_LINK -> links.put(path, normalize(entry.link()));
                 case SYMBOLIC_LINK -> links.put(path, normalize(folder(path) + entry.link()));
-                default -> {} // has no bytes that could be served
+                default -> {} // other entry types have no data to serve
             }
         }
         if (!tar.hasEndMark()) {
@@ -104,15 +104,15 @@ final class ArchiveFiles {
     }
 
     private void add(String path, TarReader.Entry entry, InputStream content) throws IOException {
-        byte[] begin = content.readNBytes((int) Math.min(entry.size(), MAX_KEPT_FILE));
-        int magic = begin.length < Integer.BYTES ? 0 : ByteBuffer.wrap(begin).getInt();
+        byte[] head = content.readNBytes((int) Math.min(entry.size(), MAX_CACHED_FILE));
+        int magic = head.length < Integer.BYTES ? 0 : ByteBuffer.wrap(head).getInt();
         File file = new File(path, entry.offset(), entry.size(), magic);
         files.put(path, file);
-        if (begin.length == file.size() && begin.length > 0 && begin[0] == '{' && keptBytes < MAX_KEPT) {
-            kept.put(file, begin);
-            keptBytes += ENTRY_OVERHEAD + begin.length;
+        if (head.length == file.size() && head.length > 0 && head[0] == '{' && cachedBytes < MAX_CACHED) {
+            cached.put(file, head);
+            cachedBytes += ENTRY_OVERHEAD + head.length;
         }
-        if (ImageDetector.isList(path, new ByteArrayInputStream(begin))) {
+        if (ImageDetector.isList(path, new ByteArrayInputStream(head))) {
             lists.add(path);
         } else if (path.equals(folder(path) + "oci-layout")) {
             lists.add(folder(path) + OciLayout.LIST);
@@ -132,7 +132,7 @@ final class ArchiveFiles {
         return String.join("/", segments);
     }
 
-    /** The folder of a path with a trailing slash, or empty text for the top level. */
+    /** Returns the directory of a path with a trailing slash, or an empty string for the top level. */
     static String folder(String path) {
         return path.substring(0, path.lastIndexOf('/') + 1);
     }
@@ -142,13 +142,13 @@ final class ArchiveFiles {
         return lists;
     }
 
-    static RefusedException invalid(String name, String wrong) {
-        return new RefusedException(Refusal.IMAGE_INVALID, name + " " + wrong);
+    static RefusedException invalid(String name, String problem) {
+        return new RefusedException(Refusal.IMAGE_INVALID, name + " " + problem);
     }
 
-    /** @param wrong continues a sentence that begins with the archive's name */
-    RefusedException invalid(String wrong) {
-        return invalid(name, wrong);
+    /** @param problem the rest of a sentence that starts with the archive's name */
+    RefusedException invalid(String problem) {
+        return invalid(name, problem);
     }
 
     Optional<File> find(String path) {
@@ -156,10 +156,10 @@ final class ArchiveFiles {
     }
 
     File require(String path) throws RefusedException {
-        return find(path).orElseThrow(() -> invalid("lacks " + DisplayName.shown(path, Image.MAX_NAME)));
+        return find(path).orElseThrow(() -> invalid("does not contain " + DisplayName.shown(path, Image.MAX_NAME)));
     }
 
-    /** Counts one reference to a manifest, a configuration or a layer, whether or not the archive has it. */
+    /** Counts one reference to a manifest, a configuration or a layer, whether or not the archive contains it. */
     void countReference() throws RefusedException {
         if (++references > MAX_REFERENCES) {
             throw invalid("has more than " + MAX_REFERENCES + " references to manifests and layers");
@@ -175,14 +175,14 @@ final class ArchiveFiles {
         }
     }
 
-    /** The number of references so far, which is a measure of the heap that the parsed archive keeps. */
+    /** Returns the number of references so far, which indicates how much heap the parsed archive retains. */
     int references() {
         return references;
     }
 
-    /** The caller closes it. */
+    /** Opens a file. The caller closes the stream. */
     private InputStream open(File file) throws IOException {
-        byte[] bytes = kept.get(file);
+        byte[] bytes = cached.get(file);
         if (bytes != null) {
             return new ByteArrayInputStream(bytes);
         }
@@ -204,14 +204,14 @@ final class ArchiveFiles {
         try (InputStream in = open(file)) {
             return new ImageJson(in);
         } catch (JsonProcessingException e) {
-            throw invalid("has invalid or too much JSON in " + shown(file));
+            throw invalid("has invalid or oversized JSON in " + shown(file));
         }
     }
 
     /** Hashes files in one pass over the archive, so that {@link #hash} need not seek to each of them. */
-    void hashAll(Collection<File> wanted) throws IOException {
+    void hashAll(Collection<File> targets) throws IOException {
         SortedSet<File> ordered = new TreeSet<>(Comparator.comparingLong(File::offset));
-        ordered.addAll(wanted);
+        ordered.addAll(targets);
         try (InputStream in = source.open(0)) {
             long position = 0;
             for (File file : ordered) {
@@ -222,7 +222,7 @@ final class ArchiveFiles {
         }
     }
 
-    /** Reads each file once, however many images have it. */
+    /** Returns the digest of a file. Each file is read only once, even if several images share it. */
     Digest hash(File file) throws IOException {
         Digest digest = hashed.get(file);
         if (digest == null) {
@@ -234,12 +234,12 @@ final class ArchiveFiles {
         return digest;
     }
 
-    /** The digest in a field of a manifest. */
+    /** Parses the digest in a field of an image manifest. */
     Digest digest(JsonNode field) throws RefusedException {
         try {
             return new Digest(field.asText());
         } catch (IllegalArgumentException e) {
-            throw invalid("has a digest that is no SHA-256: " + DisplayName.shown(field.asText(), Image.MAX_NAME));
+            throw invalid("has a digest that is not SHA-256: " + DisplayName.shown(field.asText(), Image.MAX_NAME));
         }
     }
 

@@ -12,9 +12,9 @@ import org.bowline.api.content.Digest;
 import org.bowline.api.content.Image;
 
 /**
- * Reads what {@code docker save} wrote before version 25, and what k3s and RKE2 ship. Such an archive has
- * configurations and layers but no manifests, so they are written here. Every host must write the same bytes: their
- * form must never change.
+ * Reads the format that {@code docker save} wrote before version 25, which k3s and RKE2 also ship. These archives
+ * contain configurations and layers but no image manifests, so this class generates them. Every host must generate
+ * identical bytes, so the output format must never change.
  */
 record DockerArchive(ArchiveFiles files) {
 
@@ -25,7 +25,7 @@ record DockerArchive(ArchiveFiles files) {
     private static final String MANIFEST = "{\"schemaVersion\":2,\"mediaType\":\"%s\",\"config\":%s,\"layers\":[%s]}";
     private static final Pattern DIGEST_IN_NAME = Pattern.compile("(?:.*[/:])?([0-9a-f]{64})(?:\\.json|\\.tar\\.gz)?");
 
-    /** Adds the images that are listed in a folder of the archive, by their digests. */
+    /** Adds the images listed in a directory of the archive, keyed by digest. */
     void read(String folder, Map<Digest, ImageParts> images) throws IOException {
         for (JsonNode entry : files.json(files.require(folder + LIST)).root()) {
             ImageParts image = new ImageParts();
@@ -34,14 +34,14 @@ record DockerArchive(ArchiveFiles files) {
         }
     }
 
-    /** Answers the digest of the manifest. */
+    /** Generates the image manifest and returns its digest. */
     private Digest convert(String folder, JsonNode entry, ImageParts image) throws IOException {
         ArchiveFiles.File file = files.require(folder + entry.path("Config").asText());
         JsonNode config = files.json(file).root();
         JsonNode plainDigests = config.at("/rootfs/diff_ids");
         JsonNode paths = entry.path("Layers");
         if (paths.size() != plainDigests.size()) {
-            throw files.invalid("has %d layers for %s, which names %d"
+            throw files.invalid("has %d layers for %s, which expects %d"
                     .formatted(paths.size(), ArchiveFiles.shown(file), plainDigests.size()));
         }
         List<String> layers = new ArrayList<>();
@@ -55,11 +55,11 @@ record DockerArchive(ArchiveFiles files) {
     }
 
     private String layer(ArchiveFiles.File file, JsonNode plainDigest, ImageParts image) throws IOException {
-        byte[] begin = ByteBuffer.allocate(Integer.BYTES).putInt(file.magic()).array();
-        if (!OuterCompression.isCompressed(begin)) {
+        byte[] head = ByteBuffer.allocate(Integer.BYTES).putInt(file.magic()).array();
+        if (!OuterCompression.isCompressed(head)) {
             return add(LAYER, files.digest(plainDigest), file, image);
         }
-        return add(LAYER + (OuterCompression.isGzip(begin) ? "+gzip" : "+zstd"), digest(file), file, image);
+        return add(LAYER + (OuterCompression.isGzip(head) ? "+gzip" : "+zstd"), digest(file), file, image);
     }
 
     private String add(String type, Digest digest, ArchiveFiles.File file, ImageParts image) throws IOException {
@@ -68,7 +68,7 @@ record DockerArchive(ArchiveFiles files) {
         return DESCRIPTOR.formatted(type, digest, file.size());
     }
 
-    /** The digest that the name of a file claims; if it claims none, the file is hashed. */
+    /** Returns the digest from the file's name, or hashes the file if the name contains none. */
     private Digest digest(ArchiveFiles.File file) throws IOException {
         Matcher name = DIGEST_IN_NAME.matcher(file.path());
         return name.matches() ? new Digest(Digest.PREFIX + name.group(1)) : files.hash(file);

@@ -20,8 +20,8 @@ import org.bowline.api.content.Images;
 import org.bowline.content.catalog.ImageBudget;
 
 /**
- * The images in one tar archive, and where their blobs lie in it. Only headers, manifests and configurations are read
- * to find that out. Safe for use by any thread.
+ * The images in one tar archive, and the locations of their blobs. Only headers, manifests and configurations are read
+ * to build this index. Thread-safe.
  */
 public final class ImageArchive {
 
@@ -29,7 +29,7 @@ public final class ImageArchive {
 
     /** Reads the bytes of an archive. */
     public interface Source {
-        /** The caller closes the stream, which may go on behind the archive's end. */
+        /** The caller closes the stream, which may extend past the end of the archive. */
         InputStream open(long offset) throws IOException;
     }
 
@@ -41,10 +41,10 @@ public final class ImageArchive {
     private final Map<Digest, Images.Blob> blobs = new HashMap<>();
 
     /**
-     * Reads an archive and hashes all blobs; waits for the disk.
+     * Reads an archive and verifies the digests of all blobs. Blocks on disk I/O.
      *
-     * @param name of the file; an image without a name is named after it
-     * @return none if the archive lists no image
+     * @param name the file name, from which unnamed images get their name
+     * @return the images; empty if the archive lists none
      * @throws org.bowline.api.RefusedException {@code IMAGE_INVALID}
      */
     public static List<Image> verify(String name, long size, Source source) throws IOException {
@@ -57,14 +57,14 @@ public final class ImageArchive {
         for (ImageParts.Part part : archive.parts.values()) {
             ArchiveFiles.File file = part.file();
             if (file != null && !part.blob().digest().equals(files.hash(file))) {
-                throw files.invalid("has other bytes in %s than those of %s"
+                throw files.invalid("is corrupt: %s does not match the digest %s"
                         .formatted(ArchiveFiles.shown(file), part.blob().digest()));
             }
         }
         return List.copyOf(archive.images);
     }
 
-    /** Reads an archive that was verified before; waits for the disk. */
+    /** Reads a previously verified archive. Blocks on disk I/O. */
     static ImageArchive open(String name, long size, Source source) throws IOException {
         return new ImageArchive(name, new ArchiveFiles(name, size, source), source);
     }
@@ -73,13 +73,13 @@ public final class ImageArchive {
         this.source = source;
         Map<Digest, ImageParts> found = read(files, name);
         if (found.values().stream().allMatch(image -> image.names.isEmpty())) {
-            String own = repository(name) + (found.size() == 1 ? ":latest" : ""); // several are pulled by digest
+            String own = repository(name) + (found.size() == 1 ? ":latest" : ""); // multiple images: pull by digest
             found.values().forEach(image -> image.names.add(own));
         }
         try {
             found.forEach((digest, image) -> images.add(image.image(digest)));
         } catch (IllegalArgumentException e) {
-            throw files.invalid("has something that is " + e.getMessage());
+            throw files.invalid("cannot be imported: " + e.getMessage());
         }
         if (!ImageBudget.fitsInItem(images)) {
             throw files.invalid("has too many image names or platforms");
@@ -115,7 +115,7 @@ public final class ImageArchive {
         return found;
     }
 
-    /** {@code localhost/my-app} for {@code images/My App.tar}. */
+    /** Derives a repository from a file name, such as {@code localhost/my-app} from {@code images/My App.tar}. */
     private static String repository(String fileName) {
         return "localhost/"
                 + slug(fileName.substring(fileName.lastIndexOf('/') + 1).replaceFirst("\\.(tar|oci)\\b.*", ""));
@@ -127,7 +127,7 @@ public final class ImageArchive {
         return words.isEmpty() ? "image" : words.replace(' ', '-');
     }
 
-    /** An estimate of the heap that this object keeps, in bytes. */
+    /** Returns an estimate of the heap that this object retains, in bytes. */
     int weight() {
         return weight;
     }
@@ -145,7 +145,7 @@ public final class ImageArchive {
     InputStream open(Digest blob, long offset) throws IOException {
         ImageParts.Part part = parts.get(blob);
         if (part == null || offset < 0 || offset > part.blob().size()) {
-            throw new IllegalArgumentException("no byte " + offset + " of " + blob);
+            throw new IllegalArgumentException("Unknown blob " + blob + " or invalid offset " + offset);
         }
         ArchiveFiles.File file = part.file();
         if (file == null) {

@@ -9,14 +9,14 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.bowline.base.archive.TarReader;
 
-/** Finds out whether a tar archive contains container images, in constant memory. */
+/** Detects whether a tar archive contains container images, using constant memory. */
 public final class ImageDetector {
 
-    private static final int SAMPLE = 2048; // bytes at the start of a list that are examined
+    private static final int SAMPLE = 2048; // leading bytes of an image list that are examined
     private static final Pattern LAYOUT_FILE =
             Pattern.compile("(|.*/)(oci-layout|blobs/sha256/[0-9a-f]{64}|[0-9a-f]{64}/layer\\.tar)");
 
-    /** These names are too common to count anywhere but at the start of an archive. */
+    /** These names are so generic that they indicate an image only as the first member of an archive. */
     private static final Pattern FIRST_FILE =
             Pattern.compile("sha256:[0-9a-f]{64}|[0-9a-f]{64}(\\.json|\\.tar|\\.tar\\.gz|/VERSION|/json)");
 
@@ -29,8 +29,8 @@ public final class ImageDetector {
     /**
      * Reads an archive up to the first file that belongs to an image layout.
      *
-     * @return the folder of that layout: empty text for the top level, otherwise with a trailing slash
-     * @throws IOException if the stream fails, or the reader refuses the archive before such a file is found
+     * @return the directory of the layout with a trailing slash, or an empty string for the top level
+     * @throws IOException if the stream fails, or the reader rejects the archive before such a file is found
      */
     public static Optional<String> findLayout(TarReader tar) throws IOException {
         boolean first = true;
@@ -55,7 +55,7 @@ public final class ImageDetector {
         return Optional.empty();
     }
 
-    /** Whether a file has the name of an image list and starts like one. Other programs use the same names. */
+    /** Returns whether a file has the name of an image list and starts like one. Other programs use the same names. */
     static boolean isList(String path, InputStream content) throws IOException {
         Pattern list = LISTS.get(path.substring(path.lastIndexOf('/') + 1));
         return list != null

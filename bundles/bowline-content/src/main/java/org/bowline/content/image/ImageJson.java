@@ -90,7 +90,7 @@ final class ImageJson {
         JsonToken token = parser.currentToken();
         cost += NODE_COST + (token == JsonToken.VALUE_STRING ? parser.getText().length() : 0);
         if (cost > MAX_COST) {
-            throw new StreamConstraintsException("too many values");
+            throw new StreamConstraintsException("The JSON document has too many values");
         }
         return switch (token) {
             case START_OBJECT -> object(parser, isRoot);

@@ -22,7 +22,7 @@ final class ImageNames {
 
     private final String defaultRepository;
     private final boolean zarf;
-    private final Map<String, String> digests = new HashMap<>(); // of the images, by name
+    private final Map<String, String> digests = new HashMap<>(); // image digests by name
 
     /**
      * @param descriptors all entries of the index

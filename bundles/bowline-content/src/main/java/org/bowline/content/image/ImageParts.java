@@ -18,16 +18,16 @@ import org.bowline.api.content.Images;
 import org.bowline.content.chunk.Digests;
 import org.jspecify.annotations.Nullable;
 
-/** What the reader of an archive has found of one image. One thread fills it. */
+/** The names, platforms and blobs of one image, collected while reading an archive. Not thread-safe. */
 final class ImageParts {
 
-    /** A blob is either a file in the archive, or a manifest that Bowline has written. */
+    /** A blob, which is either a file in the archive or an image manifest that Bowline generated. */
     record Part(
             Images.Blob blob,
             ArchiveFiles.@Nullable File file,
             @Nullable String written) {
 
-        /** Characters of the texts that it keeps, besides its digest. */
+        /** Returns the total length of the strings that this part retains, excluding its digest. */
         int textLength() {
             return (file == null ? Objects.requireNonNull(written) : file.path()).length()
                     + blob.manifestType().orElse("").length()
@@ -51,14 +51,14 @@ final class ImageParts {
         parts.put(digest, new Part(new Images.Blob(digest, file.size(), Optional.of(type), referrer), file, null));
     }
 
-    /** Adds a manifest in ASCII that is not in the archive; answers its digest. */
+    /** Adds a generated image manifest (ASCII only), and returns its digest. */
     Digest addManifest(String text, String type) {
         Digest digest = Digests.digest(text.getBytes(StandardCharsets.US_ASCII), 0, text.length());
         parts.put(digest, new Part(new Images.Blob(digest, text.length(), Optional.of(type)), null, text));
         return digest;
     }
 
-    /** Adds the platform that an image's configuration names. Signatures have none, and attestations "unknown". */
+    /** Adds the platform from an image's configuration. Signatures have no platform, and attestations use "unknown". */
     void addPlatform(JsonNode config, ArchiveFiles files) throws RefusedException {
         if (!config.path("architecture").asText("").isEmpty()
                 && !config.path("os").asText().equals("unknown")) {
@@ -77,7 +77,7 @@ final class ImageParts {
         parts.putAll(other.parts);
     }
 
-    /** Merges this into the images of an archive, and refuses the archive as soon as it has too many. */
+    /** Merges this image into the images of an archive, and rejects the archive as soon as it has too many. */
     void addTo(Map<Digest, ImageParts> images, Digest digest, ArchiveFiles files) throws RefusedException {
         images.computeIfAbsent(digest, first -> new ImageParts()).addAll(this);
         if (images.size() > Image.MAX_PER_ARCHIVE) {

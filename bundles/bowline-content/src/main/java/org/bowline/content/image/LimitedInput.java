@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import org.bowline.base.io.BulkInputStream;
 
-/** The next so many bytes of a stream; closing closes that stream. */
+/** Reads at most a given number of bytes from a stream. Closing it closes the underlying stream. */
 public final class LimitedInput extends BulkInputStream {
 
     private final InputStream in;

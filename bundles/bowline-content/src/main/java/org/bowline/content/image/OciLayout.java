@@ -10,10 +10,10 @@ import org.bowline.api.content.Digest;
 import org.bowline.api.content.Images;
 
 /**
- * Reads an archive with the OCI Image Layout (image-spec 1.1), as podman, skopeo, ctr and Docker from 25 on write it.
- * One thread.
+ * Reads an archive in the OCI Image Layout (image-spec 1.1), as written by podman, skopeo, ctr and Docker 25 or later.
+ * Not thread-safe.
  *
- * @param folder of the layout in the archive: empty text, or with a trailing slash
+ * @param folder the directory of the layout in the archive with a trailing slash, or an empty string
  */
 record OciLayout(ArchiveFiles files, String folder) {
 
@@ -24,9 +24,9 @@ record OciLayout(ArchiveFiles files, String folder) {
     private static final String INDEX = "application/vnd.oci.image.index.v1+json";
     private static final Set<String> CONFIGS = Set.of(CONFIG, "application/vnd.docker.container.image.v1+json");
     private static final Pattern MEDIA_TYPE = Pattern.compile("[\\w!#$&^.+-]{1,127}/[\\w!#$&^.+;= -]{1,127}");
-    private static final int MAX_DEPTH = 4; // of indexes in indexes
+    private static final int MAX_DEPTH = 4; // nesting depth of indexes
 
-    /** The archive lacks a blob. That is normal for the other platforms of an index. */
+    /** Thrown when a blob is missing from the archive, which is normal for the other platforms of an index. */
     private static final class MissingBlobException extends IOException {
 
         private static final long serialVersionUID = 1L;
@@ -51,7 +51,7 @@ record OciLayout(ArchiveFiles files, String folder) {
             try {
                 image = manifest(descriptor, 0);
             } catch (MissingBlobException e) {
-                throw files.invalid("lacks the blob " + e.getMessage());
+                throw files.invalid("does not contain the blob " + e.getMessage());
             }
             names.of(descriptor).ifPresent(image.names::add);
             image.addTo(images, files.digest(descriptor.path("digest")), files);
@@ -67,9 +67,9 @@ record OciLayout(ArchiveFiles files, String folder) {
         ImageJson json = files.json(file);
         JsonNode manifest = json.root();
         ImageParts image = manifest.has("manifests") ? index(manifest, depth) : image(manifest, file);
-        String usual = manifest.has("manifests") ? INDEX : MANIFEST;
+        String defaultType = manifest.has("manifests") ? INDEX : MANIFEST;
         String type =
-                manifest.path("mediaType").asText(descriptor.path("mediaType").asText(usual));
+                manifest.path("mediaType").asText(descriptor.path("mediaType").asText(defaultType));
         image.addManifest(files.digest(descriptor.path("digest")), file, mediaType(type, file), referrer(json, file));
         return image;
     }
@@ -81,7 +81,7 @@ record OciLayout(ArchiveFiles files, String folder) {
         return type;
     }
 
-    /** A subject with another digest algorithm is ignored, because the registry cannot be asked for it. */
+    /** A subject with a different digest algorithm is ignored, because it cannot be requested from the registry. */
     private Optional<Images.Referrer> referrer(ImageJson json, ArchiveFiles.File file) throws IOException {
         JsonNode manifest = json.root();
         JsonNode subject = manifest.at("/subject/digest");
@@ -127,7 +127,7 @@ record OciLayout(ArchiveFiles files, String folder) {
         }
         for (JsonNode layer : manifest.path("layers")) {
             Digest digest = files.digest(layer.path("digest"));
-            if (!layer.has("urls") || find(digest).isPresent()) { // layers of Windows may not be passed on
+            if (!layer.has("urls") || find(digest).isPresent()) { // Windows layers may be non-distributable
                 image.add(digest, blob(layer));
             }
         }
@@ -144,7 +144,8 @@ record OciLayout(ArchiveFiles files, String folder) {
         ArchiveFiles.File file = find(digest).orElseThrow(() -> new MissingBlobException(digest));
         long announced = descriptor.path("size").asLong(-1);
         if (file.size() != announced) {
-            throw files.invalid("has %d bytes of %s, but a manifest says %d".formatted(file.size(), digest, announced));
+            throw files.invalid(
+                    "has %d bytes of %s, but a manifest specifies %d".formatted(file.size(), digest, announced));
         }
         return file;
     }

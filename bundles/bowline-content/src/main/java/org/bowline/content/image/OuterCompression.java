@@ -13,27 +13,27 @@ import org.bowline.base.io.BulkInputStream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Takes gzip or Zstandard off an archive. */
+/** Removes the outer gzip or Zstandard compression from an archive. */
 public final class OuterCompression {
 
-    /** Decompressed bytes for each compressed byte. gzip reaches 1032; Zstandard reaches 30 000 and more. */
+    /** The maximum compression ratio. gzip can reach 1032, and Zstandard 30 000 or more. */
     public static final int MAX_RATIO = 1100;
 
     private static final Logger LOG = LoggerFactory.getLogger(OuterCompression.class);
     private static final byte[] GZIP = {0x1f, (byte) 0x8b};
     private static final byte[] ZSTD = {0x28, (byte) 0xb5, 0x2f, (byte) 0xfd};
-    private static final int WINDOW_LOG = 27; // 128 MiB, as zstd itself allows
-    private static final int MAX_WINDOW_LOG = 31; // for the first bytes, which touch little of that memory
+    private static final int WINDOW_LOG = 27; // 128 MiB, the default limit of zstd
+    private static final int MAX_WINDOW_LOG = 31; // only for peeking, which touches little of that memory
 
     private OuterCompression() {}
 
-    /** Whether a file that begins so is compressed. */
-    public static boolean isCompressed(byte[] begin) {
-        return isGzip(begin) || starts(begin, ZSTD);
+    /** Returns whether a file that starts with these bytes is compressed. */
+    public static boolean isCompressed(byte[] head) {
+        return isGzip(head) || starts(head, ZSTD);
     }
 
-    static boolean isGzip(byte[] begin) {
-        return starts(begin, GZIP);
+    static boolean isGzip(byte[] head) {
+        return starts(head, GZIP);
     }
 
     private static boolean starts(byte[] bytes, byte[] magic) {
@@ -45,35 +45,38 @@ public final class OuterCompression {
         return name.replaceFirst("(?<=[^/])(\\.tar)?\\.(gz|tgz|zst|zstd|tzst)$", ".tar");
     }
 
-    /** At most so many of the first bytes of a file without its compression; none if it cannot be decompressed. */
-    public static byte[] peek(byte[] begin, int most) {
-        if (!isCompressed(begin)) {
-            return begin;
+    /**
+     * Decompresses the start of a file, stopping at about {@code limit} bytes. Returns an empty array if the data
+     * cannot be decompressed.
+     */
+    public static byte[] peek(byte[] head, int limit) {
+        if (!isCompressed(head)) {
+            return head;
         }
         ByteArrayOutputStream plain = new ByteArrayOutputStream();
-        Compressed compressed = new Compressed(new ByteArrayInputStream(begin));
+        Compressed compressed = new Compressed(new ByteArrayInputStream(head));
         try (InputStream in =
-                new Decompressed("The file", compressed, decoder(begin, compressed, MAX_WINDOW_LOG), Long.MAX_VALUE)) {
+                new Decompressed("The file", compressed, decoder(head, compressed, MAX_WINDOW_LOG), Long.MAX_VALUE)) {
             byte[] block = new byte[512];
-            for (int n = in.read(block); n > 0 && plain.size() < most; n = in.read(block)) {
+            for (int n = in.read(block); n > 0 && plain.size() < limit; n = in.read(block)) {
                 plain.write(block, 0, n);
             }
         } catch (IOException | LinkageError e) {
-            LOG.debug("Only {} bytes of a file can be decompressed", plain.size(), e);
+            LOG.debug("Decompression of the file stopped after {} bytes", plain.size(), e);
         }
         return plain.toByteArray();
     }
 
     /**
-     * Decompresses an archive. Reading the result fails with {@code IMAGE_INVALID} if the data is damaged or exceeds
-     * the limit. The caller closes it, which leaves {@code in} open.
+     * Decompresses an archive. Reading the result fails with {@code IMAGE_INVALID} if the data is corrupt or exceeds
+     * the limit. The caller closes the result, which leaves {@code in} open.
      *
-     * @param begin the first bytes of {@code in}, which still has them
-     * @param limit bytes after decompression
+     * @param head a copy of the first bytes of {@code in}, which have not been consumed
+     * @param limit the maximum decompressed size in bytes
      */
-    public static InputStream open(String name, byte[] begin, InputStream in, long limit) throws IOException {
+    public static InputStream open(String name, byte[] head, InputStream in, long limit) throws IOException {
         Compressed compressed = new Compressed(in);
-        return new Decompressed(name, compressed, decoder(begin, compressed, WINDOW_LOG), limit);
+        return new Decompressed(name, compressed, decoder(head, compressed, WINDOW_LOG), limit);
     }
 
     /** Skipping also goes through {@link #read(byte[], int, int)}, so the limit covers skipped bytes. */
@@ -125,13 +128,13 @@ public final class OuterCompression {
         }
     }
 
-    private static InputStream decoder(byte[] begin, InputStream in, int windowLog) throws IOException {
-        return isGzip(begin)
+    private static InputStream decoder(byte[] head, InputStream in, int windowLog) throws IOException {
+        return isGzip(head)
                 ? new BoundedGzipInputStream(in, MAX_RATIO)
                 : new ZstdInputStreamNoFinalizer(in).setLongMax(windowLog);
     }
 
-    /** Tells failures of the sender or the disk from those of the decoder. */
+    /** Distinguishes failures of the sender or the disk from failures of the decoder. */
     private static final class Compressed extends FilterInputStream {
 
         private boolean failed;
@@ -148,7 +151,7 @@ public final class OuterCompression {
             return count;
         }
 
-        /** Otherwise {@link GZIPInputStream} may stop after the first of several members. */
+        /** Always positive, because {@link GZIPInputStream} might otherwise stop after the first of several members. */
         @Override
         public int available() {
             return 1;
@@ -156,7 +159,7 @@ public final class OuterCompression {
 
         @Override
         public void close() {
-            // its owner closes it
+            // the caller closes the underlying stream
         }
     }
 }

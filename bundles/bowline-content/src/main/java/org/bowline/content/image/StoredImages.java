@@ -35,21 +35,21 @@ public final class StoredImages implements Images {
     private static final int MAX_CACHED = 16 << 20; // bytes of heap; about 35 000 layers
 
     private final ContentStore store;
-    private final ContentSlice listing;
+    private final ContentSlice contentSlice;
     private final Map<Digest, ImageArchive> cache =
             Collections.synchronizedMap(new LinkedHashMap<>(16, 0.75f, true)); // LRU
     private final Map<Digest, Reason> invalid = new HashMap<>(); // guarded by this
     private final Object sharingLock = new Object();
 
     @Activate
-    public StoredImages(@Reference ContentStore store, @Reference ContentSlice listing) {
+    public StoredImages(@Reference ContentStore store, @Reference ContentSlice contentSlice) {
         this.store = store;
-        this.listing = listing;
+        this.contentSlice = contentSlice;
     }
 
     @Override
     public List<CatalogItem> archives() {
-        return listing.all().values().stream()
+        return contentSlice.all().values().stream()
                 .filter(entry -> !entry.value().images().isEmpty())
                 .sorted(Comparator.comparingLong(
                                 (Entry<CatalogItem> entry) -> entry.value().precedence())
@@ -70,7 +70,7 @@ public final class StoredImages implements Images {
         return archive(archive).open(blob.digest(), offset);
     }
 
-    /** One call at a time, because it keeps the parsed archive while it waits for the others. */
+    /** Calls are serialised, because each one retains its parsed archive while the other archives are parsed. */
     @Override
     public List<ImageSharing> sharing(CatalogItem archive) throws IOException {
         if (archive.images().isEmpty()) {
@@ -101,7 +101,7 @@ public final class StoredImages implements Images {
                         .filter(blobs::contains)
                         .forEach(blob -> users.merge(blob, 1, Integer::sum));
             } catch (RefusedException e) {
-                LOG.debug("The images of {} are not counted", other.name(), e);
+                LOG.debug("Ignoring the images of {} when counting shared layers", other.name(), e);
             }
         }
         return users;
@@ -109,13 +109,16 @@ public final class StoredImages implements Images {
 
     private ImageArchive archive(CatalogItem item) throws IOException {
         if (store.size(item.digest()).isEmpty()) {
-            throw new RefusedException(Refusal.CONTENT_NOT_HERE, item.name() + " is not whole on this host");
+            throw new RefusedException(Refusal.CONTENT_NOT_HERE, item.name() + " is not fully synced to this host");
         }
         ImageArchive known = cache.get(item.digest());
         return known != null ? known : read(item);
     }
 
-    /** One at a time: parsing may take 50 MiB, and an engine asks for several blobs at once. */
+    /**
+     * Parses one archive at a time, because parsing may take 50 MiB and container engines request several blobs at
+     * once.
+     */
     private synchronized ImageArchive read(CatalogItem item) throws IOException {
         ImageArchive archive = cache.get(item.digest());
         if (archive != null) {
@@ -129,7 +132,7 @@ public final class StoredImages implements Images {
                     item.digest(),
                     () -> ImageArchive.open(item.name(), item.size(), offset -> store.open(item.digest(), offset)));
         } catch (RefusedException e) {
-            if (e.refusal() == Refusal.IMAGE_INVALID) { // a joining host can list an archive that no leader verified
+            if (e.refusal() == Refusal.IMAGE_INVALID) { // a joining host can add an archive that no leader verified
                 invalid.put(item.digest(), e.reason());
             }
             throw e;

@@ -1,4 +1,4 @@
-/** Container images in archives: which there are, and where their blobs lie. */
+/** Finds the container images in archives, and the locations of their blobs. */
 @NullMarked
 package org.bowline.content.image;
 

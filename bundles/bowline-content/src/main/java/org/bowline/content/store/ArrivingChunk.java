@@ -8,16 +8,16 @@ import org.bowline.content.chunk.Chunk;
 import org.bowline.content.chunk.ChunkEncoding;
 
 /**
- * The bytes of one chunk as they come from another host. One thread receives them; any number of others may pass them
- * on meanwhile.
+ * A chunk that is being received from another host. One thread receives it, while any number of others may forward it
+ * concurrently.
  */
 public final class ArrivingChunk implements AutoCloseable {
     private final Chunk chunk;
     private final ChunkEncoding encoding;
     private final Consumer<ArrivingChunk> closed;
-    private final byte[] bytes; // an encoding is never longer than the chunk
+    private final byte[] bytes; // the encoded form is never longer than the chunk
 
-    // Written under this, by the receiving thread alone.
+    // Written only by the receiving thread, while holding this lock.
     private int filled;
     private boolean verified;
     private boolean ended;
@@ -37,7 +37,7 @@ public final class ArrivingChunk implements AutoCloseable {
         return encoding;
     }
 
-    /** The buffer itself; its first {@link #filled} bytes do not change any more. */
+    /** Returns the internal buffer. Its first {@link #filled} bytes no longer change. */
     public byte[] bytes() {
         return bytes;
     }
@@ -46,7 +46,7 @@ public final class ArrivingChunk implements AutoCloseable {
         return filled;
     }
 
-    /** Reads the next bytes; answers false, and reads nothing, if the chunk cannot have that many. */
+    /** Reads the next bytes. Returns false without reading if they would exceed the chunk's length. */
     public boolean receive(DataInputStream in, int length) throws IOException {
         if (length > bytes.length - filled) {
             return false;
@@ -59,7 +59,7 @@ public final class ArrivingChunk implements AutoCloseable {
         return true;
     }
 
-    /** All bytes are here, and they have the chunk's digest. */
+    /** Marks the chunk as complete and matching its digest. */
     public synchronized void verified() {
         verified = true;
         ended = true;
@@ -71,10 +71,10 @@ public final class ArrivingChunk implements AutoCloseable {
     }
 
     /**
-     * Waits until there are more bytes than the caller has seen, or none will follow.
+     * Waits until more than {@code seen} bytes are available, or no more will arrive.
      *
-     * @param deadline nano time
-     * @return how many bytes there are now
+     * @param deadline a {@link System#nanoTime} value
+     * @return the number of bytes available
      */
     public synchronized int awaitMore(int seen, long deadline) throws InterruptedIOException {
         boolean inTime = true;
@@ -84,7 +84,7 @@ public final class ArrivingChunk implements AutoCloseable {
         return filled;
     }
 
-    /** The chunk is stored, or given up. */
+    /** Called once the chunk has been stored or abandoned. */
     @Override
     public void close() {
         closed.accept(this);

@@ -10,16 +10,16 @@ import org.bowline.content.chunk.Chunk;
 import org.bowline.content.chunk.ChunkEncoding;
 
 /**
- * The chunks that this host is receiving right now, so that it can pass them on before they are complete. A chunk
- * leaves this table only after it was stored, or has failed: who looks here first and then on the disk misses none.
- * Safe for use by any thread.
+ * The chunks that this host is currently receiving, so that it can forward them before they are complete. A chunk is
+ * removed only after it has been stored or has failed, so a reader that checks this table before the disk never misses
+ * one. Thread-safe.
  */
 public final class ArrivingChunks {
     // Guarded by this.
     private final Map<Digest, ArrivingChunk> chunks = new HashMap<>();
     private long changes;
 
-    /** The first bytes of a chunk are about to be read. The caller closes the result. */
+    /** Registers a chunk that is about to be received. The caller closes the result. */
     public synchronized ArrivingChunk begin(Chunk chunk, ChunkEncoding encoding) {
         ArrivingChunk arriving = new ArrivingChunk(chunk, encoding, this::end);
         chunks.putIfAbsent(chunk.digest(), arriving);
@@ -41,15 +41,15 @@ public final class ArrivingChunks {
         return Optional.ofNullable(chunks.get(digest));
     }
 
-    /** How often a chunk began or ended so far. */
+    /** Returns a counter that increases whenever a chunk is added or removed. */
     public synchronized long changes() {
         return changes;
     }
 
     /**
-     * Waits until {@link #changes} is more than it was.
+     * Waits until {@link #changes} differs from {@code seen}.
      *
-     * @param deadline nano time
+     * @param deadline a {@link System#nanoTime} value
      * @return false if the deadline has passed
      */
     public synchronized boolean awaitChange(long seen, long deadline) throws InterruptedIOException {
@@ -61,7 +61,7 @@ public final class ArrivingChunks {
         return deadline - System.nanoTime() > 0;
     }
 
-    /** Waits on a monitor that the caller holds; answers false if the deadline has passed already. */
+    /** Waits on a monitor that the caller holds. Returns false if the deadline had already passed. */
     public static boolean await(Object monitor, long deadline) throws InterruptedIOException {
         long left = deadline - System.nanoTime();
         try {
@@ -69,7 +69,7 @@ public final class ArrivingChunks {
             return left > 0;
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new InterruptedIOException("interrupted");
+            throw new InterruptedIOException("Interrupted while waiting for a chunk");
         }
     }
 }

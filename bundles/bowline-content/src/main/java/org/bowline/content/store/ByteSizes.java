@@ -2,13 +2,13 @@ package org.bowline.content.store;
 
 import java.util.Locale;
 
-/** Bytes as people read them. */
+/** Formats byte counts in human-readable units. */
 public final class ByteSizes {
     private static final String[] UNITS = {"KiB", "MiB", "GiB", "TiB"};
 
     private ByteSizes() {}
 
-    /** Such as {@code 12 bytes} or {@code 3.4 GiB}. */
+    /** Formats a size, such as {@code 12 bytes} or {@code 3.4 GiB}. */
     public static String text(long bytes) {
         if (bytes < 1024) {
             return bytes + " bytes";

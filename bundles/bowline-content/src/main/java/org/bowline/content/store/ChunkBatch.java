@@ -11,8 +11,8 @@ import org.bowline.api.content.Digest;
 import org.bowline.content.chunk.Chunk;
 
 /**
- * Chunks that one writer has stored and not yet noted elsewhere. The garbage collector spares them. They are forced to
- * the disk together, which takes a fraction of the time that single ones take. Safe for use by any thread.
+ * Chunks that a writer has stored but not yet recorded elsewhere. The garbage collector does not delete them. They are
+ * flushed to disk together, which is much faster than flushing them one by one. Thread-safe.
  */
 public final class ChunkBatch implements AutoCloseable {
     private final StoreLayout layout;
@@ -22,7 +22,7 @@ public final class ChunkBatch implements AutoCloseable {
 
     private final List<Chunk> chunks = new ArrayList<>(); // guarded by this
 
-    /** @param unforced chunks that a power cut may still take; safe for use by any thread */
+    /** @param unforced a thread-safe set of the chunks that have not been flushed to disk yet */
     ChunkBatch(StoreLayout layout, Set<Digest> unforced, ParallelForce force, Consumer<ChunkBatch> closed) {
         this.layout = layout;
         this.unforced = unforced;
@@ -34,15 +34,15 @@ public final class ChunkBatch implements AutoCloseable {
         chunks.add(chunk);
     }
 
-    /** What was stored since the last {@link #forget}. */
+    /** Returns the chunks that were stored and not yet removed by {@link #forget}. */
     public synchronized List<Chunk> chunks() {
         return List.copyOf(chunks);
     }
 
     /**
-     * Waits until the first {@code count} chunks are on the disk.
+     * Flushes the first {@code count} chunks to disk.
      *
-     * @throws org.bowline.api.RefusedException {@code BEING_UPDATED} once the store was closed
+     * @throws org.bowline.api.RefusedException {@code BEING_UPDATED} if the store is closed
      */
     public void force(int count) throws IOException {
         Set<Path> files = new LinkedHashSet<>();
@@ -59,7 +59,7 @@ public final class ChunkBatch implements AutoCloseable {
         first.forEach(chunk -> unforced.remove(chunk.digest()));
     }
 
-    /** Forgets the first {@code count} chunks: they are on the disk, and noted elsewhere. */
+    /** Removes the first {@code count} chunks, once they have been flushed and recorded elsewhere. */
     public synchronized void forget(int count) {
         chunks.subList(0, count).clear();
     }

@@ -9,27 +9,27 @@ import org.bowline.api.content.Digest;
 import org.bowline.base.hash.Sha256;
 import org.bowline.content.chunk.Digests;
 
-/** Checks the bytes of a stored chunk or manifest while they are read. One thread. */
+/** Verifies a stored chunk or manifest while it is being read. Not thread-safe. */
 public record ChunkCheck(Consumer<ByteBuffer> hash, BooleanSupplier matches) {
-    /** Compares their SHA-256. */
+    /** Returns a check that compares the SHA-256. */
     public static ChunkCheck digest(Digest expected) {
         MessageDigest sha = Sha256.digest();
-        return new ChunkCheck(sha::update, () -> Digests.named(sha.digest()).equals(expected));
+        return new ChunkCheck(sha::update, () -> Digests.from(sha.digest()).equals(expected));
     }
 
-    /** Compares their CRC-32C, which finds what a disk changes in a tenth of the time. */
+    /** Returns a check that compares the CRC-32C, which detects disk corruption ten times faster than SHA-256. */
     static ChunkCheck checksum(long expected) {
         CRC32C crc = new CRC32C();
         return new ChunkCheck(crc::update, () -> crc.getValue() == expected);
     }
 
-    /** Takes the next bytes. */
+    /** Adds the next bytes to the hash. */
     public void update(byte[] bytes, int off, int len) {
         hash.accept(ByteBuffer.wrap(bytes, off, len));
     }
 
-    /** Whether the bytes were the right ones; called once, after the last. */
-    public boolean isRight() {
+    /** Returns whether the data matched. Call this once, after the last update. */
+    public boolean isIntact() {
         return matches.getAsBoolean();
     }
 }

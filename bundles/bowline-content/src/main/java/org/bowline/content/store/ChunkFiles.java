@@ -19,7 +19,7 @@ import org.bowline.content.chunk.Chunk;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The chunks on disk, one file each. Safe for use by any thread; calls wait for the disk. */
+/** Stores chunks on disk, one file per chunk. Thread-safe; calls block on disk I/O. */
 public final class ChunkFiles {
     private static final Logger LOG = LoggerFactory.getLogger(ChunkFiles.class);
 
@@ -27,67 +27,67 @@ public final class ChunkFiles {
 
     private final StoreLayout layout;
     private final StoreCapacity capacity;
-    private final SweepLock gate;
+    private final SweepLock sweepLock;
     private final Set<Digest> unforced;
-    private final Map<Digest, Long> checksums = new LinkedHashMap<>(); // of the newest chunks; guarded by itself
+    private final Map<Digest, Long> checksums = new LinkedHashMap<>(); // for recent chunks; guarded by itself
 
-    /** @param unforced chunks that a power cut may still take; safe for use by any thread */
-    ChunkFiles(StoreLayout layout, StoreCapacity capacity, SweepLock gate, Set<Digest> unforced) {
+    /** @param unforced a thread-safe set of the chunks that have not been flushed to disk yet */
+    ChunkFiles(StoreLayout layout, StoreCapacity capacity, SweepLock sweepLock, Set<Digest> unforced) {
         this.layout = layout;
         this.capacity = capacity;
-        this.gate = gate;
+        this.sweepLock = sweepLock;
         this.unforced = unforced;
     }
 
-    /** Whether the chunk is here now with all of its bytes; a sweep may delete it right after. */
+    /** Returns whether the chunk is stored at its full length. A sweep may delete it immediately afterwards. */
     public boolean has(Chunk chunk) {
         return sizeOf(layout.chunk(chunk.digest())) == chunk.length();
     }
 
-    /** Whether there is a file for that chunk. */
+    /** Returns whether a file exists for the chunk. */
     public boolean exists(Digest digest) {
         return sizeOf(layout.chunk(digest)) > 0;
     }
 
     /**
-     * Whether the chunk is here, for a caller that relies on it: the sweep that runs now spares it. For later sweeps
-     * the caller has noted before that it needs the chunk.
+     * Returns whether the chunk is stored, and protects it from the current sweep. To protect it from later sweeps, the
+     * caller must already have recorded that it needs the chunk.
      *
-     * @param batch gets the chunk if a power cut could still take it: the caller forces the batch before it says that
-     *     it has the chunk
+     * @param batch receives the chunk if it has not been flushed yet; the caller must flush the batch before reporting
+     *     that it has the chunk
      */
     public boolean hold(Chunk chunk, ChunkBatch batch) throws IOException {
-        return gate.store(chunk.digest(), () -> {
-            boolean here = has(chunk);
-            if (here && unforced.contains(chunk.digest())) {
+        return sweepLock.store(chunk.digest(), () -> {
+            boolean present = has(chunk);
+            if (present && unforced.contains(chunk.digest())) {
                 batch.add(chunk);
             }
-            return here;
+            return present;
         });
     }
 
-    /** 0 if there is no such file; {@link Files#size} would spend an exception on each new chunk. */
+    /** Returns 0 if the file does not exist. {@link Files#size} would throw an exception for every new chunk. */
     private static long sizeOf(Path file) {
         return file.toFile().length();
     }
 
     /**
-     * Stores a chunk, unless it is here already and undamaged.
+     * Stores a chunk, unless an intact copy already exists.
      *
-     * @param bytes begin with those of the chunk; the caller has checked their digest
-     * @param batch keeps the chunk from the garbage collector until the caller has noted it elsewhere
-     * @return whether it had to be written
+     * @param bytes a buffer that starts with the chunk's data; the caller has verified its digest
+     * @param batch protects the chunk from the garbage collector until the caller has recorded it elsewhere
+     * @return whether the chunk had to be written
      * @throws org.bowline.api.RefusedException {@code STORE_FULL}
      */
     public boolean put(Chunk chunk, byte[] bytes, ChunkBatch batch) throws IOException {
         remember(chunk, bytes);
-        return gate.store(chunk.digest(), () -> {
-            boolean lacking = !has(chunk) || !isRight(chunk, bytes);
-            if (lacking) {
+        return sweepLock.store(chunk.digest(), () -> {
+            boolean mustWrite = !has(chunk) || !isIntact(chunk, bytes);
+            if (mustWrite) {
                 write(chunk, bytes);
             }
             batch.add(chunk);
-            return lacking;
+            return mustWrite;
         });
     }
 
@@ -102,7 +102,7 @@ public final class ChunkFiles {
         }
     }
 
-    /** A check for one reading of that chunk. One that was stored lately is not hashed a second time. */
+    /** Returns a check for a single read of the chunk. Recently stored chunks use a checksum instead of SHA-256. */
     public ChunkCheck check(Digest digest) {
         synchronized (checksums) {
             Long checksum = checksums.get(digest);
@@ -110,12 +110,12 @@ public final class ChunkFiles {
         }
     }
 
-    private boolean isRight(Chunk chunk, byte[] bytes) {
+    private boolean isIntact(Chunk chunk, byte[] bytes) {
         try (InputStream in = Files.newInputStream(layout.chunk(chunk.digest()))) {
-            byte[] here = in.readNBytes(chunk.length());
-            return Arrays.equals(here, 0, here.length, bytes, 0, chunk.length());
+            byte[] present = in.readNBytes(chunk.length());
+            return Arrays.equals(present, 0, present.length, bytes, 0, chunk.length());
         } catch (IOException e) {
-            LOG.warn("{} cannot be read, and is written anew", chunk.digest(), e);
+            LOG.warn("Cannot read chunk {}; rewriting it", chunk.digest(), e);
             return false;
         }
     }
@@ -126,13 +126,13 @@ public final class ChunkFiles {
         Path written = layout.newTemporary();
         try {
             Path file = layout.chunk(chunk.digest());
-            long before = sizeOf(file); // a power cut may have left it short
+            long before = sizeOf(file); // a power failure may have left a truncated file
             try (OutputStream out = Files.newOutputStream(written, StandardOpenOption.CREATE_NEW)) {
                 out.write(bytes, 0, chunk.length());
             }
             unforced.add(chunk.digest());
             move(written, file);
-            capacity.giveBack(before);
+            capacity.release(before);
             stored = true;
         } catch (IOException e) {
             long free = capacity.space().free();
@@ -141,7 +141,7 @@ public final class ChunkFiles {
             if (!stored) {
                 Files.deleteIfExists(written);
                 unforced.remove(chunk.digest());
-                capacity.giveBack(chunk.length());
+                capacity.release(chunk.length());
             }
         }
     }
@@ -149,13 +149,13 @@ public final class ChunkFiles {
     private static void move(Path written, Path file) throws IOException {
         try {
             Files.move(written, file, StandardCopyOption.ATOMIC_MOVE);
-        } catch (NoSuchFileException e) { // the first chunk of its directory
+        } catch (NoSuchFileException e) { // the directory does not exist yet
             Files.createDirectories(file.getParent());
             Files.move(written, file, StandardCopyOption.ATOMIC_MOVE);
         }
     }
 
-    /** Opens a chunk for reading; empty if it is not here. The caller closes it. */
+    /** Opens a chunk for reading, or returns empty if it is not stored. The caller closes the stream. */
     public Optional<InputStream> open(Digest digest) throws IOException {
         return openFile(layout.chunk(digest));
     }

@@ -18,61 +18,61 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Checks stored files, because disks change bytes and lose them. A damaged file is moved out of the store, so that it
- * is fetched again. It is not deleted, because the disk would use the same damaged place for the next file. Safe for
- * use by any thread; calls wait for the disk.
+ * Detects corrupt and missing files in the store. A corrupt file is moved out of the store so that it is fetched again.
+ * It is not deleted, because the file system would reuse the bad sectors for the next file. Thread-safe; calls block on
+ * disk I/O.
  */
 public final class ChunkVerifier {
     private static final Logger LOG = LoggerFactory.getLogger(ChunkVerifier.class);
 
     private final StoreLayout layout;
     private final StoreCapacity capacity;
-    private final SweepLock gate;
+    private final SweepLock sweepLock;
     private final Set<Digest> unforced;
     private final AtomicLong alarms = new AtomicLong();
 
-    /** @param unforced forgets what is set aside */
-    ChunkVerifier(StoreLayout layout, StoreCapacity capacity, SweepLock gate, Set<Digest> unforced) {
+    /** @param unforced the unflushed chunks, from which corrupt chunks are removed */
+    ChunkVerifier(StoreLayout layout, StoreCapacity capacity, SweepLock sweepLock, Set<Digest> unforced) {
         this.layout = layout;
         this.capacity = capacity;
-        this.gate = gate;
+        this.sweepLock = sweepLock;
         this.unforced = unforced;
     }
 
-    /** How often there was a reason to check whether all content is complete. */
+    /** Returns a counter that increases whenever all content should be checked for completeness. */
     public long alarms() {
         return alarms.get();
     }
 
-    /** A file was damaged, or may have vanished. */
+    /** Signals that a file was corrupt or may be missing. */
     void alarm() {
         alarms.incrementAndGet();
     }
 
-    /** Whether a chunk is here and undamaged. A damaged one is moved out of the store. */
+    /** Returns whether a chunk is stored and intact. A corrupt chunk is moved out of the store. */
     public boolean chunk(Digest digest) throws IOException {
         return file(layout.chunk(digest));
     }
 
-    /** The same for a manifest. */
+    /** Returns whether a manifest is stored and intact. A corrupt manifest is moved out of the store. */
     public boolean manifest(Digest digest) throws IOException {
         return file(layout.object(digest));
     }
 
-    /** The same for any file that is named by its digest. Sets the time of its last change to now. */
+    /** Verifies a file that is named by its digest. If it is intact, its modification time is set to now. */
     boolean file(Path file) throws IOException {
         Optional<Instant> change = lastChange(file);
-        boolean right = isRight(file);
-        if (right) {
+        boolean intact = isIntact(file);
+        if (intact) {
             touch(file);
         } else if (change.isPresent()) {
-            capacity.awaitCount(); // which would fail if a file vanished
-            gate.alone(() -> lastChange(file).equals(change) && setAside(file));
+            capacity.awaitCount(); // counting would fail if a file disappeared
+            sweepLock.exclusively(() -> lastChange(file).equals(change) && moveToDamaged(file));
         }
-        return right;
+        return intact;
     }
 
-    /** Empty if there is no such file. */
+    /** Returns the modification time, or empty if the file does not exist. */
     static Optional<Instant> lastChange(Path file) throws IOException {
         try {
             return Optional.of(Files.getLastModifiedTime(file).toInstant());
@@ -81,17 +81,17 @@ public final class ChunkVerifier {
         }
     }
 
-    private static boolean isRight(Path file) throws IOException {
+    private static boolean isIntact(Path file) throws IOException {
         Optional<InputStream> found = ChunkFiles.openFile(file);
         if (found.isEmpty()) {
             return false;
         }
         try (InputStream in = found.get()) {
-            return Digests.digest(in).equals(Digests.named(file));
+            return Digests.digest(in).equals(Digests.from(file));
         } catch (ClosedChannelException e) {
-            throw e; // this thread was interrupted, which says nothing of the disk
+            throw e; // this thread was interrupted, which is not a disk failure
         } catch (IOException e) {
-            LOG.warn("{} cannot be read", file, e);
+            LOG.warn("Cannot read {}", file, e);
             return false;
         }
     }
@@ -100,19 +100,19 @@ public final class ChunkVerifier {
         try {
             Files.setLastModifiedTime(file, FileTime.from(Instant.now()));
         } catch (NoSuchFileException e) {
-            LOG.debug("{} was swept right after its check", file, e);
+            LOG.debug("{} was garbage-collected immediately after it was verified", file, e);
         }
     }
 
-    private boolean setAside(Path file) throws IOException {
+    private boolean moveToDamaged(Path file) throws IOException {
         long size = Files.size(file);
-        Digest digest = Digests.named(file);
-        Path place = layout.damaged(digest);
-        Files.move(file, place, StandardCopyOption.ATOMIC_MOVE);
+        Digest digest = Digests.from(file);
+        Path target = layout.damaged(digest);
+        Files.move(file, target, StandardCopyOption.ATOMIC_MOVE);
         unforced.remove(digest);
-        capacity.giveBack(size);
+        capacity.release(size);
         alarm();
-        LOG.warn("The disk has damaged {}: it is kept as {}, and fetched again", file, place);
+        LOG.warn("{} is corrupt; moved it to {} and fetching it again", file, target);
         return true;
     }
 }

@@ -15,7 +15,7 @@ import org.bowline.base.file.StateFile;
 import org.bowline.base.json.Json;
 import org.osgi.service.component.annotations.Component;
 
-/** The content store in a backup. */
+/** Backs up and restores the content store. */
 @Component
 public final class ContentBackupPart implements BackupPart {
     private static final Pattern FILE = Pattern.compile("(chunks/\\p{XDigit}{2}|objects|refs)/\\p{XDigit}{1,64}");
@@ -45,7 +45,7 @@ public final class ContentBackupPart implements BackupPart {
         return !path.startsWith("refs/");
     }
 
-    /** Adds the content that is complete from now until its chunks are copied. */
+    /** Adds the content that remains complete from the start of the backup until its chunks have been copied. */
     @Override
     public void write(Path directory, Archive archive) throws IOException {
         List<Path> before = references(directory);
@@ -62,7 +62,7 @@ public final class ContentBackupPart implements BackupPart {
             if (!new StateFile(file)
                     .read(ContentBackupPart::digest)
                     .equals(Optional.of(String.valueOf(file.getFileName())))) {
-                throw new IOException(file + " describes other content");
+                throw new IOException(file + " refers to a different content item");
             }
         }
         if (Files.isDirectory(directory)) {

@@ -4,31 +4,31 @@ import java.util.Objects;
 import org.bowline.api.content.CatalogItem;
 
 /**
- * Keeps a content on this disk, and remembers its name.
+ * Keeps a content item on this host's disk, and records its name.
  *
- * @param item as the catalog has it, or had it last
- * @param group id of the group in whose catalog it was seen last; empty if in none yet
- * @param seen revision of the catalog's entry then. A group that knows this revision and has no such entry any more has
- *     retired the content
- * @param aside id of what was set aside with this content in it; empty if it was not: such content stays until that is
- *     dropped
+ * @param item the current or last known catalog item
+ * @param group the id of the group whose catalog last contained the item; empty if none has yet
+ * @param seen the revision of the catalog entry at that time. If the group has reached this revision and no longer has
+ *     the entry, the item was retired
+ * @param aside the id of the set-aside changes that include the item, or empty. A set-aside item is kept until those
+ *     changes are discarded
  */
 public record ContentReference(CatalogItem item, String group, long seen, String aside) {
     public ContentReference {
-        aside = Objects.requireNonNullElse(aside, ""); // written by an older release
+        aside = Objects.requireNonNullElse(aside, ""); // older releases did not write this field
     }
 
-    /** Seen in a group's catalog. */
+    /** Creates a reference to an item that is in a group's catalog. */
     public static ContentReference listed(CatalogItem item, String group, long seen) {
         return new ContentReference(item, group, seen, "");
     }
 
-    /** Not seen in any group's catalog. */
+    /** Creates a reference to an item that has not been in any catalog yet. */
     public static ContentReference unlisted(CatalogItem item) {
         return new ContentReference(item, "", 0, "");
     }
 
-    /** The same, set aside. */
+    /** Returns a copy that is marked as set aside. */
     public ContentReference setAside(String id) {
         return new ContentReference(item, group, seen, id);
     }

@@ -19,13 +19,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Small JSON files by digest, also kept in memory. Many changes wait for the disk together, and never under a lock.
- * Safe for use by any thread. Reads never wait.
+ * Small JSON files keyed by digest and cached in memory. Changes are flushed in batches, and never while holding a
+ * lock. Thread-safe; reads never block.
  */
 public final class ContentReferences<T> {
     private static final Logger LOG = LoggerFactory.getLogger(ContentReferences.class);
 
-    /** Waits until these files or folders are on the disk, or does nothing. */
+    /** Flushes files or directories to disk. May be a no-op if durability is not needed. */
     interface Force {
         void all(Collection<Path> paths) throws IOException;
     }
@@ -33,7 +33,7 @@ public final class ContentReferences<T> {
     private final StoreLayout layout;
     private final Path directory;
     private final Force force;
-    private final Map<Digest, T> all = new ConcurrentHashMap<>(); // changed under this
+    private final Map<Digest, T> all = new ConcurrentHashMap<>(); // modified only while holding this lock
 
     ContentReferences(StoreLayout layout, Path directory, Class<T> type, Force force) throws IOException {
         this.layout = layout;
@@ -48,13 +48,13 @@ public final class ContentReferences<T> {
 
     private void load(Path file, Class<T> type) {
         try {
-            all.put(Digests.named(file), Json.MAPPER.readValue(file.toFile(), type));
+            all.put(Digests.from(file), Json.MAPPER.readValue(file.toFile(), type));
         } catch (IOException | IllegalArgumentException e) {
-            LOG.warn("{} cannot be read; its content is fetched again if the group wants it", file, e);
+            LOG.warn("Cannot read {}; the content will be fetched again if it is still in the catalog", file, e);
         }
     }
 
-    /** A copy of all. */
+    /** Returns a snapshot of all values. */
     public Map<Digest, T> all() {
         return Map.copyOf(all);
     }
@@ -115,7 +115,7 @@ public final class ContentReferences<T> {
         return Files.deleteIfExists(file(digest));
     }
 
-    /** Waits until that reference is on the disk, also where changes do not wait by themselves. */
+    /** Flushes one reference to disk, even if this instance does not flush changes automatically. */
     public void force(Digest digest) throws IOException {
         AtomicFiles.force(file(digest));
         AtomicFiles.force(directory);

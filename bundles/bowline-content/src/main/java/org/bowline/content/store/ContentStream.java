@@ -10,24 +10,24 @@ import org.bowline.content.chunk.ChunkList;
 import org.bowline.content.chunk.Digests;
 
 /**
- * Reads a content's chunks as one stream, each checked before any of its bytes is given. Holds one chunk file open, and
- * none in memory: hundreds may read at once.
+ * Reads the chunks of a content item as one stream, verifying each chunk before returning any of its bytes. Keeps one
+ * chunk file open and none in memory, because there may be hundreds of concurrent readers.
  */
 final class ContentStream extends BulkInputStream {
     private final ChunkFiles files;
-    private final ChunkVerifier checks;
+    private final ChunkVerifier verifier;
     private final ChunkList chunks;
     private InputStream current = InputStream.nullInputStream();
     private long unread; // bytes of the current chunk
 
-    ContentStream(ChunkFiles files, ChunkVerifier checks, ChunkList chunks, long offset) throws IOException {
+    ContentStream(ChunkFiles files, ChunkVerifier verifier, ChunkList chunks, long offset) throws IOException {
         this.files = files;
-        this.checks = checks;
+        this.verifier = verifier;
         this.chunks = chunks;
         seek(offset);
     }
 
-    /** Goes to so many bytes behind the current chunk; answers by how many the content is too short for that. */
+    /** Seeks to an offset after the current chunk. Returns the number of bytes by which it exceeds the content. */
     private long seek(long offset) throws IOException {
         long left = offset;
         Optional<Chunk> chunk = chunks.next();
@@ -46,7 +46,7 @@ final class ContentStream extends BulkInputStream {
         return 0;
     }
 
-    /** Does not read the chunks in between. */
+    /** Skips without reading the intermediate chunks. */
     @Override
     public long skip(long count) throws IOException {
         if (count > unread) {
@@ -61,17 +61,17 @@ final class ContentStream extends BulkInputStream {
     private void open(Chunk chunk) throws IOException {
         current.close();
         current = InputStream.nullInputStream();
-        current.close(); // it fails from then on: nobody reads past what is damaged
-        boolean right = false;
+        current.close(); // makes further reads fail, so that a corrupt chunk cannot be skipped
+        boolean intact = false;
         try (InputStream file = file(chunk)) {
-            right = Digests.digest(file).equals(chunk.digest());
+            intact = Digests.digest(file).equals(chunk.digest());
         } finally {
-            if (!right) {
-                checks.chunk(chunk.digest());
+            if (!intact) {
+                verifier.chunk(chunk.digest());
             }
         }
-        if (!right) {
-            throw new IOException("the disk has damaged " + chunk.digest());
+        if (!intact) {
+            throw new IOException("Chunk " + chunk.digest() + " is corrupt on disk");
         }
         current = file(chunk);
         unread = chunk.length();
@@ -80,8 +80,8 @@ final class ContentStream extends BulkInputStream {
     private InputStream file(Chunk chunk) throws IOException {
         Optional<InputStream> found = files.open(chunk.digest());
         if (found.isEmpty()) {
-            checks.alarm();
-            throw new FileNotFoundException("no " + chunk.digest());
+            verifier.alarm();
+            throw new FileNotFoundException("Chunk " + chunk.digest() + " is missing from the store");
         }
         return found.get();
     }

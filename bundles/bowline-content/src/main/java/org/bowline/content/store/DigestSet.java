@@ -3,8 +3,8 @@ package org.bowline.content.store;
 import java.util.Arrays;
 
 /**
- * A set of digests, by their first 64 bits: 8 to 16 bytes for each, so that a million chunks take at most 16 MB. If two
- * digests start alike, the garbage collector keeps a chunk too many, which does no harm.
+ * A set of digests that stores only their first 64 bits. Each takes 8 to 16 bytes, so a million chunks take at most 16
+ * MB. A collision is harmless: the garbage collector just keeps one extra chunk.
  */
 final class DigestSet {
     private long[] marks = new long[1024];
@@ -18,7 +18,7 @@ final class DigestSet {
     void add(long digest) {
         if (count == marks.length) {
             sort();
-            if (count > marks.length / 4 * 3) { // else the duplicates took the space
+            if (count > marks.length / 4 * 3) { // grow only if removing duplicates did not free enough
                 marks = Arrays.copyOf(marks, marks.length / 2 * 3);
             }
         }
@@ -33,7 +33,7 @@ final class DigestSet {
         return Arrays.binarySearch(marks, 0, count, digest) >= 0;
     }
 
-    /** Leaves each once: revisions of one content share most of their chunks. */
+    /** Sorts and removes duplicates, which are common because revisions of an item share most of their chunks. */
     private void sort() {
         Arrays.sort(marks, 0, count);
         int different = 0;

@@ -40,9 +40,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The store in the host's data directory, see {@link StoreLayout}. Owns the threads {@code bowline-content-force},
- * which wait for the disk, and {@code bowline-content-sweep}, which runs the garbage collector, and before that counts
- * the files that a crash left.
+ * The content store in the host's data directory; see {@link StoreLayout}. Owns the {@code bowline-content-force}
+ * threads, which flush files to disk, and the {@code bowline-content-sweep} thread, which recounts disk usage after a
+ * crash and runs the garbage collector.
  */
 @Component(
         immediate = true,
@@ -53,22 +53,22 @@ import org.slf4j.LoggerFactory;
 public final class DiskContentStore implements ContentStore {
     private static final Logger LOG = LoggerFactory.getLogger(DiskContentStore.class);
     private static final long STOP_TIMEOUT = 5; // seconds
-    private static final int FORCE_THREADS = 8; // the disk merges what they wait for
+    private static final int FORCE_THREADS = 8; // the file system merges concurrent flushes
 
-    /** Where the operator sets it: {@code store.quota} in {@code etc/bowline.yaml}. */
+    /** Operators set the quota with {@code store.quota} in {@code etc/bowline.yaml}. */
     @ObjectClassDefinition(name = "Bowline content store")
     public @interface Config {
-        @AttributeDefinition(name = "Bytes that the store may take; 0: only the disk decides", min = "0")
+        @AttributeDefinition(name = "Maximum size of the store in bytes (0 for no quota)", min = "0")
         long quota_bytes() default 0;
     }
 
     private final StoreLayout layout;
-    private final SweepLock gate = new SweepLock();
+    private final SweepLock sweepLock = new SweepLock();
     private final Set<Digest> unforced = ConcurrentHashMap.newKeySet();
     private final StoreCapacity capacity;
     private final ChunkFiles chunks;
     private final ManifestFiles manifests;
-    private final ChunkVerifier checks;
+    private final ChunkVerifier verifier;
     private final ContentReferences<ContentReference> refs;
     private final ContentReferences<CatalogItem> fetches;
     private final ReadWriteLock fetchEnd = new ReentrantReadWriteLock(); // shared to complete, exclusive to abandon
@@ -77,23 +77,23 @@ public final class DiskContentStore implements ContentStore {
     private final UploadChunkIndex uploadIndex;
     private final Quarantine quarantine;
     private final Set<ChunkBatch> batches = ConcurrentHashMap.newKeySet();
-    private final AtomicBoolean sweepWanted = new AtomicBoolean();
+    private final AtomicBoolean sweepScheduled = new AtomicBoolean();
     private final ExecutorService forcing =
             Executors.newFixedThreadPool(FORCE_THREADS, new NamedThreads("bowline-content-force"));
     private final ExecutorService sweeping =
             Executors.newSingleThreadExecutor(new NamedThreads("bowline-content-sweep"));
 
-    /** Opens the store. After a crash its files are counted in the background, and only writers wait for that. */
+    /** Opens the store. After a crash, disk usage is recounted in the background, which blocks only writers. */
     @Activate
     public DiskContentStore(@Reference Host host, Config config) throws IOException {
         this(host.data().resolve("store"), config.quota_bytes());
     }
 
     /**
-     * Opens the store in that folder. This is no constructor, because Declarative Services would try to use it and log
-     * a warning.
+     * Opens the store in the given directory. This is a factory method because Declarative Services would try to use a
+     * second public constructor and log a warning.
      *
-     * @param quota bytes; 0: only the disk decides
+     * @param quota the maximum size in bytes, or 0 for no quota
      */
     public static DiskContentStore at(Path root, long quota) throws IOException {
         return new DiskContentStore(root, quota);
@@ -105,27 +105,27 @@ public final class DiskContentStore implements ContentStore {
         capacity = new StoreCapacity(root, quota);
         uploadIndex = new UploadChunkIndex(layout);
         quarantine = new Quarantine(root);
-        Optional<Long> noted = layout.takeUsage();
-        chunks = new ChunkFiles(layout, capacity, gate, unforced);
-        manifests = new ManifestFiles(layout, capacity, gate, new ParallelForce(forcing));
-        checks = new ChunkVerifier(layout, capacity, gate, unforced);
+        Optional<Long> savedUsage = layout.takeUsage();
+        chunks = new ChunkFiles(layout, capacity, sweepLock, unforced);
+        manifests = new ManifestFiles(layout, capacity, sweepLock, new ParallelForce(forcing));
+        verifier = new ChunkVerifier(layout, capacity, sweepLock, unforced);
         if (Files.deleteIfExists(layout.restored())) {
-            checks.alarm(); // a restore leaves out damaged chunks
-            noted = Optional.empty(); // and adds others
+            verifier.alarm(); // a restore omits corrupt chunks
+            savedUsage = Optional.empty(); // a restore also adds chunks, so the saved usage is stale
         }
         refs = new ContentReferences<>(layout, layout.refs(), ContentReference.class, new ParallelForce(forcing)::all);
         fetches = new ContentReferences<>(layout, layout.fetches(), CatalogItem.class, paths -> {});
-        sweeper = new GarbageCollector(layout, capacity, gate, unforced, checks, new StoreRoots());
-        if (noted.isPresent()) {
-            capacity.found(noted.get());
+        sweeper = new GarbageCollector(layout, capacity, sweepLock, unforced, verifier, new StoreRoots());
+        if (savedUsage.isPresent()) {
+            capacity.found(savedUsage.get());
             capacity.counted();
         } else {
             sweeping.execute(() -> capacity.count(List.of(layout.chunks(), layout.objects()))); // before any sweep
-            sweepSoon(); // the agent may have been about to delete something when it was killed
+            scheduleSweep(); // the agent may have been about to delete something when it was killed
         }
     }
 
-    /** Waits for the threads, because an interrupt would close files. */
+    /** Waits for the threads to finish, because interrupting them would close their files. */
     @Deactivate
     public void close() throws InterruptedException, IOException {
         uploadIndex.close();
@@ -140,8 +140,8 @@ public final class DiskContentStore implements ContentStore {
         quarantine.close();
         if (capacity.isCounted()) {
             long used = capacity.end();
-            if (sweeper.isDone()) { // else the next start counts again, and sweeps
-                layout.noteUsage(used);
+            if (sweeper.isDone()) { // otherwise the next start recounts and sweeps
+                layout.saveUsage(used);
             }
         }
     }
@@ -159,11 +159,11 @@ public final class DiskContentStore implements ContentStore {
     @Override
     public InputStream open(Digest content, long offset) throws IOException {
         ContentReference ref = refs.get(content)
-                .orElseThrow(
-                        () -> new RefusedException(Refusal.CONTENT_NOT_HERE, content + " is not whole on this host"));
+                .orElseThrow(() ->
+                        new RefusedException(Refusal.CONTENT_NOT_HERE, content + " is not fully synced to this host"));
         if (offset < 0 || offset > ref.item().size()) {
-            throw new IllegalArgumentException(
-                    "offset " + offset + " of " + ref.item().size());
+            throw new IllegalArgumentException("Offset " + offset + " is out of range for content of "
+                    + ref.item().size() + " bytes");
         }
         return read(ref.item().manifest(), offset);
     }
@@ -177,34 +177,34 @@ public final class DiskContentStore implements ContentStore {
         return quarantine;
     }
 
-    /** Reads the content of a manifest that is here with all of its chunks. */
+    /** Reads the content of a manifest. The manifest and all its chunks must be in the store. */
     public InputStream read(Digest manifest, long offset) throws IOException {
         return read(manifests.open(manifest).chunks(), offset);
     }
 
-    /** Reads the chunks of a list, and closes it with the stream. */
+    /** Reads the chunks of a list. Closing the stream closes the list. */
     public InputStream read(ChunkList list, long offset) throws IOException {
         try {
-            return new ContentStream(chunks, checks, list, offset);
+            return new ContentStream(chunks, verifier, list, offset);
         } catch (IOException e) {
             list.close();
             throw e;
         }
     }
 
-    /** Reads a whole chunk and verifies it; empty if it is not here, or damaged. */
+    /** Reads and verifies a whole chunk. Returns empty if it is missing or corrupt. */
     public Optional<byte[]> readChunk(Digest digest) throws IOException {
         try {
             byte[] bytes = Files.readAllBytes(layout.chunk(digest));
             ChunkCheck check = chunks.check(digest);
             check.update(bytes, 0, bytes.length);
-            if (check.isRight()) {
+            if (check.isIntact()) {
                 return Optional.of(bytes);
             }
         } catch (IOException e) {
-            LOG.debug("{} cannot be read", digest, e);
+            LOG.debug("Cannot read chunk {}", digest, e);
         }
-        checks.chunk(digest);
+        verifier.chunk(digest);
         return Optional.empty();
     }
 
@@ -213,24 +213,24 @@ public final class DiskContentStore implements ContentStore {
         try {
             return capacity.space();
         } catch (IOException e) {
-            throw new UncheckedIOException("the disk of the store does not answer", e);
+            throw new UncheckedIOException("Cannot determine the free space of the content store", e);
         }
     }
 
     /**
-     * Refuses with {@code STORE_FULL} if that many bytes do not fit.
+     * Throws {@code STORE_FULL} if the given number of bytes does not fit into the store.
      *
-     * @param promised bytes that are promised to others already
+     * @param reserved bytes that are already reserved for other transfers
      */
-    public void require(long bytes, long promised) throws IOException {
-        capacity.require(bytes, promised);
+    public void require(long bytes, long reserved) throws IOException {
+        capacity.require(bytes, reserved);
     }
 
     public StoreLayout layout() {
         return layout;
     }
 
-    /** Whether the agent's user may write into the store. */
+    /** Returns whether the agent's user may write into the store. */
     public boolean isWritable() {
         return Files.isWritable(layout.tmp());
     }
@@ -239,12 +239,12 @@ public final class DiskContentStore implements ContentStore {
         return chunks;
     }
 
-    /** The chunks that other hosts are sending right now. */
+    /** Returns the chunks that are currently being received from other hosts. */
     public ArrivingChunks arriving() {
         return arriving;
     }
 
-    /** The chunks of the upload that other hosts may fetch already. */
+    /** Returns the index of the running upload's chunks, which other hosts can prefetch. */
     public UploadChunkIndex uploadIndex() {
         return uploadIndex;
     }
@@ -253,29 +253,29 @@ public final class DiskContentStore implements ContentStore {
         return manifests;
     }
 
-    /** Checks stored files for damage. */
-    public ChunkVerifier checks() {
-        return checks;
+    /** Returns the verifier that checks stored files for corruption. */
+    public ChunkVerifier verifier() {
+        return verifier;
     }
 
-    /** Content that is complete here. */
+    /** Returns the references to the content that is complete on this host. */
     public ContentReferences<ContentReference> refs() {
         return refs;
     }
 
     /**
-     * Content that is being fetched: the garbage collector spares what is here of it. Changes do not wait for the disk:
-     * a power cut right after the start of a fetch loses only what came in those seconds.
+     * Returns the content that is being fetched, whose chunks the garbage collector keeps. Changes are not flushed: a
+     * power failure right after the start of a fetch loses only a few seconds of data.
      */
     public ContentReferences<CatalogItem> fetches() {
         return fetches;
     }
 
     /**
-     * Turns finished fetches into held content; blocks on disk I/O. A fetch is either completed or
-     * {@linkplain #abandonFetch abandoned}, never both, so content that is held once is not taken away again here.
+     * Marks finished fetches as complete content. Blocks on disk I/O. A fetch is either completed or
+     * {@linkplain #abandonFetch abandoned}, never both, so abandoning a fetch cannot remove completed content.
      *
-     * @return the content that is now held. An abandoned fetch is left out, because its chunks may have been deleted
+     * @return the completed items. Abandoned fetches are omitted, because their chunks may have been deleted
      */
     public Set<Digest> completeFetches(Map<Digest, ContentReference> references) throws IOException {
         fetchEnd.readLock().lock();
@@ -298,32 +298,32 @@ public final class DiskContentStore implements ContentStore {
         } finally {
             fetchEnd.writeLock().unlock();
         }
-        sweepSoon();
+        scheduleSweep();
     }
 
-    /** Begins a batch of chunks; the caller closes it. */
+    /** Starts a batch of chunks. The caller closes it. */
     public ChunkBatch batch() {
         ChunkBatch batch = new ChunkBatch(layout, unforced, new ParallelForce(forcing), batches::remove);
         batches.add(batch);
         return batch;
     }
 
-    /** Starts the garbage collector soon; does not wait. */
-    public void sweepSoon() {
-        if (!sweepWanted.getAndSet(true)) {
+    /** Schedules a garbage collection without blocking. */
+    public void scheduleSweep() {
+        if (!sweepScheduled.getAndSet(true)) {
             sweeping.execute(this::sweep);
         }
     }
 
     private void sweep() {
-        sweepWanted.set(false);
+        sweepScheduled.set(false);
         try {
             long freed = sweeper.sweep();
             if (freed > 0) {
-                LOG.info("Freed {} that no content needs any more", ByteSizes.text(freed));
+                LOG.info("Freed {} of unreferenced content", ByteSizes.text(freed));
             }
         } catch (IOException | RuntimeException e) {
-            LOG.warn("Could not free the disk; trying again after the next change", e);
+            LOG.warn("Cannot delete unreferenced content; retrying after the next change", e);
         }
     }
 
@@ -331,7 +331,7 @@ public final class DiskContentStore implements ContentStore {
         @Override
         public Map<Digest, String> manifests() {
             Map<Digest, String> all = new HashMap<>();
-            addHeld(all); // before and after the fetches: content may move from one to the other
+            addHeld(all); // read before and after the fetches, because a fetch may complete in between
             fetches.all().values().forEach(item -> all.put(item.manifest(), item.name()));
             addHeld(all);
             return all;
@@ -350,7 +350,7 @@ public final class DiskContentStore implements ContentStore {
             }
             try (DirectoryStream<Path> uploads = Files.newDirectoryStream(layout.uploads())) {
                 for (Path upload : uploads) {
-                    ChunkList.bare(layout.uploadChunks(upload)).forEach(visitor::accept);
+                    ChunkList.headerless(layout.uploadChunks(upload)).forEach(visitor::accept);
                 }
             }
         }

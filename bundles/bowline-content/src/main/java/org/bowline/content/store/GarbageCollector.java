@@ -21,72 +21,75 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Deletes the chunks and manifests that nothing needs: marks all that references, fetches, uploads and batches name,
- * then sweeps the rest. It may be stopped anywhere and started again. One thread at a time.
+ * A mark-and-sweep collector that deletes the chunks and manifests that no reference, fetch, upload or batch needs. It
+ * can be stopped at any point and restarted. Only one thread may sweep at a time.
  */
 final class GarbageCollector {
     private static final Logger LOG = LoggerFactory.getLogger(GarbageCollector.class);
 
     private final StoreLayout layout;
     private final StoreCapacity capacity;
-    private final SweepLock gate;
+    private final SweepLock sweepLock;
     private final Set<Digest> unforced;
-    private final ChunkVerifier checks;
+    private final ChunkVerifier verifier;
     private final Roots roots;
     private volatile boolean stopped;
     private volatile boolean done = true;
 
-    /** Everything that must stay. */
+    /** The roots of the collection: everything that must be kept. */
     interface Roots {
-        /** Chunks of incomplete content. Read first: if some is completed meanwhile, {@link #manifests} has it. */
+        /**
+         * Visits the chunks of incomplete content. Called first, so that content that completes concurrently is covered
+         * by {@link #manifests}.
+         */
         void chunks(Consumer<Chunk> visitor) throws IOException;
 
-        /** The manifests that must stay together with their chunks, and the names of their content. */
+        /** Returns the manifests to keep along with their chunks, mapped to the names of their content. */
         Map<Digest, String> manifests();
     }
 
     /**
-     * @param unforced forgets what is deleted
-     * @param checks sets damaged manifests aside
+     * @param unforced the unflushed chunks, from which deleted chunks are removed
+     * @param verifier moves corrupt manifests out of the store
      */
     GarbageCollector(
             StoreLayout layout,
             StoreCapacity capacity,
-            SweepLock gate,
+            SweepLock sweepLock,
             Set<Digest> unforced,
-            ChunkVerifier checks,
+            ChunkVerifier verifier,
             Roots roots) {
         this.layout = layout;
         this.capacity = capacity;
-        this.gate = gate;
+        this.sweepLock = sweepLock;
         this.unforced = unforced;
-        this.checks = checks;
+        this.verifier = verifier;
         this.roots = roots;
     }
 
-    /** Deletes nothing any more, because another store may need it. */
+    /** Stops deleting files, because the next instance of the store may need them. */
     void stop() {
         stopped = true;
     }
 
-    /** Whether the last sweep was completed. */
+    /** Returns whether the last sweep was completed. */
     boolean isDone() {
         return done;
     }
 
-    /** Answers how many bytes it has freed. */
+    /** Runs a collection and returns the number of bytes freed. */
     long sweep() throws IOException {
         done = false;
-        gate.sweeping(true);
+        sweepLock.sweeping(true);
         try {
             DigestSet chunks = new DigestSet();
             DigestSet objects = new DigestSet();
             mark(chunks, objects);
-            long freed = sweepChunks(chunks) + gate.alone(() -> sweepDirectory(layout.objects(), objects));
+            long freed = sweepChunks(chunks) + sweepLock.exclusively(() -> sweepDirectory(layout.objects(), objects));
             done = !stopped;
             return freed;
         } finally {
-            gate.sweeping(false);
+            sweepLock.sweeping(false);
         }
     }
 
@@ -99,8 +102,8 @@ final class GarbageCollector {
                 try {
                     markAll(list, chunks);
                 } catch (MalformedException e) {
-                    LOG.warn("The list of chunks of {} is not valid", manifest.getValue(), e);
-                    checks.manifest(manifest.getKey());
+                    LOG.warn("The manifest of {} is invalid", manifest.getValue(), e);
+                    verifier.manifest(manifest.getKey());
                     markReadable(list(manifest.getKey()), chunks);
                 }
             }
@@ -108,8 +111,8 @@ final class GarbageCollector {
     }
 
     private Path list(Digest manifest) {
-        Path here = layout.object(manifest);
-        return Files.exists(here) ? here : layout.damaged(manifest);
+        Path present = layout.object(manifest);
+        return Files.exists(present) ? present : layout.damaged(manifest);
     }
 
     private static void markAll(Path manifest, DigestSet marks) throws IOException {
@@ -119,9 +122,10 @@ final class GarbageCollector {
     }
 
     /**
-     * Marks all that a damaged manifest still names; with a few bytes changed that is most of it.
+     * Marks every chunk that a corrupt manifest still lists, which is most of them if only a few bytes changed.
      *
-     * @throws MalformedException if a part of it is gone: its chunks must stay until the manifest is fetched again
+     * @throws MalformedException if part of the manifest is missing, in which case all chunks must be kept until it has
+     *     been fetched again
      */
     private static void markReadable(Path manifest, DigestSet marks) throws IOException {
         try (DataInputStream in = new DataInputStream(new BufferedInputStream(Files.newInputStream(manifest)))) {
@@ -130,13 +134,13 @@ final class GarbageCollector {
             byte[] chunk = in.readNBytes(Chunk.ENCODED);
             for (; chunk.length == Chunk.ENCODED; chunk = in.readNBytes(Chunk.ENCODED)) {
                 if (Arrays.equals(chunk, new byte[Chunk.ENCODED])) {
-                    throw new MalformedException("list with a hole");
+                    throw new MalformedException("The manifest contains a zeroed entry");
                 }
                 marks.add(DigestSet.shorten(HexFormat.of().formatHex(chunk, 0, Digests.LENGTH)));
                 left--;
             }
             if (left != 0 || chunk.length != 0) {
-                throw new MalformedException("list that is not as long as it says");
+                throw new MalformedException("The length of the manifest does not match its header");
             }
         }
     }
@@ -145,7 +149,7 @@ final class GarbageCollector {
         long freed = 0;
         try (DirectoryStream<Path> directories = Files.newDirectoryStream(layout.chunks())) {
             for (Path directory : directories) {
-                freed += gate.alone(() -> sweepDirectory(directory, marks));
+                freed += sweepLock.exclusively(() -> sweepDirectory(directory, marks));
             }
         }
         return freed;
@@ -159,11 +163,11 @@ final class GarbageCollector {
                 if (stopped) {
                     return freed;
                 }
-                if (!marks.contains(mark) && !gate.isFresh(mark)) {
+                if (!marks.contains(mark) && !sweepLock.isFresh(mark)) {
                     long size = Files.size(file);
                     Files.delete(file);
-                    unforced.remove(Digests.named(file));
-                    capacity.giveBack(size);
+                    unforced.remove(Digests.from(file));
+                    capacity.release(size);
                     freed += size;
                 }
             }

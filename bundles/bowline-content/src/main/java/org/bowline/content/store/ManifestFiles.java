@@ -22,34 +22,37 @@ import org.bowline.content.chunk.ChunkList;
 import org.bowline.content.chunk.Digests;
 import org.bowline.content.chunk.Manifest;
 
-/** The manifests on disk. Safe for use by any thread; calls wait for the disk. */
+/** Stores manifests on disk. Thread-safe; calls block on disk I/O. */
 public final class ManifestFiles {
-    private static final int BUFFER = 1 << 10; // bytes; an upload of a folder has thousands of drafts
-    private static final int SHORT = 1 << 10; // bytes; read at once, so that a fetch of tiny items keeps no files open
+    private static final int BUFFER = 1 << 10; // bytes; a folder upload has thousands of drafts
+    private static final int SHORT = 1 << 10; // bytes; read in full, so that fetching tiny items keeps no files open
 
     private final StoreLayout layout;
     private final StoreCapacity capacity;
-    private final SweepLock gate;
+    private final SweepLock sweepLock;
     private final ParallelForce force;
 
-    ManifestFiles(StoreLayout layout, StoreCapacity capacity, SweepLock gate, ParallelForce force) {
+    ManifestFiles(StoreLayout layout, StoreCapacity capacity, SweepLock sweepLock, ParallelForce force) {
         this.layout = layout;
         this.capacity = capacity;
-        this.gate = gate;
+        this.sweepLock = sweepLock;
         this.force = force;
     }
 
-    /** Whether it is here, for a caller that relies on it and has noted that before: no sweep deletes it. */
+    /**
+     * Returns whether the manifest is stored, and protects it from the current sweep. The caller must already have
+     * recorded that it needs the manifest.
+     */
     public boolean hold(Digest digest) throws IOException {
-        return gate.store(digest, () -> Files.exists(layout.object(digest)));
+        return sweepLock.store(digest, () -> Files.exists(layout.object(digest)));
     }
 
-    /** Its bytes as they are; empty if it is not here. The caller closes them. */
+    /** Opens the raw bytes of a manifest, or returns empty if it is not stored. The caller closes the stream. */
     public Optional<InputStream> bytes(Digest digest) throws IOException {
         return ChunkFiles.openFile(layout.object(digest));
     }
 
-    /** Opens one that must be here. The caller closes it. */
+    /** Opens a manifest that must exist. The caller closes it. */
     public ChunkList.Opened open(Digest digest) throws IOException {
         Path file = layout.object(digest);
         return ChunkList.manifest(
@@ -58,20 +61,20 @@ public final class ManifestFiles {
                         : Files.newInputStream(file));
     }
 
-    /** Begins a manifest; the caller closes the draft, kept or not. */
+    /** Starts a new manifest. The caller closes the draft, whether or not it is kept. */
     public Draft draft() throws IOException {
         return new Draft();
     }
 
     /**
-     * Moves drafts to their places; all are on the disk when this returns.
+     * Moves drafts into the store and flushes them to disk.
      *
-     * @param drafts by what {@link Draft#end} answered
-     * @param note notes that something needs them, before a sweep could delete them
+     * @param drafts the drafts, keyed by the result of {@link Draft#end}
+     * @param note records a reference to the manifests before a sweep can delete them
      */
     public void keepAll(Map<Digest, Draft> drafts, Note note) throws IOException {
         force.all(drafts.values().stream().map(draft -> draft.file).toList());
-        gate.store(drafts.keySet(), () -> {
+        sweepLock.store(drafts.keySet(), () -> {
             for (Map.Entry<Digest, Draft> draft : drafts.entrySet()) {
                 draft.getValue().move(draft.getKey());
             }
@@ -81,12 +84,12 @@ public final class ManifestFiles {
         });
     }
 
-    /** Notes that something needs a manifest. */
+    /** Records a reference to a manifest. */
     public interface Note {
         void note() throws IOException;
     }
 
-    /** A manifest being written. Not safe for use by several threads. */
+    /** A manifest that is being written. Not thread-safe. */
     public final class Draft implements Closeable {
         private final Path file = layout.newTemporary();
         private final MessageDigest sha = Sha256.digest();
@@ -107,34 +110,34 @@ public final class ManifestFiles {
             raw(chunk.encode());
         }
 
-        /** Bytes as another host sent them. */
+        /** Appends raw bytes received from another host. */
         public void raw(byte[] bytes) throws IOException {
             out.write(bytes);
             length += bytes.length;
         }
 
-        /** Bytes so far. */
+        /** Returns the number of bytes written so far. */
         public long length() {
             return length;
         }
 
-        /** Ends it: what it holds names it. */
+        /** Finishes the manifest and returns its digest. */
         public Digest end() throws IOException {
             out.close();
-            return Digests.named(sha.digest());
+            return Digests.from(sha.digest());
         }
 
-        /** As {@link #keepAll}, for this one alone. */
+        /** Calls {@link #keepAll} for this draft only. */
         public void keep(Digest digest, Note note) throws IOException {
             keepAll(Map.of(digest, this), note);
         }
 
         private void move(Digest digest) throws IOException {
-            Path place = layout.object(digest);
-            if (!Files.exists(place)) {
+            Path target = layout.object(digest);
+            if (!Files.exists(target)) {
                 capacity.take(length);
             }
-            Files.move(file, place, StandardCopyOption.ATOMIC_MOVE);
+            Files.move(file, target, StandardCopyOption.ATOMIC_MOVE);
         }
 
         @Override

@@ -12,16 +12,16 @@ import java.util.concurrent.Future;
 import java.util.concurrent.RejectedExecutionException;
 import org.bowline.base.file.AtomicFiles;
 
-/** Forces many files to the disk at once, which takes a fraction of the time that single ones take. */
+/** Flushes many files to disk in parallel, which is much faster than flushing them one by one. */
 record ParallelForce(ExecutorService threads) {
     /**
-     * Waits until all are on the disk.
+     * Blocks until all paths have been flushed to disk.
      *
-     * @throws org.bowline.api.RefusedException {@code BEING_UPDATED} once the store was closed
+     * @throws org.bowline.api.RefusedException {@code BEING_UPDATED} if the store is closed
      */
     void all(Collection<Path> paths) throws IOException {
         if (paths.size() == 1 && !threads.isShutdown()) {
-            AtomicFiles.force(paths.iterator().next()); // another thread would only add a delay
+            AtomicFiles.force(paths.iterator().next()); // handing off to another thread would only add latency
             return;
         }
         List<Callable<Void>> all = new ArrayList<>();
@@ -38,10 +38,10 @@ record ParallelForce(ExecutorService threads) {
         } catch (RejectedExecutionException e) {
             throw StoreCapacity.closed(e);
         } catch (ExecutionException e) {
-            throw new IOException("a file could not be forced to the disk", e.getCause());
+            throw new IOException("Cannot flush a file to disk", e.getCause());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new IOException("interrupted", e);
+            throw new IOException("Interrupted while flushing files to disk", e);
         }
     }
 }

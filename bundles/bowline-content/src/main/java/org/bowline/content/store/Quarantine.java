@@ -30,7 +30,7 @@ import org.slf4j.LoggerFactory;
  *
  * <p>When the JVM runs out of memory or aborts, {@code bin/bowline-agent} moves the files in {@code parsing} to
  * {@code quarantined}. A SIGKILL may come from the kernel's OOM killer, but also from an operator, so it takes three in
- * a row. The files are not synced to disk, because a power cut is not the content's fault. Thread-safe.
+ * a row. The files are not synced to disk, because a power failure is not the content's fault. Thread-safe.
  */
 public final class Quarantine {
     private static final Logger LOG = LoggerFactory.getLogger(Quarantine.class);
@@ -40,7 +40,7 @@ public final class Quarantine {
     private final Path interrupted;
     private final Path quarantined;
     private final Set<Digest> digests = ConcurrentHashMap.newKeySet();
-    private final Map<Digest, Integer> parsers = new HashMap<>(); // how many are running; guarded by this
+    private final Map<Digest, Integer> parsers = new HashMap<>(); // number of running parsers; guarded by this
 
     Quarantine(Path root) throws IOException {
         parsing = Files.createDirectories(root.resolve("parsing"));
@@ -53,10 +53,10 @@ public final class Quarantine {
         digests.forEach(Quarantine::log);
     }
 
-    private static List<Digest> list(Path folder) throws IOException {
+    private static List<Digest> list(Path directory) throws IOException {
         List<Digest> found = new ArrayList<>();
-        try (DirectoryStream<Path> files = Files.newDirectoryStream(folder, "[0-9a-f]".repeat(64))) {
-            files.forEach(file -> found.add(Digests.named(file)));
+        try (DirectoryStream<Path> files = Files.newDirectoryStream(directory, "[0-9a-f]".repeat(64))) {
+            files.forEach(file -> found.add(Digests.from(file)));
         }
         return found;
     }
@@ -134,7 +134,7 @@ public final class Quarantine {
         }
     }
 
-    /** A parser that is still running at a clean stop has not crashed anything. */
+    /** Removes the markers of running parsers, because a clean shutdown is not a crash. */
     synchronized void close() throws IOException {
         for (Digest digest : parsers.keySet()) {
             Files.deleteIfExists(parsing.resolve(digest.hex()));

@@ -19,17 +19,17 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Reads every chunk and manifest again once a month, slowly, so that damage is found while another host still has the
- * right bytes. Each file's time of change tells when it was looked at last: a restart goes on where the agent ended.
- * Owns the thread {@code bowline-content-scrub}.
+ * Slowly re-reads every chunk and manifest once a month, so that corruption is found while another host still has an
+ * intact copy. A file's modification time records when it was last verified, so scrubbing resumes after a restart. Owns
+ * the thread {@code bowline-content-scrub}.
  */
 @Component(immediate = true, service = Scrubber.class)
 public final class Scrubber {
     private static final Logger LOG = LoggerFactory.getLogger(Scrubber.class);
     private static final Duration MONTH = Duration.ofDays(30);
-    private static final Duration FIRST_LOOK = Duration.ofMinutes(10); // after the busy start
-    private static final Duration LOOK = Duration.ofHours(6);
-    private static final long BYTES_A_SECOND = 10L << 20;
+    private static final Duration INITIAL_DELAY = Duration.ofMinutes(10); // avoids adding load during startup
+    private static final Duration INTERVAL = Duration.ofHours(6);
+    private static final long BYTES_PER_SECOND = 10L << 20;
 
     private final DiskContentStore store;
     private final CountDownLatch closed = new CountDownLatch(1);
@@ -45,7 +45,7 @@ public final class Scrubber {
         thread.start();
     }
 
-    /** Ends after the file that is being read. */
+    /** Stops after the current file. */
     @Deactivate
     void stop() throws InterruptedException {
         closed.countDown();
@@ -54,47 +54,47 @@ public final class Scrubber {
 
     private void loop() {
         try {
-            for (Duration pause = FIRST_LOOK; !ends(pause); pause = LOOK) {
+            for (Duration pause = INITIAL_DELAY; !awaitStop(pause); pause = INTERVAL) {
                 try {
-                    look();
+                    scrub();
                 } catch (IOException | DirectoryIteratorException e) {
-                    LOG.warn("The store could not be read again; trying later", e);
+                    LOG.warn("Cannot scrub the content store; retrying later", e);
                 }
             }
         } catch (InterruptedException e) {
-            LOG.debug("Interrupted", e);
+            LOG.debug("The content scrubber was interrupted", e);
         }
     }
 
-    private boolean ends(Duration pause) throws InterruptedException {
+    private boolean awaitStop(Duration pause) throws InterruptedException {
         return closed.await(pause.toNanos(), TimeUnit.NANOSECONDS);
     }
 
     /**
-     * Reads all that is due, or as much of it as there is time for until {@link #stop}. Then it is time to look for
-     * what has vanished.
+     * Verifies all files that are due, or as many as possible before {@link #stop}. Then triggers a check for missing
+     * files.
      */
-    void look() throws IOException, InterruptedException {
-        boolean goesOn = look(store.layout().objects());
+    void scrub() throws IOException, InterruptedException {
+        boolean running = scrub(store.layout().objects());
         try (DirectoryStream<Path> directories =
                 Files.newDirectoryStream(store.layout().chunks())) {
-            for (Iterator<Path> next = directories.iterator(); goesOn && next.hasNext(); ) {
-                goesOn = look(next.next());
+            for (Iterator<Path> next = directories.iterator(); running && next.hasNext(); ) {
+                running = scrub(next.next());
             }
         }
-        store.checks().alarm();
+        store.verifier().alarm();
     }
 
-    /** Whether it came to the end of that directory. */
-    private boolean look(Path directory) throws IOException, InterruptedException {
+    /** Verifies the due files in one directory. Returns false if it was stopped early. */
+    private boolean scrub(Path directory) throws IOException, InterruptedException {
         try (DirectoryStream<Path> files = Files.newDirectoryStream(directory)) {
             for (Path file : files) {
                 long size = 0;
                 if (isDue(file)) {
                     size = file.toFile().length();
-                    store.checks().file(file);
+                    store.verifier().file(file);
                 }
-                if (ends(Duration.ofNanos(size * 1_000_000_000 / BYTES_A_SECOND))) {
+                if (awaitStop(Duration.ofNanos(size * 1_000_000_000 / BYTES_PER_SECOND))) {
                     return false;
                 }
             }
@@ -102,7 +102,7 @@ public final class Scrubber {
         return true;
     }
 
-    /** Also what was changed in a future that a wrong clock showed. */
+    /** A modification time far in the future also counts as due, because the clock may have been wrong. */
     private static boolean isDue(Path file) throws IOException {
         return ChunkVerifier.lastChange(file)
                 .filter(last -> Duration.between(last, Instant.now()).abs().compareTo(MONTH) > 0)

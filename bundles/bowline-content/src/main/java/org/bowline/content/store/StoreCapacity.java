@@ -18,11 +18,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * How much may be stored. A quota limits the store, and a reserve of the disk stays free: 5 % of it, at least 2 GiB,
- * but never more than a quarter of a small disk.
+ * Tracks how much can still be stored. The store is limited by a quota, and leaves a reserve of the disk free: 5 %, at
+ * least 2 GiB, but never more than a quarter of the disk.
  *
- * <p>The files that are there already are counted first. Whoever wants to write or delete one waits for that. Safe for
- * use by any thread.
+ * <p>Existing files are counted first, and writes and deletions block until that is done. Thread-safe.
  */
 final class StoreCapacity {
     private static final Logger LOG = LoggerFactory.getLogger(StoreCapacity.class);
@@ -35,11 +34,11 @@ final class StoreCapacity {
     private long used;
     private boolean counted;
     private boolean ended;
-    private @Nullable IOException uncountable;
+    private @Nullable IOException countFailure;
 
     private volatile boolean stopped;
 
-    /** @param quota bytes; 0 if only the disk decides */
+    /** @param quota the maximum size in bytes, or 0 for no quota */
     StoreCapacity(Path root, long quota) throws IOException {
         disk = Files.getFileStore(root);
         this.quota = quota == 0 ? Long.MAX_VALUE : quota;
@@ -49,49 +48,49 @@ final class StoreCapacity {
         return Math.min(Math.max(total / 20, MIN_RESERVE), total / 4);
     }
 
-    /** Counts bytes that are there already. */
+    /** Adds the size of existing files to the usage. */
     synchronized void found(long bytes) {
         used += bytes;
     }
 
-    /** All files were counted. */
+    /** Marks the initial count as complete. */
     synchronized void counted() {
         counted = true;
         notifyAll();
     }
 
-    /** The files cannot be counted: from now on nothing can be stored. */
-    synchronized void uncountable(IOException cause) {
-        uncountable = cause;
+    /** Records that the initial count failed, after which nothing can be stored. */
+    synchronized void countFailure(IOException cause) {
+        countFailure = cause;
         notifyAll();
     }
 
-    /** Counts the files in these folders, as after a crash; some 10 µs for each file. */
-    void count(List<Path> folders) {
+    /** Counts the files in these directories, for example after a crash. Takes about 10 µs per file. */
+    void count(List<Path> directories) {
         FileVisitor<Path> counting = new SimpleFileVisitor<>() {
             @Override
             public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) throws IOException {
                 if (stopped) {
-                    throw new IOException("the agent ends");
+                    throw new IOException("The content store is shutting down");
                 }
                 found(attributes.size());
                 return FileVisitResult.CONTINUE;
             }
         };
         try {
-            for (Path folder : folders) {
-                Files.walkFileTree(folder, counting);
+            for (Path directory : directories) {
+                Files.walkFileTree(directory, counting);
             }
             counted();
         } catch (IOException e) {
-            uncountable(e);
+            countFailure(e);
             if (!stopped) {
-                LOG.error("The store takes nothing: the files in it cannot be counted", e);
+                LOG.error("Cannot determine the size of the content store, so no new content can be stored", e);
             }
         }
     }
 
-    /** Ends {@link #count} soon. */
+    /** Makes a running {@link #count} stop early. */
     void stopCounting() {
         stopped = true;
     }
@@ -100,26 +99,26 @@ final class StoreCapacity {
         return counted;
     }
 
-    /** Waits until all files were counted. */
+    /** Waits until all files have been counted. */
     synchronized void awaitCount() throws IOException {
         try {
-            while (!counted && uncountable == null) {
+            while (!counted && countFailure == null) {
                 wait();
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new InterruptedIOException("interrupted");
+            throw new InterruptedIOException("Interrupted while waiting for the size of the content store");
         }
         if (!counted) {
-            throw new IOException("what the store holds could not be counted", uncountable);
+            throw new IOException("Cannot determine the size of the content store", countFailure);
         }
     }
 
     /**
      * Reserves space for bytes that are about to be written.
      *
-     * @throws RefusedException {@code STORE_FULL}; {@code BEING_UPDATED} once the store was closed: the next one has
-     *     counted the files already
+     * @throws RefusedException {@code STORE_FULL}, or {@code BEING_UPDATED} if the store is closed, because the next
+     *     instance has already counted the files
      */
     synchronized void take(long bytes) throws IOException {
         if (ended) {
@@ -129,26 +128,28 @@ final class StoreCapacity {
         used += bytes;
     }
 
-    /** What callers get that still use a store that was closed. */
+    /** Returns the exception for callers that use the store after it was closed. */
     static RefusedException closed(@Nullable Throwable cause) {
         return new RefusedException(
-                Refusal.BEING_UPDATED, "The store was closed, as for an update of this part", cause);
+                Refusal.BEING_UPDATED,
+                "The content store is closed, possibly because its module is being updated",
+                cause);
     }
 
-    /** Answers how many bytes are stored; from now on nothing more can be stored. */
+    /** Rejects all further writes, and returns the number of bytes stored. */
     synchronized long end() {
         ended = true;
         return used;
     }
 
-    synchronized void giveBack(long bytes) {
+    synchronized void release(long bytes) {
         used -= bytes;
     }
 
-    /** Refuses with {@code STORE_FULL} if that many bytes do not fit. */
-    synchronized void require(long bytes, long promised) throws IOException {
+    /** Throws {@code STORE_FULL} if the given number of bytes does not fit into the store. */
+    synchronized void require(long bytes, long reserved) throws IOException {
         awaitCount();
-        long free = Math.max(0, space().free() - promised);
+        long free = Math.max(0, space().free() - reserved);
         if (bytes > free) {
             throw full(bytes, free);
         }
@@ -156,13 +157,15 @@ final class StoreCapacity {
 
     static RefusedException full(long needed, long free) {
         return new RefusedException(
-                Refusal.STORE_FULL, "Needs " + ByteSizes.text(needed) + ", has " + ByteSizes.text(free));
+                Refusal.STORE_FULL,
+                "The content needs " + ByteSizes.text(needed) + ", but the store has only " + ByteSizes.text(free)
+                        + " free");
     }
 
-    /** Does not wait: until all files are counted it answers that too little is used. */
+    /** Does not wait for the initial count, and under-reports the usage until the count is complete. */
     synchronized Space space() throws IOException {
         long onDisk = disk.getUsableSpace() - reserve(disk.getTotalSpace());
-        long there = Math.max(0, used);
-        return new Space(there, quota, Math.max(0, Math.min(onDisk, quota - there)));
+        long stored = Math.max(0, used);
+        return new Space(stored, quota, Math.max(0, Math.min(onDisk, quota - stored)));
     }
 }

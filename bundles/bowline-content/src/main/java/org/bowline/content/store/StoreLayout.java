@@ -12,25 +12,25 @@ import org.bowline.api.content.Digest;
 import org.bowline.base.file.AtomicFiles;
 
 /**
- * Where things lie in the store's directory.
+ * The layout of the store's directory.
  *
  * <pre>
  * chunks/ab/&lt;hex&gt;     one chunk, named by its SHA-256
  * objects/&lt;hex&gt;       one manifest, named by its SHA-256
- * refs/&lt;hex&gt;          one content that is whole here (JSON, see {@link ContentReference})
- * fetches/&lt;hex&gt;       one content on its way (JSON, the catalog's item)
- * uploads/&lt;id&gt;/       one upload under way: upload.json, chunks (a bare list of those that are
- *                     safe), tail-&lt;n&gt; (what follows their n bytes)
- * damaged/&lt;hex&gt;       a chunk or manifest whose bytes the disk has changed. While a manifest is
- *                     not here again, the sweeper spares the chunks that this one names
+ * refs/&lt;hex&gt;          one complete content item (JSON, see {@link ContentReference})
+ * fetches/&lt;hex&gt;       one content item that is being fetched (JSON, the catalog item)
+ * uploads/&lt;id&gt;/       one upload in progress: upload.json, chunks (a list of the flushed
+ *                     chunks), tail-&lt;n&gt; (the data after the first n bytes)
+ * damaged/&lt;hex&gt;       a corrupt chunk or manifest. Until a manifest has been fetched again,
+ *                     the garbage collector keeps the chunks that its corrupt copy lists
  * parsing/, interrupted/, quarantined/   see {@link Quarantine}
- * usage                bytes taken, in decimal; only there while the store is not open
- * restored             left by the restore of a backup: all content is checked for missing chunks
- * tmp/                 what is being written; emptied at start
+ * usage                bytes used, in decimal; exists only while the store is closed
+ * restored             created when a backup is restored; all content is checked for missing chunks
+ * tmp/                 files that are being written; emptied at startup
  * </pre>
  *
- * <p>A file comes to its place by an atomic rename only. What a reference needs is on disk before the reference is;
- * what no reference, fetch or upload needs is swept.
+ * <p>Files are moved into place only by atomic rename. A reference is written only after everything it needs has been
+ * flushed. Files that no reference, fetch or upload needs are garbage-collected.
  */
 public record StoreLayout(Path root) {
     Path chunks() {
@@ -49,7 +49,7 @@ public record StoreLayout(Path root) {
         return root.resolve("fetches");
     }
 
-    /** Each upload has a directory here. */
+    /** Returns the directory that contains one subdirectory per upload. */
     public Path uploads() {
         return root.resolve("uploads");
     }
@@ -75,7 +75,7 @@ public record StoreLayout(Path root) {
         return root.resolve("tmp");
     }
 
-    /** A new name for a file that is being written, on the same disk as its later place. */
+    /** Returns a new temporary path on the same file system as the store. */
     Path newTemporary() {
         return tmp().resolve(UUID.randomUUID().toString());
     }
@@ -88,7 +88,7 @@ public record StoreLayout(Path root) {
         return objects().resolve(digest.hex());
     }
 
-    /** Makes the directories and drops what was being written. */
+    /** Creates the directories and deletes leftover temporary files. */
     void prepare() throws IOException {
         for (Path directory : List.of(chunks(), objects(), refs(), fetches(), uploads(), damaged(), tmp())) {
             Files.createDirectories(directory);
@@ -100,24 +100,24 @@ public record StoreLayout(Path root) {
         }
     }
 
-    /** What a clean stop noted; it counts once. */
+    /** Returns the usage that was saved at a clean shutdown, and deletes the file so that it is used only once. */
     Optional<Long> takeUsage() throws IOException {
         Path file = root.resolve("usage");
         if (!Files.exists(file)) {
             return Optional.empty();
         }
-        String noted = Files.readString(file);
+        String saved = Files.readString(file);
         Files.delete(file);
         AtomicFiles.force(root);
         try {
-            return Optional.of(Long.parseLong(noted));
+            return Optional.of(Long.parseLong(saved));
         } catch (NumberFormatException e) {
-            return Optional.empty(); // counted instead
+            return Optional.empty(); // the caller counts the files instead
         }
     }
 
-    /** Spares the next start the count. */
-    void noteUsage(long bytes) throws IOException {
+    /** Saves the usage, so that the next start does not have to count the files. */
+    void saveUsage(long bytes) throws IOException {
         AtomicFiles.replace(root.resolve("usage"), Long.toString(bytes).getBytes(StandardCharsets.US_ASCII));
     }
 }

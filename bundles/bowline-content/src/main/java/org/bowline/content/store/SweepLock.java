@@ -7,18 +7,18 @@ import java.util.concurrent.locks.ReentrantReadWriteLock;
 import org.bowline.api.content.Digest;
 
 /**
- * Keeps the garbage collector from deleting what a writer has just stored, or found and relies on. Writers share the
- * lock; the garbage collector takes it alone, for one directory at a time.
+ * Prevents the garbage collector from deleting files that a writer has just stored or relies on. Writers share the
+ * lock. The garbage collector takes it exclusively, for one directory at a time.
  */
 final class SweepLock {
-    /** Something that is done under the lock. */
+    /** An action that runs under the lock. */
     interface Work<T> {
         T run() throws IOException;
     }
 
     private final ReentrantReadWriteLock lock = new ReentrantReadWriteLock(true);
 
-    // Digests, in short, that were stored since the sweep began; guarded by itself.
+    // Shortened digests of the files stored since the sweep began; guarded by itself.
     private final Set<Long> fresh = new HashSet<>();
     private volatile boolean sweeping;
 
@@ -40,7 +40,7 @@ final class SweepLock {
         }
     }
 
-    <T> T alone(Work<T> work) throws IOException {
+    <T> T exclusively(Work<T> work) throws IOException {
         lock.writeLock().lock();
         try {
             return work.run();
@@ -49,9 +49,9 @@ final class SweepLock {
         }
     }
 
-    /** While a sweep runs, all digests are remembered that are stored. */
+    /** Marks the start or end of a sweep. During a sweep, the digests of all stored files are recorded. */
     void sweeping(boolean now) throws IOException {
-        alone(() -> {
+        exclusively(() -> {
             sweeping = now;
             synchronized (fresh) {
                 fresh.clear();

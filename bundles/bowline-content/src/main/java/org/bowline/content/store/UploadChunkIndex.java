@@ -11,30 +11,30 @@ import org.bowline.content.chunk.Chunk;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lists the chunks of one large upload while it runs, so that other hosts can fetch them before there is a manifest. Of
- * several uploads the first one is listed, until it ends or pauses. Safe for use by any thread; calls wait for the
- * disk.
+ * Lists the chunks of a large upload while it is running, so that other hosts can fetch them before there is a
+ * manifest. If several uploads are running, only the first is indexed, until it ends or pauses. Thread-safe; calls
+ * block on disk I/O.
  */
 public final class UploadChunkIndex {
-    private static final long MIN_LENGTH = 16L << 20; // bytes; a smaller upload has ended before others can begin
+    private static final long MIN_LENGTH = 16L << 20; // bytes; smaller uploads finish before prefetching could start
     private static final long MAX_NUMBER = 1L << 48;
     private static final Duration MAX_PAUSE = Duration.ofSeconds(5);
 
     /**
-     * What other hosts are told.
+     * The announcement of an upload to other hosts.
      *
-     * @param number names this list of chunks; it is random
-     * @param length bytes of the whole upload
+     * @param number a random id for this chunk list
+     * @param length the size of the whole upload in bytes
      */
     public record Announcement(long number, long length) {}
 
-    private record Listed(String upload, Announcement announcement, RandomAccessFile chunks) {}
+    private record Index(String upload, Announcement announcement, RandomAccessFile chunks) {}
 
     private final StoreLayout layout;
     private volatile Runnable changed = () -> {};
 
     // Guarded by this.
-    private @Nullable Listed listed;
+    private @Nullable Index index;
     private long count;
     private long addedAt; // nano time
 
@@ -42,21 +42,21 @@ public final class UploadChunkIndex {
         this.layout = layout;
     }
 
-    /** Calls back when an upload is listed from now on, or has ended. The callback must not block. */
+    /** Sets the callback that runs when indexing of an upload starts or ends. The callback must not block. */
     public void onChange(Runnable callback) {
         changed = callback;
     }
 
     /**
-     * An upload has stored its next chunk.
+     * Records the next chunk that an upload has stored.
      *
-     * @param length bytes of the whole upload; less than 0 if they were not announced
+     * @param length the size of the whole upload in bytes; negative if unknown
      */
     public synchronized void add(String upload, long length, Chunk chunk) throws IOException {
         if (length < MIN_LENGTH) {
             return;
         }
-        Listed now = listed != null && announcement().isPresent() ? listed : begin(upload, length);
+        Index now = index != null && announcement().isPresent() ? index : begin(upload, length);
         if (now.upload().equals(upload)) {
             now.chunks().seek(count * Chunk.ENCODED);
             now.chunks().write(chunk.encode());
@@ -66,62 +66,62 @@ public final class UploadChunkIndex {
         }
     }
 
-    private Listed begin(String upload, long length) throws IOException {
+    private Index begin(String upload, long length) throws IOException {
         close();
         Path file = layout.newTemporary();
         Announcement announcement = new Announcement(ThreadLocalRandom.current().nextLong(MAX_NUMBER), length);
-        Listed begun = new Listed(upload, announcement, new RandomAccessFile(file.toFile(), "rw"));
-        listed = begun;
+        Index started = new Index(upload, announcement, new RandomAccessFile(file.toFile(), "rw"));
+        index = started;
         count = 0;
         addedAt = System.nanoTime();
-        Files.delete(file); // it stays readable until it is closed
+        Files.delete(file); // the open file stays readable until it is closed
         changed.run();
-        return begun;
+        return started;
     }
 
-    /** That upload is finished or dropped. */
+    /** Stops indexing an upload that has finished or was cancelled. */
     public synchronized void end(String upload) throws IOException {
-        if (listed != null && listed.upload().equals(upload)) {
+        if (index != null && index.upload().equals(upload)) {
             close();
             changed.run();
         }
     }
 
     synchronized void close() throws IOException {
-        Listed before = listed;
-        listed = null;
+        Index before = index;
+        index = null;
         notifyAll();
         if (before != null) {
             before.chunks().close();
         }
     }
 
-    /** Empty while no large upload gets bytes. */
+    /** Returns the current announcement, or empty if no large upload is receiving data. */
     public synchronized Optional<Announcement> announcement() {
         boolean paused = System.nanoTime() - addedAt > MAX_PAUSE.toNanos();
-        return listed == null || paused ? Optional.empty() : Optional.of(listed.announcement());
+        return index == null || paused ? Optional.empty() : Optional.of(index.announcement());
     }
 
     /**
-     * Reads a part of the list, as {@link Chunk#ENCODED} describes it. Waits a moment if there is nothing new yet.
+     * Reads part of the list, in the format of {@link Chunk#ENCODED}. Waits briefly if there are no new entries.
      *
-     * @param from how many chunks the caller knows already
-     * @return empty if that list has ended
+     * @param from the number of chunks that the caller already knows
+     * @return the entries, or empty if the list is no longer available
      */
     public synchronized Optional<byte[]> read(long number, long from, int maxChunks) throws IOException {
-        if (from == count && isListed(number)) {
+        if (from == count && isIndexed(number)) {
             ArrivingChunks.await(this, System.nanoTime() + MAX_PAUSE.toNanos() / 10);
         }
-        if (listed == null || !isListed(number) || from < 0 || from > count) {
+        if (index == null || !isIndexed(number) || from < 0 || from > count) {
             return Optional.empty();
         }
         byte[] entries = new byte[(int) Math.min(maxChunks, count - from) * Chunk.ENCODED];
-        listed.chunks().seek(from * Chunk.ENCODED);
-        listed.chunks().readFully(entries);
+        index.chunks().seek(from * Chunk.ENCODED);
+        index.chunks().readFully(entries);
         return Optional.of(entries);
     }
 
-    private boolean isListed(long number) {
+    private boolean isIndexed(long number) {
         return announcement().filter(one -> one.number() == number).isPresent();
     }
 }

@@ -12,35 +12,36 @@ import org.bowline.api.identity.HostId;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lets one large transfer run at a time, the most urgent one. Two at once would only share the link, and both would end
- * late. All hosts use the same order, so the hosts of a chain work on the same content. Safe for use by any thread.
+ * Runs one large transfer at a time, the most urgent first. Two concurrent transfers would only share the bandwidth,
+ * and both would finish late. All hosts use the same order, so the hosts of a chain work on the same content.
+ * Thread-safe.
  */
 final class BulkScheduler {
-    /** The most urgent kind comes first. */
+    /** Priority classes, most urgent first. */
     enum Urgency {
-        /** A release or a provider, which a rollout or a cluster waits for. */
+        /** A release or a provider, which a rollout or a cluster may be waiting for. */
         CODE,
         /** Anything else that was uploaded on a leader. */
         UPLOADED,
-        /** Content that a follower brought. If that host is slow, it must not hold up the rest. */
-        BROUGHT,
+        /** Content that a follower added when it linked. A slow follower must not delay other content. */
+        FROM_FOLLOWER,
         /** An upload that is still running. */
         UNFINISHED;
 
-        /** How urgent a listed item is in a group with these voters. */
+        /** Returns the urgency of a catalog item in a group with these voters. */
         static Urgency of(CatalogItem item, Set<HostId> voters) {
             if (!voters.contains(item.addedOn())) {
-                return BROUGHT;
+                return FROM_FOLLOWER;
             }
             return item.kind() == Kind.AGENT || item.kind() == Kind.PROVIDER ? CODE : UPLOADED;
         }
     }
 
     /**
-     * One transfer. Among equally urgent ones the smallest comes first.
+     * One transfer. Among equally urgent transfers, the smallest runs first.
      *
-     * @param size bytes of the whole content
-     * @param key names the content, in the same way on all hosts
+     * @param size the size of the whole item in bytes
+     * @param key identifies the item, and is the same on all hosts
      */
     record Job(Urgency urgency, long size, String key) {}
 
@@ -51,12 +52,12 @@ final class BulkScheduler {
     private final Queue<Job> jobs = new PriorityQueue<>(ORDER);
     private @Nullable Job running;
 
-    /** The job waits from now on, until it is removed. */
+    /** Queues the job until it is removed. */
     synchronized void add(Job job) {
         jobs.add(job);
     }
 
-    /** Waits at most that long until it is the job's turn; answers whether it is. */
+    /** Waits up to the limit for the job's turn, and returns whether the job may run. */
     synchronized boolean awaitTurn(Job job, Duration limit) throws InterruptedException {
         if (!mayRun(job)) {
             TimeUnit.NANOSECONDS.timedWait(this, limit.toNanos());
@@ -69,18 +70,21 @@ final class BulkScheduler {
 
     private boolean mayRun(Job job) {
         if (running == job && !isFirst(job)) {
-            running = null; // it has stopped asking for chunks, and gives way now
+            running = null; // the job has stopped requesting chunks and yields its turn
             notifyAll();
         }
         return running == job || running == null && isFirst(job);
     }
 
-    /** Whether no other job is more urgent. If one is, the running job ends what it has asked for and waits again. */
+    /**
+     * Returns whether no other job is more urgent. If one is, the running job completes its outstanding requests and
+     * waits again.
+     */
     synchronized boolean isFirst(Job job) {
         return jobs.peek() == job;
     }
 
-    /** The new job takes the place of the old one, and has the turn if that had it. */
+    /** Replaces a job. If the old job was running, the new one continues in its place. */
     synchronized void replace(Job old, Job job) {
         add(job);
         if (running == old) {

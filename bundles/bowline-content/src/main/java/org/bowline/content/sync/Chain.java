@@ -11,20 +11,20 @@ import java.util.Set;
 import org.bowline.api.identity.HostId;
 
 /**
- * Chooses from which host this one fetches a large content, so that every uplink carries it once.
+ * Chooses the source for a large content item, so that every uplink carries the item only once.
  *
- * <p>The hosts stand in a ring in the order of their ids, and each asks the one before it, which passes the chunks on
- * while they arrive. So a chain begins at each host that has the content, and no message is needed to agree on it. Each
- * host reports its source. If two have the same one, as when a host comes late or was passed over for being slow, one
- * of them moves to the end of the other's chain.
+ * <p>The hosts form a ring, ordered by id. Each host fetches from its predecessor, which forwards chunks as they
+ * arrive. A chain therefore starts at each host that has the item, without any coordination. Each host reports its
+ * source. If two hosts share a source, for example because one started late or was skipped as too slow, one of them
+ * moves to the end of the other's chain.
  *
  * @param self this host
- * @param hosts the other hosts that may be asked
- * @param holders those that have all of the content
- * @param sources from whom each other host fetches it, as far as reported
+ * @param hosts the other hosts that are eligible as sources
+ * @param holders the hosts that have the complete item
+ * @param sources the source of each other host, as far as reported
  */
 record Chain(HostId self, Set<HostId> hosts, Set<HostId> holders, Map<HostId, HostId> sources) {
-    /** The nearest host before this one that feeds nobody yet; empty if no host that may be asked has the content. */
+    /** Returns the nearest predecessor that is not serving another host, or empty if no eligible host has the item. */
     Optional<HostId> source() {
         List<HostId> before = hostsBefore();
         return before.stream()
@@ -37,9 +37,9 @@ record Chain(HostId self, Set<HostId> hosts, Set<HostId> holders, Map<HostId, Ho
     }
 
     /**
-     * Where this host has to move because it shares its source; empty if it stays. The host stays that feeds the
-     * longest chain. Of equals the one stays that is farthest from the source in the ring, because it may have passed
-     * over the others.
+     * Returns the new source if this host shares its source and has to move, or empty if it stays. The host that feeds
+     * the longest chain stays. In a tie, the host farthest from the source in the ring stays, because it may have
+     * skipped the others.
      */
     Optional<HostId> endOfOtherChain(HostId source) {
         List<HostId> sharing = new ArrayList<>(fedBy(source));
@@ -55,7 +55,7 @@ record Chain(HostId self, Set<HostId> hosts, Set<HostId> holders, Map<HostId, Ho
         return Optional.of(chain.get(chain.size() - 1)).filter(this::isUsable);
     }
 
-    /** Whom to try if that source is slow: the host that feeds it, else another one that has the content. */
+    /** Returns the host to try if the source is slow: the source's own source, or else another host with the item. */
     Optional<HostId> alternativeTo(HostId source) {
         return Optional.ofNullable(sources.get(source))
                 .filter(host -> !host.equals(source) && isUsable(host))
@@ -64,14 +64,14 @@ record Chain(HostId self, Set<HostId> hosts, Set<HostId> holders, Map<HostId, Ho
                         .findFirst());
     }
 
-    /** How many hosts stand between this one and the nearest one before it that has the content. */
+    /** Returns the number of hosts between this one and the nearest predecessor that has the item. */
     int relaysBefore() {
         return (int) hostsBefore().stream()
                 .takeWhile(host -> !holders.contains(host))
                 .count();
     }
 
-    /** The others, backwards round the ring. */
+    /** Returns the other hosts in reverse ring order, starting with this host's predecessor. */
     private List<HostId> hostsBefore() {
         List<HostId> ring = new ArrayList<>(hosts);
         ring.sort(Comparator.reverseOrder());
@@ -80,7 +80,10 @@ record Chain(HostId self, Set<HostId> hosts, Set<HostId> holders, Map<HostId, Ho
         return ring;
     }
 
-    /** A host that may not be asked counts only while it feeds another one: else it is dead, or about to move. */
+    /**
+     * Returns the hosts that fetch from the source. An ineligible host counts only while it serves another host;
+     * otherwise it is down or about to change its source.
+     */
     private List<HostId> fedBy(HostId source) {
         return sources.entrySet().stream()
                 .filter(fed -> fed.getValue().equals(source) && !fed.getKey().equals(self))
@@ -91,7 +94,7 @@ record Chain(HostId self, Set<HostId> hosts, Set<HostId> holders, Map<HostId, Ho
                 .toList();
     }
 
-    /** That host, the one that it feeds, and so on. */
+    /** Returns the given host, followed by all hosts downstream of it. */
     private List<HostId> chainFrom(HostId first) {
         Set<HostId> chain = new LinkedHashSet<>();
         Optional<HostId> next = Optional.of(first);
@@ -101,7 +104,7 @@ record Chain(HostId self, Set<HostId> hosts, Set<HostId> holders, Map<HostId, Ho
         return List.copyOf(chain);
     }
 
-    /** Whether that host may be asked, and gets its chunks neither from this one nor in a circle. */
+    /** Returns whether the host is eligible, and its chain neither passes through this host nor forms a cycle. */
     private boolean isUsable(HostId host) {
         Set<HostId> seen = new LinkedHashSet<>();
         for (HostId next = host; next != null; next = holders.contains(next) ? null : sources.get(next)) {

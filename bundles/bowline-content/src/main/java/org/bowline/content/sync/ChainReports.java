@@ -13,13 +13,13 @@ import org.bowline.api.peers.Presence;
 import org.bowline.content.store.UploadChunkIndex.Announcement;
 
 /**
- * What hosts tell each other in presence so that their transfers form a {@link Chain}. It changes only when a transfer
- * begins, ends or changes its source. Safe for use by any thread; no call waits.
+ * The presence values that hosts exchange so that their transfers form a {@link Chain}. They change only when a
+ * transfer starts, ends or switches its source. Thread-safe and non-blocking.
  */
 final class ChainReports {
-    /** The key of a large content, a blank, and the id of the host that it is fetched from. */
+    /** Value: the key of a large content item, a space, and the id of the source host. */
     private static final String SOURCE = "content-source";
-    /** The number of a running upload, a blank, and its length. */
+    /** Value: the number of a running upload, a space, and its length. */
     private static final String UPLOAD = "content-upload";
 
     private static final Pattern ANNOUNCEMENT = Pattern.compile("(\\d{1,18}) (\\d{1,18})");
@@ -31,21 +31,21 @@ final class ChainReports {
         this.presence = presence;
     }
 
-    synchronized void fetchesFrom(String content, HostId source) {
+    synchronized void publishSource(String content, HostId source) {
         fetched = content;
-        say(SOURCE, content + " " + source);
+        publish(SOURCE, content + " " + source);
     }
 
-    synchronized void fetchesNoMore(String content) {
+    synchronized void clearSource(String content) {
         if (fetched.equals(content)) {
-            say(SOURCE, "");
+            publish(SOURCE, "");
         }
     }
 
-    /** From whom each host fetches that content. */
+    /** Returns the source of each host that is fetching the given item. */
     Map<HostId, HostId> sources(String content) {
         Map<HostId, HostId> sources = new HashMap<>();
-        heard(SOURCE).forEach((host, text) -> {
+        read(SOURCE).forEach((host, text) -> {
             String source = text.startsWith(content + " ") ? text.substring(content.length() + 1) : "";
             if (HostId.isId(source)) {
                 sources.put(host, new HostId(source));
@@ -54,35 +54,35 @@ final class ChainReports {
         return sources;
     }
 
-    /** The upload that runs on this host, if any. */
+    /** Announces the upload that is running on this host, if any. */
     void announce(Optional<Announcement> upload) {
-        say(UPLOAD, upload.map(one -> one.number() + " " + one.length()).orElse(""));
+        publish(UPLOAD, upload.map(one -> one.number() + " " + one.length()).orElse(""));
     }
 
-    /** The uploads that run on these hosts, in the same order on every host. */
+    /** Returns the uploads that are running on the given hosts, in the same order on every host. */
     Map<HostId, Announcement> uploads(Set<HostId> leaders) {
         Map<HostId, Announcement> uploads = new TreeMap<>();
-        heard(UPLOAD).forEach((host, text) -> {
-            Matcher said = ANNOUNCEMENT.matcher(text);
-            if (leaders.contains(host) && said.matches()) {
-                uploads.put(host, new Announcement(Long.parseLong(said.group(1)), Long.parseLong(said.group(2))));
+        read(UPLOAD).forEach((host, text) -> {
+            Matcher matcher = ANNOUNCEMENT.matcher(text);
+            if (leaders.contains(host) && matcher.matches()) {
+                uploads.put(host, new Announcement(Long.parseLong(matcher.group(1)), Long.parseLong(matcher.group(2))));
             }
         });
         return uploads;
     }
 
-    private void say(String key, String text) {
+    private void publish(String key, String text) {
         presence.say(key, text.getBytes(StandardCharsets.US_ASCII));
     }
 
-    private Map<HostId, String> heard(String key) {
-        Map<HostId, String> heard = new HashMap<>();
-        presence.heard().forEach((host, said) -> {
-            byte[] value = said.values().get(key);
-            if (value != null && said.reachable()) {
-                heard.put(host, new String(value, StandardCharsets.US_ASCII));
+    private Map<HostId, String> read(String key) {
+        Map<HostId, String> values = new HashMap<>();
+        presence.heard().forEach((host, peer) -> {
+            byte[] value = peer.values().get(key);
+            if (value != null && peer.reachable()) {
+                values.put(host, new String(value, StandardCharsets.US_ASCII));
             }
         });
-        return heard;
+        return values;
     }
 }

@@ -19,20 +19,20 @@ import org.bowline.content.wire.ContentClient;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Fetches chunks over one channel of a {@link SourceDownload}. It asks for several chunks ahead, lets other hosts read
- * each one while it arrives, and verifies it before it writes it. Holds one chunk in memory. One thread.
+ * Fetches chunks over one channel of a {@link SourceDownload}. It pipelines its requests, lets other hosts read each
+ * chunk as it arrives, and verifies the chunk before writing it. Holds one chunk in memory. Not thread-safe.
  */
 final class ChunkFetcher implements ContentClient.Sink {
-    static final int MAX_ASKED = 128; // chunks asked for and not yet here
-    private static final Duration RECHECK = Duration.ofMillis(50); // while it waits for an upload
+    static final int MAX_REQUESTS = 128; // outstanding chunk requests
+    private static final Duration RECHECK = Duration.ofMillis(50); // polling interval during a running upload
 
     private final SourceDownload download;
     private final ChunkQueue queue;
     private final DiskContentStore store;
     private final ChunkBatch batch;
     private final ContentClient client;
-    private final Deque<MissingChunk> asked = new ArrayDeque<>();
-    private long ahead; // bytes asked for and not yet here
+    private final Deque<MissingChunk> requested = new ArrayDeque<>();
+    private long bytesInFlight; // bytes requested but not yet received
     private @Nullable ArrivingChunk arriving;
 
     ChunkFetcher(
@@ -45,15 +45,15 @@ final class ChunkFetcher implements ContentClient.Sink {
     }
 
     /**
-     * Fetches until the host has nothing more that is missing, or the download ends.
+     * Fetches until the source has no more missing chunks, or the download ends.
      *
-     * @return false if a host of the chain did not get a chunk in time
+     * @return false if the source is a relay and did not receive a chunk in time
      */
     boolean run() throws IOException {
         try {
             while (true) {
-                ask();
-                if (!asked.isEmpty()) {
+                sendRequests();
+                if (!requested.isEmpty()) {
                     if (!receive() && download.isRelayed()) {
                         return false;
                     }
@@ -62,36 +62,36 @@ final class ChunkFetcher implements ContentClient.Sink {
                 }
             }
         } finally {
-            asked.forEach(queue::failed);
+            requested.forEach(queue::failed);
         }
     }
 
-    private void ask() throws IOException {
-        while (ahead < download.window() && asked.size() < MAX_ASKED && !download.isEnding()) {
+    private void sendRequests() throws IOException {
+        while (bytesInFlight < download.window() && requested.size() < MAX_REQUESTS && !download.isEnding()) {
             Optional<MissingChunk> next = download.visit().next(batch);
             if (next.isEmpty()) {
                 return;
             }
-            asked.add(next.get());
-            ahead += next.get().chunk().length();
+            requested.add(next.get());
+            bytesInFlight += next.get().chunk().length();
             List<Digest> bases =
                     next.get().bases().stream().filter(store.chunks()::exists).toList();
-            client.askChunk(next.get().chunk().digest(), ChunkCompression.best(bases), download.isRelayed());
+            client.requestChunk(next.get().chunk().digest(), ChunkCompression.best(bases), download.isRelayed());
         }
     }
 
-    /** Receives the oldest chunk that was asked for; answers false if the host does not have it. */
+    /** Receives the oldest requested chunk. Returns false if the source does not have it. */
     private boolean receive() throws IOException {
-        Chunk chunk = asked.element().chunk();
+        Chunk chunk = requested.element().chunk();
         try {
             boolean complete = client.take(this);
-            ahead -= chunk.length();
+            bytesInFlight -= chunk.length();
             if (complete) {
                 store(arriving());
-                asked.remove();
+                requested.remove();
                 queue.done(chunk);
             } else {
-                download.visit().lacks(asked.remove());
+                download.visit().markMissing(requested.remove());
             }
             return complete;
         } finally {
@@ -102,13 +102,13 @@ final class ChunkFetcher implements ContentClient.Sink {
     @Override
     public void begin(ChunkEncoding encoding) {
         discard();
-        arriving = store.arriving().begin(asked.element().chunk(), encoding);
+        arriving = store.arriving().begin(requested.element().chunk(), encoding);
     }
 
     @Override
     public void accept(DataInputStream in, int length) throws IOException {
         if (!arriving().receive(in, length)) {
-            throw wrong(arriving().chunk());
+            throw corrupt(arriving().chunk());
         }
         download.received(length);
     }
@@ -124,8 +124,8 @@ final class ChunkFetcher implements ContentClient.Sink {
         }
     }
 
-    private static ContentSources.WrongBytesException wrong(Chunk chunk) {
-        return new ContentSources.WrongBytesException("wrong bytes instead of " + chunk.digest());
+    private static ContentSources.WrongBytesException corrupt(Chunk chunk) {
+        return new ContentSources.WrongBytesException("corrupt data for chunk " + chunk.digest());
     }
 
     private void store(ArrivingChunk arrived) throws IOException {
@@ -133,7 +133,7 @@ final class ChunkFetcher implements ContentClient.Sink {
         Chunk chunk = arrived.chunk();
         byte[] bytes = ChunkCompression.restore(arrived, store)
                 .filter(restored -> Digests.digest(restored, 0, restored.length).equals(chunk.digest()))
-                .orElseThrow(() -> wrong(chunk));
+                .orElseThrow(() -> corrupt(chunk));
         arrived.verified();
         try {
             store.chunks().put(chunk, bytes, batch);

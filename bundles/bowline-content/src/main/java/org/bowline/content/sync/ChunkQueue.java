@@ -22,8 +22,8 @@ import org.bowline.content.store.ChunkBatch;
 import org.bowline.content.store.DiskContentStore;
 
 /**
- * The chunks of one fetch that are still missing, for several {@link ChunkFetcher}s. It reads the manifest on the way,
- * so that a large one is never in memory. The list of a running upload comes in parts. Safe for use by any thread.
+ * The missing chunks of one fetch, shared by several {@link ChunkFetcher}s. The manifest is read incrementally, so it
+ * never has to fit into memory. The chunk list of a running upload is added in parts. Thread-safe.
  */
 final class ChunkQueue implements Closeable {
     private static final int LOOK_AHEAD = 16; // chunks
@@ -32,8 +32,8 @@ final class ChunkQueue implements Closeable {
 
     // Guarded by this.
     private final Deque<ChunkList> lists = new ArrayDeque<>();
-    private final Map<Digest, MissingChunk> fetching = new LinkedHashMap<>(); // in the order of the content
-    private final NavigableMap<Long, MissingChunk> again = new TreeMap<>(); // in the order of failures
+    private final Map<Digest, MissingChunk> fetching = new LinkedHashMap<>(); // in content order
+    private final NavigableMap<Long, MissingChunk> retries = new TreeMap<>(); // in order of failure
     private FetchProgress progress;
     private EarlierVersion earlier;
     private long failures;
@@ -45,7 +45,7 @@ final class ChunkQueue implements Closeable {
         this.earlier = new EarlierVersion(store, progress.size());
     }
 
-    /** The next chunks of the content; this queue closes the list. Has no effect once the queue is complete. */
+    /** Appends the next chunks of the item, unless the queue is complete. The queue closes the list. */
     synchronized void add(ChunkList list) throws IOException {
         if (complete) {
             list.close();
@@ -56,9 +56,9 @@ final class ChunkQueue implements Closeable {
     }
 
     /**
-     * The upload has become a content: its manifest takes the place of all chunks that were not looked at yet.
+     * Replaces all unread chunks with the manifest, once the upload has been added to the catalog.
      *
-     * @param listed counts the chunks from now on
+     * @param listed tracks the progress from now on
      */
     synchronized void completeWith(ChunkList manifest, FetchProgress listed) throws IOException {
         close();
@@ -69,23 +69,23 @@ final class ChunkQueue implements Closeable {
         complete();
     }
 
-    /** No more chunks will be added. */
+    /** Signals that no more chunks will be added. */
     synchronized void complete() {
         complete = true;
         notifyAll();
     }
 
-    /** How many chunks were added and not looked at yet. */
+    /** Returns the number of chunks that were added but not read yet. */
     synchronized long unread() {
         return lists.stream().mapToLong(ChunkList::left).sum();
     }
 
-    /** Whether all chunks so far were looked at, and more are to come. */
+    /** Returns whether all chunks so far have been read and more are expected. */
     synchronized boolean waitsForUpload() {
         return !complete && lists.isEmpty();
     }
 
-    /** Waits at most that long for chunks that were not looked at; answers false if none will come. */
+    /** Waits up to the limit for unread chunks. Returns false if there will be no more. */
     synchronized boolean awaitUnread(Duration limit) throws InterruptedIOException {
         if (waitsForUpload()) {
             ArrivingChunks.await(this, System.nanoTime() + limit.toNanos());
@@ -93,32 +93,33 @@ final class ChunkQueue implements Closeable {
         return !complete || !lists.isEmpty();
     }
 
-    /** Starts to ask one host. */
+    /** Starts fetching from one host. */
     Visit visit() {
         return new Visit();
     }
 
     /**
-     * Chooses what one host is asked for. It looks at each failed chunk only once, because a host may lack thousands.
+     * Selects the chunks to request from one host. Each failed chunk is considered only once, because a host may be
+     * missing thousands.
      */
     final class Visit {
         // Guarded by the queue.
-        private final Set<Digest> lacking = new HashSet<>();
-        private long seen; // the last failure that was looked at
+        private final Set<Digest> unavailable = new HashSet<>();
+        private long seen; // the last failure that was considered
 
         private Visit() {}
 
         /**
-         * The next missing chunk that the host may have; empty if there is none now.
+         * Returns the next missing chunk that the host may have, or empty if there is currently none.
          *
-         * @param batch gets the chunks that are here already, but that a power cut could still take
+         * @param batch receives the chunks that are already stored but not yet flushed
          */
         Optional<MissingChunk> next(ChunkBatch batch) throws IOException {
             synchronized (ChunkQueue.this) {
-                for (var failed = again.higherEntry(seen); failed != null; failed = again.higherEntry(seen)) {
+                for (var failed = retries.higherEntry(seen); failed != null; failed = retries.higherEntry(seen)) {
                     seen = failed.getKey();
-                    if (!lacking.contains(failed.getValue().chunk().digest())) {
-                        again.remove(seen);
+                    if (!unavailable.contains(failed.getValue().chunk().digest())) {
+                        retries.remove(seen);
                         return Optional.of(failed.getValue());
                     }
                 }
@@ -126,18 +127,18 @@ final class ChunkQueue implements Closeable {
             }
         }
 
-        /** The host does not have it. */
-        void lacks(MissingChunk missing) {
+        /** Records that the host does not have the chunk. */
+        void markMissing(MissingChunk missing) {
             synchronized (ChunkQueue.this) {
-                lacking.add(missing.chunk().digest());
+                unavailable.add(missing.chunk().digest());
                 failed(missing);
             }
         }
 
-        /** Whether the host had all that it was asked for. */
+        /** Returns whether the host had every requested chunk. */
         boolean hadAll() {
             synchronized (ChunkQueue.this) {
-                return lacking.isEmpty();
+                return unavailable.isEmpty();
             }
         }
     }
@@ -160,8 +161,8 @@ final class ChunkQueue implements Closeable {
     }
 
     /**
-     * Finds the next missing chunks if none is known, as before the first host answers. Then there is something to
-     * probe another host with.
+     * Reads ahead if no missing chunks are known yet, for example before the first host responds. This provides chunks
+     * with which to probe another host.
      */
     synchronized void lookAhead(ChunkBatch batch) throws IOException {
         int count = fetching.isEmpty() ? LOOK_AHEAD : 0;
@@ -170,25 +171,25 @@ final class ChunkQueue implements Closeable {
         }
     }
 
-    /** The chunk is stored. */
+    /** Records that the chunk has been stored. */
     synchronized void done(Chunk chunk) {
         fetching.remove(chunk.digest());
         progress.received(chunk.length());
     }
 
-    /** It has to be asked for, or asked for again. */
+    /** Queues the chunk to be requested, or requested again. */
     synchronized void failed(MissingChunk missing) {
-        again.put(++failures, missing);
+        retries.put(++failures, missing);
     }
 
-    /** Whether chunks are known to be missing. */
+    /** Returns whether chunks are known to be missing. */
     synchronized boolean isFetching() {
         return !fetching.isEmpty();
     }
 
-    /** A long chunk among those asked for that is not the next to arrive; empty if none was asked for. */
-    synchronized Optional<Chunk> ahead() {
-        int count = Math.min(fetching.size(), ChunkFetcher.MAX_ASKED);
+    /** Returns a large requested chunk that is not the next one due, or empty if there are no outstanding requests. */
+    synchronized Optional<Chunk> probeCandidate() {
+        int count = Math.min(fetching.size(), ChunkFetcher.MAX_REQUESTS);
         return fetching.values().stream()
                 .skip(count / 4)
                 .limit(count / 4 + 1)
@@ -196,7 +197,7 @@ final class ChunkQueue implements Closeable {
                 .max(Comparator.comparingInt(Chunk::length));
     }
 
-    /** Whether nothing is left to fetch. */
+    /** Returns whether nothing is left to fetch. */
     synchronized boolean isDrained() {
         return complete && lists.isEmpty() && fetching.isEmpty();
     }

@@ -17,36 +17,39 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Brings the chunks of a {@link ChunkQueue} to this host, with one {@link SourceDownload} after another. Large content
- * comes through a {@link Chain}, and the source is changed if it is slow. Small content comes straight from a host that
- * has it. If no such host is left, all others are asked for what they have.
+ * Transfers the chunks of a {@link ChunkQueue} to this host, using one {@link SourceDownload} at a time. Large content
+ * is fetched through a {@link Chain}, switching sources if one is slow. Small content is fetched directly from a host
+ * that has it. If no such host is left, all other hosts are asked for the chunks they have.
  */
 final class ChunkTransfer {
-    /** Bytes. For so few a chain takes longer to form than it saves: they wait for round trips, not for the link. */
+    /**
+     * The size in bytes up to which no chain is formed. Such transfers are limited by latency rather than bandwidth, so
+     * forming a chain would cost more time than it saves.
+     */
     static final long TINY = 1L << 20;
 
-    /** How long a host may take for a tiny transfer, or its manifests, before another one is asked. */
+    /** The time allowed for a tiny transfer or its manifests before another host is tried. */
     static final Duration MAX_TINY_TIME = Duration.ofMillis(4500);
 
     private static final Logger LOG = LoggerFactory.getLogger(ChunkTransfer.class);
-    private static final long LARGE = 8L << 20; // bytes; from here on more channels may be worth their handshakes
+    private static final long LARGE = 8L << 20; // bytes; above this, extra channels may be worth their handshakes
     private static final Duration TICK = Duration.ofMillis(200);
-    private static final Duration MAX_SILENCE = Duration.ofMillis(4500); // an honest host gives up waiting after 4 s
-    private static final Duration STALL = Duration.ofSeconds(1); // of silence, while another host has the bytes
-    private static final Duration MIN_WAIT = Duration.ofSeconds(3); // of a relay that gives up waiting, not at once
-    private static final Duration PER_RELAY = Duration.ofMillis(250); // a frame takes so long at 2 Mbit/s
-    private static final Duration MIN_STAY = Duration.ofSeconds(1); // until the reports of others show the last move
-    private static final Duration MAX_FINISH = Duration.ofSeconds(2); // before it gives way to a more urgent transfer
+    private static final Duration MAX_IDLE_TIME = Duration.ofMillis(4500); // a well-behaved relay times out after 4 s
+    private static final Duration STALL = Duration.ofSeconds(1); // time without data while another host has it
+    private static final Duration MIN_WAIT = Duration.ofSeconds(3); // distinguishes a relay's timeout from a quick miss
+    private static final Duration PER_RELAY = Duration.ofMillis(250); // the time to send one frame at 2 Mbit/s
+    private static final Duration MIN_STAY = Duration.ofSeconds(1); // lets other hosts' reports reflect the last switch
+    private static final Duration MAX_FINISH = Duration.ofSeconds(2); // grace period before yielding its turn
     private static final Duration CHAIN_AGE_PER_HOST = Duration.ofMillis(10);
     private static final Duration MAX_CHAIN_AGE = Duration.ofSeconds(1);
     private static final int MIN_FORCED = 4; // chunks
 
     /**
-     * What is transferred.
+     * The content to transfer.
      *
-     * @param missing about how many bytes
-     * @param holders the hosts that have all of it now
-     * @param stopped whether nobody wants it any more
+     * @param missing the approximate number of missing bytes
+     * @param holders the hosts that currently have the complete content
+     * @param stopped whether the transfer has been cancelled
      */
     record Content(
             BulkScheduler.Job job,
@@ -60,13 +63,13 @@ final class ChunkTransfer {
     private final ContentSources sources;
     private final Executor threads;
     private final boolean chained;
-    private final Set<HostId> passedOver = new HashSet<>(); // in the chain
-    private final Set<HostId> lacking = new HashSet<>();
+    private final Set<HostId> skipped = new HashSet<>(); // hosts to skip in the chain
+    private final Set<HostId> exhausted = new HashSet<>();
     private volatile Content content;
-    private BulkScheduler.Job job; // as the scheduler and other hosts know it
-    private @Nullable HostId next; // the source that the last download ended for
-    private int silentSources; // that were left without proof of a faster one
-    private Duration waited = Duration.ZERO; // in vain, in the downloads before
+    private BulkScheduler.Job job; // the job as known to the scheduler and other hosts
+    private @Nullable HostId next; // the source to switch to, if the last download chose one
+    private int stalledSources; // sources abandoned without evidence of a faster one
+    private Duration waited = Duration.ZERO; // time spent without data in earlier downloads
 
     ChunkTransfer(Content content, ChunkQueue queue, DiskContentStore store, ContentSources sources, Executor threads) {
         this.content = content;
@@ -78,15 +81,15 @@ final class ChunkTransfer {
         this.chained = content.missing() > TINY;
     }
 
-    /** From now on it is the transfer of that content, from the same source. Any thread may call this. */
+    /** Continues as the transfer of the given content, keeping the current source. May be called from any thread. */
     void continueAs(Content listed) {
         content = listed;
     }
 
     /**
-     * Waits until all chunks are on the disk, no host is left to ask, or it is stopped.
+     * Blocks until all chunks are on disk, no source is left, or the transfer is cancelled.
      *
-     * @throws ContentSources.DiskException if this host cannot store them
+     * @throws ContentSources.DiskException if this host cannot store the chunks
      */
     void run() throws IOException {
         try (ChunkBatch batch = store.batch()) {
@@ -96,13 +99,13 @@ final class ChunkTransfer {
             try {
                 downloadAll(batch);
             } finally {
-                sources.reports().fetchesNoMore(job.key());
+                sources.reports().clearSource(job.key());
                 sources.scheduler().remove(job);
             }
             force(batch, 0);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new InterruptedIOException("interrupted");
+            throw new InterruptedIOException("Interrupted while fetching content");
         }
     }
 
@@ -110,38 +113,38 @@ final class ChunkTransfer {
         while (!content.stopped().getAsBoolean() && !queue.isDrained()) {
             updateJob();
             if (chained && !sources.scheduler().awaitTurn(job, TICK)) {
-                next = null; // the chain will be another by then
+                next = null; // the chain will have changed by the time this job resumes
                 continue;
             }
             Set<HostId> holders = content.holders().get();
             Optional<HostId> inChain =
                     Optional.ofNullable(next).or(() -> chain(holders).flatMap(Chain::source));
             Optional<HostId> host = inChain.or(
-                    () -> sources.candidates(holders, lacking).stream().findFirst());
+                    () -> sources.candidates(holders, exhausted).stream().findFirst());
             if (host.isEmpty()) {
                 return;
             }
             next = null;
             if (inChain.isPresent()) {
-                sources.reports().fetchesFrom(job.key(), host.get());
+                sources.reports().publishSource(job.key(), host.get());
             }
             download(host.get(), inChain.isPresent() && !holders.contains(host.get()), batch);
         }
     }
 
-    /** Answers whether the job has changed. */
+    /** Picks up a job set by {@link #continueAs}, and returns whether it changed. */
     private boolean updateJob() {
         BulkScheduler.Job before = job;
         job = content.job();
         if (job != before) {
             sources.scheduler().replace(before, job);
-            sources.reports().fetchesNoMore(before.key());
+            sources.reports().clearSource(before.key());
         }
         return job != before;
     }
 
     private Optional<Chain> chain(Set<HostId> holders) {
-        return chained ? Optional.of(sources.chain(job.key(), holders, passedOver)) : Optional.empty();
+        return chained ? Optional.of(sources.chain(job.key(), holders, skipped)) : Optional.empty();
     }
 
     private void download(HostId host, boolean relayed, ChunkBatch batch) throws IOException, InterruptedException {
@@ -153,33 +156,33 @@ final class ChunkTransfer {
                 threads,
                 (it, client) -> new ChunkFetcher(it, queue, store, batch, client));
         String name = sources.name(host);
-        content.progress().from(name);
+        content.progress().addSource(name);
         SlowSourceDetector detector = new SlowSourceDetector(download, queue, sources, threads);
         try {
             download.start(content.missing() >= LARGE);
             supervise(download, detector, batch);
         } finally {
-            content.progress().noLongerFrom(name);
-            waited = (download.received() == 0 ? waited : Duration.ZERO).plus(detector.silence());
-            if (!download.abort() && !waitsLonger(download, detector.silence())) {
-                passedOver.add(host);
+            content.progress().removeSource(name);
+            waited = (download.received() == 0 ? waited : Duration.ZERO).plus(detector.idleTime());
+            if (!download.abort() && !shouldRetryRelay(download, detector.idleTime())) {
+                skipped.add(host);
                 if (!relayed) {
-                    lacking.add(host);
+                    exhausted.add(host);
                 }
             }
         }
     }
 
     /**
-     * Asks a relay again that has waited in vain, since bytes take long to the end of a long chain. So the hosts behind
-     * a failure do not all change their source at once, but the nearest one first.
+     * Decides whether to retry a relay that timed out, since data takes a while to reach the end of a long chain. This
+     * way, the hosts downstream of a failure switch sources one by one, nearest first, rather than all at once.
      */
-    private boolean waitsLonger(SourceDownload download, Duration silence) {
+    private boolean shouldRetryRelay(SourceDownload download, Duration idleTime) {
         int relays = chain(content.holders().get()).map(Chain::relaysBefore).orElse(0);
         boolean waits = download.isRelayed()
                 && next == null
                 && !download.visit().hadAll()
-                && silence.compareTo(MIN_WAIT) > 0
+                && idleTime.compareTo(MIN_WAIT) > 0
                 && waited.compareTo(MIN_WAIT.plus(PER_RELAY.multipliedBy(relays))) < 0;
         if (waits) {
             next = download.host();
@@ -187,17 +190,17 @@ final class ChunkTransfer {
         return waits;
     }
 
-    /** Returns when the download is over, or has to be ended. */
+    /** Monitors the download, and returns when it has finished or should be aborted. */
     private void supervise(SourceDownload download, SlowSourceDetector detector, ChunkBatch batch)
             throws IOException, InterruptedException {
         long began = System.nanoTime();
-        long lastFirst = began; // when no other transfer was more urgent
+        long lastFirst = began; // the last time that no other transfer was more urgent
         long chainDue = began;
         Optional<Chain> chain = Optional.empty();
         while (!download.await(TICK) && !content.stopped().getAsBoolean()) {
             if (updateJob()) {
-                sources.reports().fetchesFrom(job.key(), download.host());
-                content.progress().from(sources.name(download.host()));
+                sources.reports().publishSource(job.key(), download.host());
+                content.progress().addSource(sources.name(download.host()));
             }
             long now = System.nanoTime();
             if (!chained || sources.scheduler().isFirst(job)) {
@@ -211,10 +214,12 @@ final class ChunkTransfer {
             }
             boolean mayMove = now - began > MIN_STAY.toNanos();
             if (now - lastFirst > MAX_FINISH.toNanos()
-                    || chain.isPresent() && leaves(download.host(), detector, chain.get(), mayMove)) {
+                    || chain.isPresent() && shouldSwitch(download.host(), detector, chain.get(), mayMove)) {
                 return;
             }
-            if (!chained && now - began > MAX_TINY_TIME.toNanos() && leavesOnce(download.host(), detector.silence())) {
+            if (!chained
+                    && now - began > MAX_TINY_TIME.toNanos()
+                    && shouldSwitchOnce(download.host(), detector.idleTime())) {
                 return;
             }
             download.addChannels();
@@ -225,26 +230,29 @@ final class ChunkTransfer {
         }
     }
 
-    /** Nanoseconds. The more hosts there are, the longer it takes to read their reports. */
+    /**
+     * Returns how long to cache a chain, in nanoseconds. Larger groups cache it longer, because reading their reports
+     * costs more.
+     */
     private static long validFor(Chain chain) {
         return Math.min(
                 MAX_CHAIN_AGE.toNanos(),
                 CHAIN_AGE_PER_HOST.toNanos() * chain.hosts().size());
     }
 
-    /** Decides whether to leave that source, and for which one. */
-    private boolean leaves(HostId source, SlowSourceDetector detector, Chain chain, boolean mayMove) {
+    /** Decides whether to switch away from the source, and selects the next one. */
+    private boolean shouldSwitch(HostId source, SlowSourceDetector detector, Chain chain, boolean mayMove) {
         Optional<HostId> alternative = chain.alternativeTo(source);
         Optional<HostId> faster = alternative.flatMap(detector::check);
-        Duration silence = detector.silence();
-        if (faster.isPresent() || alternative.isPresent() && isTooLong(silence, chain)) {
-            silentSources += faster.isEmpty() ? 1 : 0;
-            if (silence.compareTo(STALL) > 0) {
-                sources.stalled(source, silence);
+        Duration idleTime = detector.idleTime();
+        if (faster.isPresent() || alternative.isPresent() && isTooLong(idleTime, chain)) {
+            stalledSources += faster.isEmpty() ? 1 : 0;
+            if (idleTime.compareTo(STALL) > 0) {
+                sources.stalled(source, idleTime);
             } else {
-                LOG.info("{} sends content too slowly; fetching from another host", sources.name(source));
+                LOG.info("{} is sending content too slowly; fetching from another host", sources.name(source));
             }
-            passedOver.add(source);
+            skipped.add(source);
             if (faster.isPresent()) {
                 sources.avoidSlow(source);
             }
@@ -256,18 +264,20 @@ final class ChunkTransfer {
     }
 
     /**
-     * Whether to leave a silent source though no other host has proven to be faster. Bytes take long to the end of a
-     * long chain. And if one source after the other is silent, the hosts are overloaded, and each change costs a
-     * handshake more.
+     * Returns whether to abandon a stalled source even though no other host has proven faster. The timeout grows with
+     * the length of the chain, because data takes longer to reach its end. It also grows with each stalled source,
+     * because that indicates overloaded hosts, and each switch costs another handshake.
      */
-    private boolean isTooLong(Duration silence, Chain chain) {
-        Duration left = silence.minus(MAX_SILENCE.multipliedBy(1 + silentSources));
+    private boolean isTooLong(Duration idleTime, Chain chain) {
+        Duration left = idleTime.minus(MAX_IDLE_TIME.multipliedBy(1 + stalledSources));
         return !left.isNegative() && left.compareTo(PER_RELAY.multipliedBy(chain.relaysBefore())) > 0;
     }
 
-    /** Turns to another holder, if there is one. It does so only once, because this host's own link may be slow. */
-    private boolean leavesOnce(HostId source, Duration silence) {
-        if (!passedOver.isEmpty()) {
+    /**
+     * Switches to another holder if there is one, but only once, because this host's own link may be the bottleneck.
+     */
+    private boolean shouldSwitchOnce(HostId source, Duration idleTime) {
+        if (!skipped.isEmpty()) {
             return false;
         }
         Set<HostId> holders = content.holders().get();
@@ -275,16 +285,16 @@ final class ChunkTransfer {
                 .filter(holders::contains)
                 .findFirst()
                 .orElse(null);
-        if (next != null && silence.compareTo(STALL) > 0) {
-            sources.stalled(source, silence);
+        if (next != null && idleTime.compareTo(STALL) > 0) {
+            sources.stalled(source, idleTime);
         }
-        return next != null && passedOver.add(source);
+        return next != null && skipped.add(source);
     }
 
-    /** Waits until the stored chunks are on the disk, if there are that many. */
-    private static void force(ChunkBatch batch, int least) throws IOException {
+    /** Flushes the stored chunks to disk if there are at least {@code minChunks} of them. */
+    private static void force(ChunkBatch batch, int minChunks) throws IOException {
         int count = batch.chunks().size();
-        if (count >= least) {
+        if (count >= minChunks) {
             batch.force(count);
             batch.forget(count);
         }

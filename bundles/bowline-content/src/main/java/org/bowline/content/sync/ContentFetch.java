@@ -22,51 +22,51 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Fetches one content, or many tiny ones: first the manifests, then the chunks that are missing, and last it writes the
- * references by which they count as held. The items share each round trip and each wait for the disk. If one of them
- * fails, the others go on, and what was fetched of it stays on disk. One thread.
+ * Fetches one content item, or many tiny ones: first the manifests, then the missing chunks. Finally it writes the
+ * references that mark the items as complete. The items share round trips and disk flushes. If one item fails, the
+ * others continue, and its partial data stays on disk. Not thread-safe.
  */
 final class ContentFetch {
     private static final Logger LOG = LoggerFactory.getLogger(ContentFetch.class);
-    private static final int KEY = 12; // hex digits of the digest that name the content in presence
+    private static final int KEY = 12; // hex digits of the digest that identify the item in presence
 
-    private final WantedContent wanted;
+    private final WantedContent desired;
     private final DiskContentStore store;
     private final ContentSources sources;
     private final UploadPrefetcher prefetcher;
     private final ExecutorService threads;
     private final List<ItemFetch> all;
-    private final CatalogItem last; // a host that reports it as Synced very likely has the others too
+    private final CatalogItem last; // a host that reports this item as Synced probably has the others too
 
     private boolean registered;
 
-    /** Every byte is here, but together they do not have the digest of the content. */
+    /** Thrown when all chunks are present, but the assembled content does not match its digest. */
     static final class WrongContentException extends IOException {
         private static final long serialVersionUID = 1L;
     }
 
-    /** No host that answers has what is missing. */
+    /** Thrown when no reachable host has the missing data. */
     static final class NoSourceException extends IOException {
         private static final long serialVersionUID = 1L;
     }
 
-    /** What is done for each item alone. */
+    /** A step that runs separately for each item. */
     private interface Step {
         void run(ItemFetch one) throws IOException;
     }
 
     /**
-     * @param items at least one; all were added on the same host
-     * @param threads for the channels
+     * @param items at least one item; all must have been added on the same host
+     * @param threads runs one task per channel
      */
     ContentFetch(
-            WantedContent wanted,
+            WantedContent desired,
             List<ItemFetch> items,
             DiskContentStore store,
             ContentSources sources,
             UploadPrefetcher prefetcher,
             ExecutorService threads) {
-        this.wanted = wanted;
+        this.desired = desired;
         this.all = items;
         this.last = items.get(items.size() - 1).item();
         this.store = store;
@@ -75,14 +75,14 @@ final class ContentFetch {
         this.threads = threads;
     }
 
-    /** Whether the store was told to keep what this fetch needs. */
+    /** Returns whether this fetch has been registered with the store, which protects its data from deletion. */
     boolean isRegistered() {
         return registered;
     }
 
     /**
-     * Fetches all items; waits for other hosts and for the disk. Afterwards each item is held, or has a
-     * {@link ItemFetch#failure}; {@link FetchFailure#of} knows the kinds.
+     * Fetches all items, blocking on network and disk I/O. Afterwards each item is either complete or has a
+     * {@link ItemFetch#failure}; see {@link FetchFailure#of} for the kinds of failure.
      */
     void run() {
         try {
@@ -90,8 +90,8 @@ final class ContentFetch {
             fetchManifests();
             try (ChunkBatch found = store.batch()) {
                 fetchChunks(found);
-                if (!wanted.view().voters().contains(last.addedOn())) {
-                    forEach(active(), ItemFetch::verify); // a leader has hashed what was uploaded, but not this
+                if (!desired.view().voters().contains(last.addedOn())) {
+                    forEach(active(), ItemFetch::verify); // only uploads on a leader have already been hashed
                 }
                 found.force(found.chunks().size());
             }
@@ -118,15 +118,15 @@ final class ContentFetch {
                 one.fail(e);
                 CatalogItem item = one.item();
                 LOG.warn("{}, added by {}, has no valid manifest", item.name(), item.addedOn());
-                store.fetches().remove(item.digest()); // else the garbage collector would read the manifest
-                store.sweepSoon();
+                store.fetches().remove(item.digest()); // otherwise the garbage collector would read the manifest
+                store.scheduleSweep();
             } catch (IOException e) {
                 one.fail(e);
             }
         }
     }
 
-    /** Comes first: the garbage collector keeps what a registered fetch needs. */
+    /** Registers the fetch so that the garbage collector keeps its data. Must run first. */
     private void register() throws IOException {
         Map<Digest, CatalogItem> unknown = new HashMap<>();
         for (ItemFetch one : active()) {
@@ -139,19 +139,19 @@ final class ContentFetch {
     }
 
     private void fetchManifests() throws IOException {
-        List<CatalogItem> lacking = new ArrayList<>();
+        List<CatalogItem> withoutManifest = new ArrayList<>();
         forEach(active(), one -> {
             Digest manifest = one.item().manifest();
-            if (!store.manifests().hold(manifest) || !store.checks().manifest(manifest)) {
-                lacking.add(one.item());
+            if (!store.manifests().hold(manifest) || !store.verifier().manifest(manifest)) {
+                withoutManifest.add(one.item());
             }
         });
-        try (ManifestFetch manifests = new ManifestFetch(store.manifests(), lacking)) {
-            // Leaders first: a manifest is short, and a hostile follower could delay it for long.
+        try (ManifestFetch manifests = new ManifestFetch(store.manifests(), withoutManifest)) {
+            // Try leaders first: manifests are small, and a hostile follower could stall them for a long time.
             List<HostId> hosts = new ArrayList<>(sources.candidates(sources.holders(last), Set.of()));
-            hosts.sort(Comparator.comparing(host -> !wanted.view().voters().contains(host)));
+            hosts.sort(Comparator.comparing(host -> !desired.view().voters().contains(host)));
             for (HostId host : hosts) {
-                if (lacking.isEmpty() || isStopped() || sources.ask(host, manifests::ask)) {
+                if (withoutManifest.isEmpty() || isStopped() || sources.send(host, manifests::request)) {
                     break;
                 }
             }
@@ -163,23 +163,23 @@ final class ContentFetch {
         }
     }
 
-    /** @param found gets the chunks that are here already, but that a power cut could still take */
+    /** @param found receives the chunks that are already stored but not yet flushed */
     private void fetchChunks(ChunkBatch found) throws IOException {
         forEach(active(), one -> one.reserveSpace(found));
         List<ItemFetch> incomplete =
-                active().stream().filter(one -> one.promised() > 0).toList();
+                active().stream().filter(one -> one.reserved() > 0).toList();
         if (!incomplete.isEmpty()) {
             transfer(incomplete);
             forEach(incomplete, one -> one.requireChunks(found));
         }
     }
 
-    /** Tiny items that travel together show no progress until the transfer has ended. */
+    /** Tiny items that are transferred together show no progress until the transfer ends. */
     private void transfer(List<ItemFetch> items) throws IOException {
-        long missing = items.stream().mapToLong(ItemFetch::promised).sum();
+        long missing = items.stream().mapToLong(ItemFetch::reserved).sum();
         FetchProgress progress = items.size() == 1 ? items.get(0).progress() : new FetchProgress(missing);
         var job = new BulkScheduler.Job(
-                BulkScheduler.Urgency.of(last, wanted.view().voters()),
+                BulkScheduler.Urgency.of(last, desired.view().voters()),
                 last.size(),
                 last.digest().hex().substring(0, KEY));
         var content = new ChunkTransfer.Content(job, missing, () -> sources.holders(last), progress, this::isStopped);
@@ -208,10 +208,10 @@ final class ContentFetch {
     }
 
     private ContentReference reference(CatalogItem item) {
-        long listed = Optional.ofNullable(wanted.entries().get(item.digest()))
+        long listed = Optional.ofNullable(desired.entries().get(item.digest()))
                 .map(Entry::revision)
                 .orElse(0L);
-        return ContentReference.listed(item, wanted.view().id(), listed);
+        return ContentReference.listed(item, desired.view().id(), listed);
     }
 
     private static void logSynced(List<ItemFetch> items) {
@@ -219,7 +219,7 @@ final class ContentFetch {
             CatalogItem item = items.get(0).item();
             LOG.info("{} is Synced: {}", item.name(), item.digest());
         } else if (!items.isEmpty()) {
-            LOG.info("{} and {} more are Synced", items.get(0).item().name(), items.size() - 1);
+            LOG.info("{} and {} other items are Synced", items.get(0).item().name(), items.size() - 1);
         }
     }
 }

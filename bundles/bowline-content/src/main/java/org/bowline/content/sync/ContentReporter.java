@@ -17,18 +17,18 @@ import org.bowline.base.thread.ReconcileLoop;
 import org.bowline.content.catalog.WantedContent;
 
 /**
- * Says in presence what content this host has and how much space is free. A change of state is said at once. Progress
- * is said once a second, and less often in a large group, since every host receives the progress of all others. For one
- * thread, except {@link #changed}.
+ * Publishes this host's content status and free space through presence. State changes are published immediately.
+ * Progress is published once a second, or less often in a large group, because every host receives the progress of all
+ * others. Only {@link #changed} is thread-safe.
  */
 final class ContentReporter {
-    private static final long SHORTEST_PAUSE = Duration.ofSeconds(1).toNanos();
-    private static final long PAUSE_PER_HOST = Duration.ofMillis(30).toNanos();
+    private static final long MIN_INTERVAL = Duration.ofSeconds(1).toNanos();
+    private static final long INTERVAL_PER_HOST = Duration.ofMillis(30).toNanos();
 
-    /** Presence takes up to 1.3 s more, and every change has to be on all hosts within 5 s. */
-    private static final long LONGEST_PAUSE = Duration.ofSeconds(3).toNanos();
+    /** Presence adds up to 1.3 s of delay, and every change must reach all hosts within 5 s. */
+    private static final long MAX_INTERVAL = Duration.ofSeconds(3).toNanos();
 
-    /** A fetch that moves again after a failure tells nobody, so its state is checked this often. */
+    /** The polling interval while syncing. A fetch that recovers from a failure sends no notification. */
     private static final Duration BUSY = Duration.ofMillis(500);
 
     private static final Duration IDLE = Duration.ofSeconds(10);
@@ -38,11 +38,11 @@ final class ContentReporter {
     private final LongSupplier free;
     private final LongSupplier nanos;
     private volatile boolean changed = true;
-    private List<?> saidStates = List.of();
-    private long saidAt;
+    private List<?> publishedStates = List.of();
+    private long publishedAt;
     private long dueAt;
 
-    /** @param free bytes that the store can still take */
+    /** @param free supplies the free space of the store, in bytes */
     ContentReporter(
             Presence presence,
             Function<CatalogItem, HostContentStatus> statuses,
@@ -54,39 +54,40 @@ final class ContentReporter {
         this.nanos = nanos;
     }
 
-    /** The catalog or the state of an item on this host may have changed. */
+    /** Signals that the catalog or the local state of an item may have changed. */
     void changed() {
         changed = true;
     }
 
-    /** Reports if that is due, and answers the time until it has to be called again. */
-    Duration report(WantedContent wanted) {
+    /** Publishes a report if one is due, and returns the delay until the next call. */
+    Duration report(WantedContent desired) {
         long now = nanos.getAsLong();
         if (changed || now - dueAt >= 0) {
             changed = false;
-            dueAt = now + reportNow(wanted, now).toNanos();
+            dueAt = now + reportNow(desired, now).toNanos();
         }
         return Duration.ofNanos(dueAt - now);
     }
 
-    private Duration reportNow(WantedContent wanted, long now) {
-        ContentReport report = OwnContentReport.of(wanted, statuses);
+    private Duration reportNow(WantedContent desired, long now) {
+        ContentReport report = OwnContentReport.of(desired, statuses);
         List<?> states = states(report);
-        long hosts = wanted.view().members().size();
-        long pause = Math.min(LONGEST_PAUSE, Math.max(SHORTEST_PAUSE, hosts * PAUSE_PER_HOST));
-        boolean otherStates = !states.equals(saidStates);
-        if (!otherStates && now - saidAt < pause) {
-            return ReconcileLoop.sooner(BUSY, Duration.ofNanos(saidAt + pause - now));
+        long hosts = desired.view().members().size();
+        long interval = Math.min(MAX_INTERVAL, Math.max(MIN_INTERVAL, hosts * INTERVAL_PER_HOST));
+        boolean statesChanged = !states.equals(publishedStates);
+        if (!statesChanged && now - publishedAt < interval) {
+            return ReconcileLoop.sooner(BUSY, Duration.ofNanos(publishedAt + interval - now));
         }
-        BiConsumer<String, byte[]> say = otherStates ? presence::say : presence::sayProgress;
-        say.accept(ContentReport.KEY, Json.bytes(report));
-        say.accept(HostContentReports.FREE, Long.toString(freeSpace(wanted)).getBytes(StandardCharsets.US_ASCII));
-        saidStates = states;
-        saidAt = now;
+        BiConsumer<String, byte[]> publish = statesChanged ? presence::say : presence::sayProgress;
+        publish.accept(ContentReport.KEY, Json.bytes(report));
+        publish.accept(
+                HostContentReports.FREE, Long.toString(freeSpace(desired)).getBytes(StandardCharsets.US_ASCII));
+        publishedStates = states;
+        publishedAt = now;
         return report.state() == HostContentStatus.State.SYNCED ? IDLE : BUSY;
     }
 
-    /** All of a report that says which item has which state. */
+    /** Returns the parts of a report that determine the state of each item, excluding progress. */
     private static List<?> states(ContentReport report) {
         Map<String, HostContentStatus.State> named = report.missing().entrySet().stream()
                 .collect(Collectors.toMap(
@@ -94,9 +95,9 @@ final class ContentReporter {
         return List.of(report.state(), report.revision(), report.upTo(), report.others(), named);
     }
 
-    /** Rounded down: others only need it to tell what will not fit. */
-    private long freeSpace(WantedContent wanted) {
-        long missing = wanted.entries().values().stream()
+    /** Returns the free space, rounded down because other hosts need it only to predict what will not fit. */
+    private long freeSpace(WantedContent desired) {
+        long missing = desired.entries().values().stream()
                 .map(entry -> statuses.apply(entry.value()))
                 .filter(status -> status.state() == HostContentStatus.State.SYNCING)
                 .mapToLong(HostContentStatus::bytesLeft) // content that does not fit will take no space

@@ -36,11 +36,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Knows which host to ask for content, and keeps the channels to them. A handshake takes longer than small content
- * itself, and changes come in bursts, so a channel that is done with serves the next content, and one to each host
- * stays open for some seconds after the last.
+ * Selects the hosts to fetch content from, and pools the channels to them. A handshake takes longer than transferring a
+ * small item, and changes come in bursts, so channels are reused, and one channel per host stays open for a few seconds
+ * after the last transfer.
  *
- * <p>Safe for use by any thread; {@link #ask} and {@link #open} wait for the network.
+ * <p>Thread-safe. {@link #send} and {@link #open} block on network I/O.
  */
 final class ContentSources {
     private static final Logger LOG = LoggerFactory.getLogger(ContentSources.class);
@@ -58,28 +58,28 @@ final class ContentSources {
     private final Audit audit;
     private final TransferRateLimit rate;
     private final Map<HostId, Long> avoidedUntil = new ConcurrentHashMap<>(); // nano time
-    private final Set<HostId> busy = ConcurrentHashMap.newKeySet(); // closed the channel at the last attempt
+    private final Set<HostId> busy = ConcurrentHashMap.newKeySet(); // hosts that closed the channel on the last attempt
     private final Map<HostId, AtomicInteger> uses = new ConcurrentHashMap<>();
-    private final Map<HostId, Deque<Idle>> idle = new ConcurrentHashMap<>(); // the newest first
+    private final Map<HostId, Deque<Idle>> idle = new ConcurrentHashMap<>(); // newest first
     private final Map<HostId, Probe> probes = new ConcurrentHashMap<>();
     private final Set<ContentClient> inUse = ConcurrentHashMap.newKeySet();
 
-    /** A host at one moment: the number of its uses changes while others are compared. */
+    /** A snapshot of a host for sorting, because its use count may change during the sort. */
     private record Choice(HostId host, boolean likely, int uses) {}
 
-    /** A channel that was done with at that nano time. */
+    /** An idle channel and the nano time at which it was released. */
     private record Idle(ContentClient client, long since) {}
 
-    /** The bytes a second at which a host answered a probe, at that nano time. */
+    /** The rate of a probe in bytes per second, and the nano time at which it was measured. */
     private record Probe(double rate, long at) {}
 
-    /** What one host is asked for. */
+    /** A request to one host. */
     interface Request {
-        /** Answers false if the host lacks some of it. */
+        /** Returns false if the host does not have all of the requested data. */
         boolean send(ContentClient host) throws IOException;
     }
 
-    /** The host sent something else than what it was asked for; the message says what. */
+    /** Thrown when a host sends data other than what was requested. The message is a noun phrase describing it. */
     static final class WrongBytesException extends IOException {
         private static final long serialVersionUID = 1L;
 
@@ -88,7 +88,7 @@ final class ContentSources {
         }
     }
 
-    /** This host's own disk failed; the cause tells more. */
+    /** Wraps a failure of this host's own disk. */
     static final class DiskException extends IOException {
         private static final long serialVersionUID = 1L;
 
@@ -106,7 +106,7 @@ final class ContentSources {
         this.rate = rate;
     }
 
-    /** What people call that host. */
+    /** Returns the display name of the host. */
     String name(HostId host) {
         return group.view().name(host);
     }
@@ -120,7 +120,8 @@ final class ContentSources {
     }
 
     /**
-     * The hosts that report that they have that content, and the one that added it: its report may still be on its way.
+     * Returns the hosts that report having the item, plus the host that added it, whose report may not have arrived
+     * yet.
      */
     Set<HostId> holders(CatalogItem item) {
         Set<HostId> holders = new HashSet<>(reports.holders(item));
@@ -129,14 +130,14 @@ final class ContentSources {
     }
 
     /**
-     * All members that may be asked. First come the holders and the leader, then the others. Among equals those that
-     * are asked least come first.
+     * Returns all eligible sources: first the holders and the leader, then the other hosts. Within each group, the
+     * least used hosts come first.
      */
     List<HostId> candidates(Set<HostId> holders, Set<HostId> except) {
         GroupView view = group.view();
         Set<HostId> likely = new HashSet<>(holders);
         view.leader().ifPresent(likely::add);
-        List<Choice> choices = new ArrayList<>(askable(view, except)
+        List<Choice> choices = new ArrayList<>(eligible(view, except)
                 .map(host -> new Choice(host, likely.contains(host), uses(host).get()))
                 .toList());
         Collections.shuffle(choices);
@@ -144,14 +145,14 @@ final class ContentSources {
         return choices.stream().map(Choice::host).toList();
     }
 
-    /** The chain of the content with that key, as it is now. */
+    /** Returns the current chain for the item with the given key. */
     Chain chain(String key, Set<HostId> holders, Set<HostId> except) {
         GroupView view = group.view();
         return new Chain(
-                view.self(), askable(view, except).collect(Collectors.toSet()), holders, transfers.sources(key));
+                view.self(), eligible(view, except).collect(Collectors.toSet()), holders, transfers.sources(key));
     }
 
-    private Stream<HostId> askable(GroupView view, Set<HostId> except) {
+    private Stream<HostId> eligible(GroupView view, Set<HostId> except) {
         Set<HostId> unreachable = reports.unreachable();
         return view.members().stream()
                 .map(Member::id)
@@ -159,18 +160,18 @@ final class ContentSources {
                 .filter(host -> !avoided(host) && !unreachable.contains(host));
     }
 
-    /** A probe of that host has shown that it gives no more than about this rate. */
-    void probedInVain(HostId host, double rate) {
+    /** Records that a probe found the host to be no faster than about this rate. */
+    void recordSlowProbe(HostId host, double rate) {
         probes.put(host, new Probe(rate, System.nanoTime()));
     }
 
-    /** Whether that host was probed lately and did not exceed this rate. Another probe would only take bandwidth. */
+    /** Returns whether a recent probe of the host did not exceed this rate, so that another would waste bandwidth. */
     boolean wasNoFaster(HostId host, double rate) {
         Probe last = probes.get(host);
         return last != null && last.rate() <= rate && System.nanoTime() - last.at() < PROBE_VALID.toNanos();
     }
 
-    /** Those items that a reachable host reports as Synced. */
+    /** Returns the items that some reachable host reports as Synced. */
     Set<Digest> held(List<Entry<CatalogItem>> entries) {
         return reports.held(entries);
     }
@@ -185,12 +186,12 @@ final class ContentSources {
     }
 
     /**
-     * Asks one host. If it fails or sends wrong bytes, it is not asked again for a while.
+     * Sends a request to one host. If the host fails or sends corrupt data, it is avoided for a while.
      *
-     * @return false if it failed or lacks something
-     * @throws DiskException if the request throws one: that is not the host's fault
+     * @return false if the host failed or does not have all of the data
+     * @throws DiskException if the request throws one, which does not count against the host
      */
-    boolean ask(HostId host, Request request) throws DiskException {
+    boolean send(HostId host, Request request) throws DiskException {
         boolean reusable = false;
         ContentClient client = null;
         try {
@@ -214,12 +215,12 @@ final class ContentSources {
     }
 
     /**
-     * Does not ask that host for a moment, because it did not answer, closed the channel or is too slow.
+     * Avoids a host temporarily, because it did not respond, closed the channel or is too slow.
      *
-     * @param opened whether it had accepted the channel
+     * @param opened whether the host had accepted the channel
      */
     void pause(HostId host, IOException cause, boolean opened) {
-        LOG.debug("{} failed to send content; asking others", host, cause);
+        LOG.debug("{} failed to send content; trying other hosts", host, cause);
         boolean slow = cause instanceof ContentClient.SlowException;
         Duration before = avoid(host, slow ? SLOW_PAUSE : PAUSE);
         boolean closed = opened && !slow && !(cause instanceof SocketTimeoutException);
@@ -230,14 +231,14 @@ final class ContentSources {
         }
     }
 
-    /** Does not ask that host for a while, because another one is much faster. */
+    /** Avoids a host for a while, because another one is much faster. */
     void avoidSlow(HostId host) {
         avoid(host, SLOW_PAUSE);
     }
 
-    /** Names a host that is left because it sent nothing, or only a trickle, for that long. */
+    /** Logs and audits that a source was abandoned because it sent little or no data for the given time. */
     void stalled(HostId host, Duration time) {
-        String what = "nothing or next to nothing for " + time.toSeconds() + " s";
+        String what = "little or no data for " + time.toSeconds() + " s";
         LOG.warn("{} ({}) sent {}; fetching from another host", name(host), host, what);
         audit.record(new AuditEvent(
                 Actor.SYSTEM,
@@ -245,32 +246,36 @@ final class ContentSources {
                 host.value(),
                 AuditEvent.Outcome.FAILED,
                 "",
-                "It sent " + what));
+                "The host sent " + what));
     }
 
-    /** Whether a reachable host has all of it, but serves too many others now. */
-    boolean areBusy(CatalogItem item) {
+    /** Returns whether a reachable host has the complete item but is currently serving too many other hosts. */
+    boolean hasBusyHolder(CatalogItem item) {
         return reports.holders(item).stream().anyMatch(busy::contains);
     }
 
-    /** Does not ask that host for some minutes, because it sent wrong bytes. */
+    /** Avoids a host for several minutes, because it sent corrupt data. */
     void distrust(HostId host, String what) {
         Duration before = avoid(host, WRONG_BYTES_PAUSE);
         busy.remove(host);
         if (before.compareTo(SLOW_PAUSE) > 0) {
-            return; // another channel to it has found that out already
+            return; // already reported by another channel to this host
         }
         LOG.warn(
-                "{} ({}) sent {}; not asking it for {} minutes", name(host), host, what, WRONG_BYTES_PAUSE.toMinutes());
+                "{} ({}) sent {}; not fetching from it for {} minutes",
+                name(host),
+                host,
+                what,
+                WRONG_BYTES_PAUSE.toMinutes());
         audit.record(AuditEvent.refused(
                 Actor.SYSTEM,
                 "content.chunk-refused",
                 host.value(),
                 Refusal.CHECKSUM_MISMATCH.code(),
-                "It sent " + what));
+                "The host sent " + what));
     }
 
-    /** Avoids a host at least for that time; answers for how long it was still to be avoided before. */
+    /** Avoids a host for at least the given time, and returns the time that was left of its previous back-off. */
     private synchronized Duration avoid(HostId host, Duration time) {
         long now = System.nanoTime();
         long left = Math.max(0, avoidedUntil.getOrDefault(host, now) - now);
@@ -278,12 +283,12 @@ final class ContentSources {
         return Duration.ofNanos(left);
     }
 
-    /** Asks everybody again. */
-    void avoidNobody() {
+    /** Clears the back-off of all hosts. */
+    void clearBackOff() {
         avoidedUntil.clear();
     }
 
-    /** A channel to that host; the caller releases it. */
+    /** Opens or reuses a channel to the host. The caller releases it. */
     ContentClient open(HostId host) throws IOException {
         uses(host).incrementAndGet();
         boolean opened = false;
@@ -316,7 +321,7 @@ final class ContentSources {
         return idle.computeIfAbsent(host, id -> new ConcurrentLinkedDeque<>());
     }
 
-    /** @param reusable whether no answer is outstanding on it */
+    /** @param reusable whether the channel has no outstanding responses */
     void release(ContentClient client, boolean reusable) {
         uses(client.peer()).decrementAndGet();
         inUse.remove(client);
@@ -328,26 +333,26 @@ final class ContentSources {
     }
 
     /**
-     * Closes channels that were not used for some seconds, because each takes a thread on the other host.
+     * Closes channels that have been idle for several seconds, because each one occupies a thread on the other host.
      *
-     * @param resting whether nothing is being fetched: then only the newest channel to each host stays open
+     * @param noFetches whether nothing is being fetched, in which case only the newest channel to each host stays open
      */
-    void closeIdle(boolean resting) {
+    void closeIdle(boolean noFetches) {
         long now = System.nanoTime();
         for (Deque<Idle> all : idle.values()) {
-            int kept = 0;
-            for (Idle one : all) { // the newest first
+            int retained = 0;
+            for (Idle one : all) { // newest first
                 boolean old = now - one.since() > MAX_IDLE.toNanos();
-                if ((old || resting && kept > 0) && all.remove(one)) { // else another thread has taken it
+                if ((old || noFetches && retained > 0) && all.remove(one)) { // remove fails if another thread took it
                     one.client().close();
                 } else {
-                    kept++;
+                    retained++;
                 }
             }
         }
     }
 
-    /** Closes all channels, also those in use. */
+    /** Closes all channels, including those in use. */
     void closeAll() {
         idle.values().forEach(all -> all.forEach(one -> one.client().close()));
         idle.clear();

@@ -32,21 +32,21 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps this host's content equal to what the group wants, and reports how far it is. Owns the thread
- * {@code bowline-content-sync}, which decides, and the threads {@code bowline-content-fetch}, which wait for other
- * hosts.
+ * Keeps this host's content in sync with the group's catalog, and reports its progress. Owns the thread
+ * {@code bowline-content-sync}, which schedules the work, and the {@code bowline-content-fetch} threads, which perform
+ * the network I/O.
  */
 @Component(immediate = true, service = ContentSync.class)
 public final class ContentSync {
     private static final Logger LOG = LoggerFactory.getLogger(ContentSync.class);
-    private static final Duration BUSY = Duration.ofMillis(500); // while something is fetched or is to be tried again
+    private static final Duration BUSY = Duration.ofMillis(500); // while a fetch is running or awaiting a retry
     private static final Duration IDLE = Duration.ofSeconds(10);
-    private static final Duration BETWEEN_COMPARES = Duration.ofSeconds(1); // unless something changed here
+    private static final Duration BETWEEN_COMPARES = Duration.ofSeconds(1); // unless there was a local change
     private static final Duration BETWEEN_CALLBACKS = Duration.ofMillis(50);
     private static final Duration STOP_TIMEOUT = Duration.ofSeconds(5);
 
     private final DiskContentStore store;
-    private final ContentSlice listing;
+    private final ContentSlice contentSlice;
     private final Group group;
     private final Presence presence;
     private final HeldContentReconciler reconciler;
@@ -60,29 +60,29 @@ public final class ContentSync {
     private final ExecutorService threads = Executors.newCachedThreadPool(new NamedThreads("bowline-content-fetch"));
     private List<Subscription> watches = List.of();
 
-    private volatile boolean changed = true; // since the listeners were called last
-    private volatile boolean stale = true; // whether the group or the store changed since they were compared
+    private volatile boolean changed = true; // since the listeners were last called
+    private volatile boolean stale = true; // whether the group or the store changed since the last comparison
     // Used only by the loop's thread.
-    private boolean itemsChanged = true; // since their listeners were called last
+    private boolean itemsChanged = true; // since the item listeners were last called
     private Set<Digest> held = Set.of();
     private long comparedAt; // nano time
-    private long calledBack = System.nanoTime() - BETWEEN_CALLBACKS.toNanos();
+    private long notifiedAt = System.nanoTime() - BETWEEN_CALLBACKS.toNanos();
 
     @Activate
     public ContentSync(
             @Reference DiskContentStore store,
-            @Reference ContentSlice listing,
+            @Reference ContentSlice contentSlice,
             @Reference Group group,
             @Reference Peers peers,
             @Reference Presence presence,
             @Reference Audit audit,
             @Reference TransferRateLimit rate) {
         this.store = store;
-        this.listing = listing;
+        this.contentSlice = contentSlice;
         this.group = group;
         this.presence = presence;
-        reconciler = new HeldContentReconciler(store, listing);
-        reports = new HostContentReports(presence, listing);
+        reconciler = new HeldContentReconciler(store, contentSlice);
+        reports = new HostContentReports(presence, contentSlice);
         ContentSources sources = new ContentSources(group, peers, reports, audit, rate);
         prefetcher = new UploadPrefetcher(store, sources, threads);
         fetches = new FetchQueue(store, sources, prefetcher, threads, this::wake);
@@ -94,11 +94,11 @@ public final class ContentSync {
     /** Public so that tests can start whole hosts. */
     @Activate
     public void start() {
-        watches = List.of(group.watch(this::wake), presence.watch(this::heard));
+        watches = List.of(group.watch(this::wake), presence.watch(this::onPresenceChange));
         loop.start();
     }
 
-    /** What was fetched so far stays on disk. Nothing is interrupted, because that would close files. */
+    /** Partially fetched content stays on disk. Threads are not interrupted, because that would close their files. */
     @Deactivate
     public void stop() throws InterruptedException {
         watches.forEach(Subscription::close);
@@ -114,25 +114,25 @@ public final class ContentSync {
     private void wake() {
         stale = true;
         reporter.changed();
-        heard();
+        onPresenceChange();
     }
 
-    /** What other hosts say matters for fetches and pages, but not for this host's report. */
-    private void heard() {
+    /** Reports from other hosts affect fetches and listeners, but not this host's own report. */
+    private void onPresenceChange() {
         changed = true;
         loop.wake();
     }
 
     private Duration round() {
         boolean reconciled = reconcile();
-        WantedContent wanted = listing.wanted();
+        WantedContent desired = contentSlice.desired();
         Duration untilReport = IDLE;
-        if (wanted.view().known()) { // if not, running fetches go on, and there is nothing new to report
-            prefetcher.run(wanted.view());
-            fetches.run(wanted);
-            untilReport = reporter.report(wanted);
+        if (desired.view().known()) { // otherwise running fetches continue, and there is nothing new to report
+            prefetcher.run(desired.view());
+            fetches.run(desired);
+            untilReport = reporter.report(desired);
         }
-        callBack();
+        notifyListeners();
         if (changed) {
             return BETWEEN_CALLBACKS;
         }
@@ -140,7 +140,7 @@ public final class ContentSync {
         return ReconcileLoop.sooner(untilReport, idle ? IDLE : BUSY);
     }
 
-    /** Answers false if it has to be tried again; that keeps nothing from being fetched. */
+    /** Returns false if reconciliation must be retried. A failure does not block fetches. */
     private boolean reconcile() {
         if (!stale && !reconciler.hasAlarm() && System.nanoTime() - comparedAt < BETWEEN_COMPARES.toNanos()) {
             return true;
@@ -151,33 +151,33 @@ public final class ContentSync {
         boolean compared = compare();
         Set<Digest> before = held;
         held = store.held();
-        itemsChanged |= !held.equals(before); // as after damage, or an upload of what is listed already
+        itemsChanged |= !held.equals(before); // for example after corruption, or a re-upload of a catalog item
         return compared;
     }
 
     /**
-     * Compares the content on this disk with the group's; waits for the disk. If that fails, it answers false, and the
-     * next round tries again.
+     * Reconciles the content on this disk with the group's catalog. Blocks on disk I/O. Returns false on failure, in
+     * which case the next round retries.
      */
     public boolean compare() {
         try {
             reconciler.run();
             return true;
         } catch (IOException | UncheckedIOException e) {
-            LOG.warn("The content on this disk could not be compared with the group's; trying again", e);
+            LOG.warn("Cannot reconcile the local content with the group's catalog; retrying", e);
             stale = true;
             return false;
         }
     }
 
-    private void callBack() {
+    private void notifyListeners() {
         long now = System.nanoTime();
-        if (itemsChanged || !fetches.isIdle()) { // these make progress
+        if (itemsChanged || !fetches.isIdle()) { // running fetches change their progress continuously
             changed = true;
         }
-        if (changed && now - calledBack >= BETWEEN_CALLBACKS.toNanos()) {
+        if (changed && now - notifiedAt >= BETWEEN_CALLBACKS.toNanos()) {
             changed = false;
-            calledBack = now;
+            notifiedAt = now;
             listeners.wake();
             if (itemsChanged) {
                 itemsChanged = false;
@@ -193,22 +193,22 @@ public final class ContentSync {
         wake();
     }
 
-    /** Calls back after something changed, at most 20 times a second. */
+    /** Registers a callback that runs after any change, at most 20 times per second. */
     public Subscription watch(Runnable callback) {
         return listeners.watch(callback);
     }
 
-    /** As {@link #watch}, but only after the group or this host's store changed. */
+    /** Like {@link #watch}, but only for changes to the group or to this host's store. */
     public Subscription watchItems(Runnable callback) {
         return itemListeners.watch(callback);
     }
 
-    /** What the hosts of the group report about their content. */
+    /** Returns the content reports of the group's hosts. */
     public HostContentReports reports() {
         return reports;
     }
 
-    /** The state of a listed item on this host. */
+    /** Returns the status of a catalog item on this host. */
     public HostContentStatus status(CatalogItem item) {
         if (store.quarantine().contains(item.digest())) {
             String reason = item.name() + " is quarantined, because parsing it crashed the agent";

@@ -23,40 +23,40 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Finds the chunks that stood in the place of a missing one in an earlier version of a content, so that only the
- * difference has to travel. Names do not matter: the earlier version is the content that has the last chunk which was
- * not missing. Until there is such a chunk, it is the content with the nearest size. It is told all chunks of the new
- * content in their order. One thread at a time; calls wait for the disk.
+ * Finds the chunks that occupied the position of a missing chunk in an earlier version of an item, so that only the
+ * delta has to be transferred. Names are ignored: the earlier version is the item that contains the most recent chunk
+ * that was already present. Until there is such a chunk, it is the item closest in size. The caller passes in all
+ * chunks of the new item in order. Not thread-safe; calls block on disk I/O.
  */
 final class EarlierVersion {
     private static final Logger LOG = LoggerFactory.getLogger(EarlierVersion.class);
-    private static final int MAX_SEARCHES = 8; // each reads all manifests
-    private static final int WINDOW = 16_384; // chunks of the earlier version in memory: 4 GiB in 2 MiB of heap
-    private static final int MARGIN = 128 << 10; // bytes that an insertion or a deletion may shift the rest by
-    private static final double MAX_SIZE_CHANGE = 0.25; // of the new size, for a version that is found by its size
+    private static final int MAX_SEARCHES = 8; // each search reads all manifests
+    private static final int WINDOW = 16_384; // chunks of the earlier version in memory: 4 GiB of data in 2 MiB of heap
+    private static final int MARGIN = 128 << 10; // bytes by which an insertion or deletion may shift later data
+    private static final double MAX_SIZE_CHANGE = 0.25; // fraction of the new size, when matching by size
 
     private final DiskContentStore store;
     private final long size;
-    private List<Chunk> chunks = List.of(); // of the earlier version
+    private List<Chunk> chunks = List.of(); // the chunks of the earlier version
     private int searches;
     private boolean guessed;
     private @Nullable Chunk lastPresent; // null once a missing chunk has followed it
-    private int gap; // index in chunks behind the last chunk that both versions are known to have
+    private int gap; // index in chunks after the last chunk that both versions are known to share
     private long offset; // bytes of the new content since that chunk
 
-    /** @param size bytes of the new content */
+    /** @param size the size of the new item in bytes */
     EarlierVersion(DiskContentStore store, long size) {
         this.store = store;
         this.size = size;
     }
 
-    /** The next chunk of the new content is here already. */
+    /** Records that the next chunk of the new item is already stored. */
     void present(Chunk chunk) {
         lastPresent = chunk;
         offset += chunk.length();
     }
 
-    /** The next chunk of the new content is missing. */
+    /** Records that the next chunk of the new item is missing, and returns it with its base chunks. */
     MissingChunk missing(Chunk chunk) {
         int behind = lastPresent == null ? -1 : after(lastPresent);
         lastPresent = null;
@@ -73,7 +73,8 @@ final class EarlierVersion {
     }
 
     /**
-     * The chunks at the same distance from the gap's beginning, and the first one of the gap in case of an insertion.
+     * Returns the chunks at the same offset from the start of the gap, plus the first chunk of the gap in case data was
+     * inserted.
      */
     private List<Digest> bases(int length) {
         Set<Digest> bases = new LinkedHashSet<>();
@@ -88,7 +89,7 @@ final class EarlierVersion {
         return bases.stream().limit(ChunkEncoding.MAX_BASES).toList();
     }
 
-    /** The index behind that chunk in the earlier version; -1 if no content has it. */
+    /** Returns the index after the chunk in the earlier version, or -1 if no item contains it. */
     private int after(Chunk chunk) {
         int found = chunks.subList(gap, chunks.size()).indexOf(chunk);
         found = found < 0 ? chunks.indexOf(chunk) : gap + found;
@@ -101,7 +102,9 @@ final class EarlierVersion {
                 .min(Comparator.comparingLong(change));
     }
 
-    /** The newest content first, so that all hosts find the same one and can pass on what they receive. */
+    /**
+     * Returns the newest items first, so that all hosts choose the same one and can forward the deltas they receive.
+     */
     private Stream<CatalogItem> held() {
         return store.refs().all().values().stream()
                 .map(ContentReference::item)
@@ -119,14 +122,14 @@ final class EarlierVersion {
             List<Chunk> found = readFrom(chunk::equals, item);
             if (!found.isEmpty()) {
                 chunks = found;
-                searches -= found.size() == WINDOW ? 1 : 0; // a large content needs a search for each window
+                searches -= found.size() == WINDOW ? 1 : 0; // a large item needs one search per window
                 return true;
             }
         }
         return false;
     }
 
-    /** The first such chunk and those behind it; empty if the content has none. */
+    /** Returns the first matching chunk and those that follow it, or an empty list if none matches. */
     private List<Chunk> readFrom(Predicate<Chunk> first, CatalogItem item) {
         List<Chunk> found = new ArrayList<>();
         try (ChunkList list = store.manifests().open(item.manifest()).chunks()) {
@@ -136,7 +139,7 @@ final class EarlierVersion {
                 }
             }
         } catch (IOException e) {
-            LOG.debug("The manifest of {} cannot be read; it may have been retired just now", item.name(), e);
+            LOG.debug("Cannot read the manifest of {}; the item may have just been retired", item.name(), e);
         }
         return found;
     }

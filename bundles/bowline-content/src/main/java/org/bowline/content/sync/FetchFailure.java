@@ -10,53 +10,54 @@ import org.bowline.content.store.ByteSizes;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Why a content could not be fetched, and when to try again.
+ * Records why a content item could not be fetched, and when to retry.
  *
- * @param status how far it was; with the reason, unless the store was full
- * @param needed bytes that the store did not have free; 0 if it failed for another reason
- * @param retryAt nano time of the next attempt if a reachable host reports that it has the content
- * @param searchAt nano time of the next attempt if none does
- * @param attempts that failed in a row
+ * @param status the progress so far, including the reason unless the store was full
+ * @param needed the bytes required if the store was full; otherwise 0
+ * @param retryAt the nano time of the next attempt if a reachable host reports having the item
+ * @param searchAt the nano time of the next attempt if no host does
+ * @param attempts the number of consecutive failed attempts
  */
 record FetchFailure(HostContentStatus status, long needed, long retryAt, long searchAt, int attempts) {
     private static final Duration FIRST_PAUSE = Duration.ofMillis(500);
     private static final Duration MAX_PAUSE = Duration.ofSeconds(5);
     private static final Duration MAX_SEARCH_PAUSE = Duration.ofMinutes(1);
-    private static final Duration HOPELESS_PAUSE = Duration.ofDays(1); // only a person can help
-    private static final int MAX_REASON = 160; // characters: it must fit into presence
+    private static final Duration PERMANENT_FAILURE_PAUSE = Duration.ofDays(1); // for failures that need an operator
+    private static final int MAX_REASON = 160; // characters; must fit into a presence value
 
     /**
-     * Decides what a failed attempt means.
+     * Classifies a failed attempt and schedules the retry.
      *
-     * @param progress of this attempt
-     * @param needed bytes that the store must have free to go on
+     * @param progress the progress of this attempt
+     * @param needed the free space required to continue, in bytes
      */
     static FetchFailure of(Exception failure, FetchProgress progress, long needed, @Nullable FetchFailure before) {
         int attempts = before == null ? 1 : before.attempts + 1;
         long soon = later(attempts, MAX_PAUSE);
-        long hopeless = System.nanoTime() + HOPELESS_PAUSE.toNanos();
+        long muchLater = System.nanoTime() + PERMANENT_FAILURE_PAUSE.toNanos();
         HostContentStatus status = progress.status();
         Throwable cause = failure instanceof ContentSources.DiskException ? failure.getCause() : failure;
         if (cause instanceof RefusedException refused && refused.refusal() == Refusal.STORE_FULL) {
             return new FetchFailure(status, needed, soon, soon, attempts);
         }
         if (cause instanceof ContentFetch.NoSourceException) {
-            String fix = "Bring a host that holds it back, or upload it again.";
+            String fix = "Start a host that has the content, or upload the content again.";
             long search = progress.isMoving() ? soon : later(attempts, MAX_SEARCH_PAUSE);
-            return new FetchFailure(failed(status, "No host that answers has it", fix), 0, soon, search, attempts);
+            return new FetchFailure(
+                    failed(status, "No reachable host has this content", fix), 0, soon, search, attempts);
         }
         if (cause instanceof ContentFetch.WrongContentException) {
-            String fix = "Retire it, and upload the right bytes.";
-            HostContentStatus wrong = failed(status, "The bytes do not have its digest", fix);
-            return new FetchFailure(wrong, 0, hopeless, hopeless, attempts);
+            String fix = "Retire the content item and upload the correct file.";
+            HostContentStatus wrong = failed(status, "The content does not match its digest", fix);
+            return new FetchFailure(wrong, 0, muchLater, muchLater, attempts);
         }
         if (cause instanceof MalformedException) {
-            String fix = "Retire it, and upload it again.";
-            HostContentStatus malformed = failed(status, "Its list of chunks is not valid", fix);
-            return new FetchFailure(malformed, 0, hopeless, hopeless, attempts);
+            String fix = "Retire the content item and upload it again.";
+            HostContentStatus malformed = failed(status, "The content's manifest is invalid", fix);
+            return new FetchFailure(malformed, 0, muchLater, muchLater, attempts);
         }
-        String fix = "Look at the agent's log and at the disk.";
-        return new FetchFailure(failed(status, "It cannot be stored: " + cause, fix), 0, soon, soon, attempts);
+        String fix = "Check the agent's log and the disk.";
+        return new FetchFailure(failed(status, "Cannot store the content: " + cause, fix), 0, soon, soon, attempts);
     }
 
     private static long later(int attempts, Duration max) {
@@ -75,34 +76,34 @@ record FetchFailure(HostContentStatus status, long needed, long retryAt, long se
                 fix);
     }
 
-    /** The same with another status. */
+    /** Returns a copy with a different status. */
     FetchFailure with(HostContentStatus other) {
         return new FetchFailure(other, needed, retryAt, searchAt, attempts);
     }
 
-    /** The status as it is with the space that the store has free now. */
+    /** Returns the status, taking the store's current free space into account. */
     HostContentStatus status(LongSupplier freeBytes) {
         long free = needed == 0 ? 0 : freeBytes.getAsLong();
         return free >= needed
                 ? status
                 : failed(
                         status,
-                        "The store is full: needs " + ByteSizes.text(needed) + ", has " + ByteSizes.text(free),
+                        "The store is full: " + ByteSizes.text(needed) + " needed, " + ByteSizes.text(free) + " free",
                         Refusal.STORE_FULL.fix());
     }
 
     /**
-     * Whether it is time for another attempt.
+     * Returns whether a retry is due.
      *
-     * @param found whether a reachable host reports that it has the content
+     * @param found whether a reachable host reports having the item
      */
     boolean isDue(LongSupplier freeBytes, boolean found) {
         return System.nanoTime() - (found ? retryAt : searchAt) >= 0
                 && (needed == 0 || freeBytes.getAsLong() >= needed);
     }
 
-    /** Whether it is only time for another attempt if a reachable host has the content. */
-    boolean isSearched() {
+    /** Returns whether a retry is due only if a reachable host has the item. */
+    boolean isWaitingForHolder() {
         long now = System.nanoTime();
         return now - retryAt >= 0 && now - searchAt < 0;
     }

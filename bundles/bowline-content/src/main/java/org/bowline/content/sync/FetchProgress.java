@@ -5,9 +5,9 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import org.bowline.api.content.HostContentStatus;
 
-/** How far one fetch is. Safe for use by any thread. */
+/** Tracks the progress of one fetch. Thread-safe. */
 final class FetchProgress {
-    private static final double NEWEST = 0.5; // weight of the last measure in the rate
+    private static final double NEWEST = 0.5; // weight of the latest sample in the moving average
 
     private final long size;
     private final AtomicLong done = new AtomicLong();
@@ -23,32 +23,32 @@ final class FetchProgress {
         this.size = size;
     }
 
-    /** Bytes of the whole content. */
+    /** Returns the size of the whole item in bytes. */
     long size() {
         return size;
     }
 
-    /** Starts to count again from that many bytes. */
-    void restart(long here) {
-        done.set(here);
+    /** Resets the progress to the given number of bytes. */
+    void restart(long present) {
+        done.set(present);
     }
 
-    /** A chunk was stored. */
+    /** Records that a chunk has been stored. */
     void received(int bytes) {
         done.addAndGet(bytes);
         received.addAndGet(bytes);
     }
 
-    /** Whether any chunk was received. */
+    /** Returns whether any chunk was received. */
     boolean isMoving() {
         return received.get() > 0;
     }
 
-    void from(String source) {
+    void addSource(String source) {
         sources.add(source);
     }
 
-    void noLongerFrom(String source) {
+    void removeSource(String source) {
         sources.remove(source);
     }
 

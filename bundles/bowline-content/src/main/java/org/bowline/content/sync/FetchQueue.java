@@ -22,15 +22,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Decides which of the missing contents are fetched now, and when a failed fetch is tried again. {@link #run} belongs
- * to one thread; the rest is safe for use by any thread.
+ * Decides which missing items to fetch now, and when to retry a failed fetch. {@link #run} must be called from a single
+ * thread; all other methods are thread-safe.
  */
 final class FetchQueue {
     private static final Logger LOG = LoggerFactory.getLogger(FetchQueue.class);
-    private static final int MAX_RUNNING = 2; // and one more that is not bulk
-    private static final int MAX_TINY = 2; // besides these; one uses the link while the other waits for the disk
-    private static final int MAX_ITEMS = ChunkFetcher.MAX_ASKED; // of one fetch; a channel holds so many questions
-    private static final long BULK = 16L << 20; // bytes; less takes seconds
+    private static final int MAX_RUNNING = 2; // plus one extra slot for non-bulk content
+    private static final int MAX_TINY = 2; // additional slots; one uses the network while the other waits for the disk
+    private static final int MAX_ITEMS = ChunkFetcher.MAX_REQUESTS; // per fetch; limited by a channel's pipeline depth
+    private static final long BULK = 16L << 20; // bytes; smaller items take only seconds
 
     private final DiskContentStore store;
     private final ContentSources sources;
@@ -40,12 +40,12 @@ final class FetchQueue {
     private final Map<Digest, ItemFetch> running = new ConcurrentHashMap<>();
     private final Map<Digest, FetchFailure> failures = new ConcurrentHashMap<>();
 
-    // The tiny contents that were due at the last run and are not started yet, in order; guarded by this.
+    // The tiny items that were due at the last run and have not started yet, in order; guarded by this.
     private final Deque<CatalogItem> tiny = new ArrayDeque<>();
-    private int tinyFetches; // that are running; guarded by this
-    private @Nullable WantedContent queued; // what that run was given; guarded by this
+    private int tinyFetches; // number of running tiny fetches; guarded by this
+    private @Nullable WantedContent queued; // the argument of the last run; guarded by this
 
-    /** @param changed called after each fetch that no tiny one follows, whether it succeeded or not */
+    /** @param changed called after each successful or failed fetch, unless another tiny fetch follows it directly */
     FetchQueue(
             DiskContentStore store,
             ContentSources sources,
@@ -60,20 +60,20 @@ final class FetchQueue {
     }
 
     /**
-     * Starts to fetch what is missing, and stops what nobody wants any more. Tiny contents are fetched many at once,
-     * and these fetches follow each other without another run: there may be thousands, and a run looks at all.
+     * Starts fetching missing items, and cancels fetches that are no longer needed. Tiny items are fetched in batches
+     * that follow each other without another run, because there may be thousands and each run scans them all.
      */
-    synchronized void run(WantedContent wanted) {
+    synchronized void run(WantedContent desired) {
         running.forEach((digest, fetch) -> {
             fetch.progress().measure();
-            if (!wanted.entries().containsKey(digest)) {
+            if (!desired.entries().containsKey(digest)) {
                 fetch.stop();
             }
         });
-        failures.keySet().retainAll(wanted.entries().keySet());
-        List<Entry<CatalogItem>> missing = new ArrayList<>(wanted.entries().values());
+        failures.keySet().retainAll(desired.entries().keySet());
+        List<Entry<CatalogItem>> missing = new ArrayList<>(desired.entries().values());
         missing.removeIf(entry -> store.refs().get(entry.value().digest()).isPresent());
-        missing.sort(order(Map.copyOf(failures), wanted.view().voters()));
+        missing.sort(order(Map.copyOf(failures), desired.view().voters()));
         Set<Digest> found = found(missing);
         tiny.clear();
         for (Entry<CatalogItem> entry : missing) {
@@ -83,15 +83,15 @@ final class FetchQueue {
             }
             if (isTiny(item)) {
                 tiny.add(item);
-            } else if (countLarger() < (isBulk(item, wanted) ? MAX_RUNNING : MAX_RUNNING + 1)) {
-                start(wanted, List.of(item));
+            } else if (countLarger() < (isBulk(item, desired) ? MAX_RUNNING : MAX_RUNNING + 1)) {
+                start(desired, List.of(item));
             }
         }
         for (; !tiny.isEmpty() && tinyFetches < MAX_TINY; tinyFetches++) {
-            start(wanted, nextTiny());
+            start(desired, nextTiny());
         }
-        queued = wanted;
-        sources.closeIdle(running.isEmpty()); // also while something waits for a host that may never return
+        queued = desired;
+        sources.closeIdle(running.isEmpty()); // even while an item waits for a host that may never return
     }
 
     private boolean isDue(Digest digest, Set<Digest> found) {
@@ -103,16 +103,16 @@ final class FetchQueue {
         return item.size() < ChunkTransfer.TINY;
     }
 
-    private static boolean isBulk(CatalogItem item, WantedContent wanted) {
-        return item.size() >= BULK && Urgency.of(item, wanted.view().voters()) != Urgency.CODE;
+    private static boolean isBulk(CatalogItem item, WantedContent desired) {
+        return item.size() >= BULK && Urgency.of(item, desired.view().voters()) != Urgency.CODE;
     }
 
-    /** How many fetches run that are not tiny. */
+    /** Returns the number of running fetches that are not tiny. */
     private long countLarger() {
         return running.values().stream().filter(one -> !isTiny(one.item())).count();
     }
 
-    /** Takes the items of the next fetch from the queue. Together they are still tiny. */
+    /** Takes the next batch from the queue. The combined size of the batch still counts as tiny. */
     private List<CatalogItem> nextTiny() {
         CatalogItem first = tiny.remove();
         List<CatalogItem> items = new ArrayList<>(List.of(first));
@@ -127,42 +127,45 @@ final class FetchQueue {
         return items;
     }
 
-    /** A fetch ends when all hosts were asked for what is hard to find, so new items do not go with failed ones. */
+    /**
+     * New items are not batched with failed ones, because a fetch of unavailable items ends only after every host has
+     * been tried.
+     */
     private boolean belongTogether(CatalogItem one, CatalogItem other) {
         return one.addedOn().equals(other.addedOn())
                 && failures.containsKey(one.digest()) == failures.containsKey(other.digest());
     }
 
-    /** Ends a fetch; answers whether the next tiny one has taken its place. */
+    /** Ends a fetch, and returns whether the next tiny batch has taken its slot. */
     private synchronized boolean replace(List<ItemFetch> ended) {
         ended.forEach(one -> running.remove(one.item().digest()));
         if (!isTiny(ended.get(0).item())) {
             return false;
         }
-        WantedContent wanted = queued;
-        if (wanted == null || tiny.isEmpty()) {
+        WantedContent desired = queued;
+        if (desired == null || tiny.isEmpty()) {
             tinyFetches--;
             return false;
         }
-        start(wanted, nextTiny());
+        start(desired, nextTiny());
         return true;
     }
 
-    /** What nobody had at the last attempt, and a reachable host has now. */
+    /** Returns the items that no host had at the last attempt, but that a reachable host has now. */
     private Set<Digest> found(List<Entry<CatalogItem>> missing) {
         List<Entry<CatalogItem>> searched = new ArrayList<>(missing);
         searched.removeIf(entry -> {
             FetchFailure failure = failures.get(entry.value().digest());
-            return failure == null || !failure.isSearched();
+            return failure == null || !failure.isWaitingForHolder();
         });
         return searched.isEmpty() ? Set.of() : sources.held(searched);
     }
 
     /**
-     * First what has not failed yet, by urgency and size, then what has waited longest. Otherwise content that nobody
-     * has any more could keep all else from being fetched.
+     * Orders items that have not failed first, by urgency and size, followed by failed items in order of their retry
+     * time. Otherwise, items that no host has could starve all others.
      *
-     * @param failed must not change while the order is in use
+     * @param failed must not change while the comparator is in use
      */
     static Comparator<Entry<CatalogItem>> order(Map<Digest, FetchFailure> failed, Set<HostId> voters) {
         long now = System.nanoTime();
@@ -176,12 +179,13 @@ final class FetchQueue {
                 .thenComparingLong(Entry::revision);
     }
 
-    private void start(WantedContent wanted, List<CatalogItem> items) {
+    private void start(WantedContent desired, List<CatalogItem> items) {
         List<ItemFetch> started = items.stream()
-                .map(item -> new ItemFetch(item, store, () -> promisedToOthers(item.digest())))
+                .map(item -> new ItemFetch(item, store, () -> reservedForOthers(item.digest())))
                 .toList();
         started.forEach(one -> running.put(one.item().digest(), one));
-        threads.execute(() -> attempt(new ContentFetch(wanted, started, store, sources, prefetcher, threads), started));
+        threads.execute(
+                () -> attempt(new ContentFetch(desired, started, store, sources, prefetcher, threads), started));
     }
 
     private void attempt(ContentFetch fetch, List<ItemFetch> items) {
@@ -197,7 +201,7 @@ final class FetchQueue {
             boolean replaced = replace(items);
             if (fetch.isRegistered()
                     && items.stream().anyMatch(one -> isForgotten(one.item().digest()))) {
-                store.sweepSoon(); // retired meanwhile, and the last sweep spared what was fetched
+                store.scheduleSweep(); // the item was retired during the fetch, so the last sweep kept its chunks
             }
             if (!replaced) {
                 changed.run();
@@ -213,8 +217,8 @@ final class FetchQueue {
         CatalogItem item = fetch.item();
         LOG.debug("Fetching {} failed", item.digest(), cause);
         FetchFailure failure = FetchFailure.of(cause, fetch.progress(), fetch.needed(), failures.get(item.digest()));
-        if (cause instanceof ContentFetch.NoSourceException && sources.areBusy(item)) {
-            failure = failure.with(fetch.progress().status()); // it only waits for its turn
+        if (cause instanceof ContentFetch.NoSourceException && sources.hasBusyHolder(item)) {
+            failure = failure.with(fetch.progress().status()); // not an error: it is waiting for a busy source
         } else if (failure.attempts() == 1) {
             String reason = failure.status(() -> free(item.digest())).reason();
             LOG.info("{} is Not Synced: {}", item.name(), reason);
@@ -222,21 +226,21 @@ final class FetchQueue {
         failures.put(item.digest(), failure);
     }
 
-    /** Free bytes that are not promised to other fetches. */
+    /** Returns the free bytes that are not reserved for other fetches. */
     private long free(Digest digest) {
-        return Math.max(0, store.space().free() - promisedToOthers(digest));
+        return Math.max(0, store.space().free() - reservedForOthers(digest));
     }
 
-    private long promisedToOthers(Digest digest) {
+    private long reservedForOthers(Digest digest) {
         return running.values().stream()
                 .filter(one -> !one.item().digest().equals(digest))
-                .mapToLong(ItemFetch::promised)
+                .mapToLong(ItemFetch::reserved)
                 .sum();
     }
 
-    /** Tries at once what waits for another attempt. */
+    /** Retries all failed fetches immediately. */
     void retryNow() {
-        sources.avoidNobody();
+        sources.clearBackOff();
         failures.clear();
     }
 
@@ -244,12 +248,12 @@ final class FetchQueue {
         return running.isEmpty();
     }
 
-    /** Whether something waits for another attempt. */
+    /** Returns whether any fetch is waiting for a retry. */
     boolean isWaiting() {
         return !failures.isEmpty();
     }
 
-    /** The state of a listed item on this host. */
+    /** Returns the status of a catalog item on this host. */
     HostContentStatus status(CatalogItem item) {
         if (store.refs().get(item.digest()).isPresent()) {
             return HostContentStatus.SYNCED;

@@ -24,114 +24,117 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Compares the content on this disk with the content that the group lists:
+ * Reconciles the content on this disk with the group's catalog. Each local item falls into one of these cases:
  *
  * <ul>
- *   <li>It is listed: the reference remembers the group and the name. If a part of it is damaged or gone, it counts as
- *       held no more, so that it is fetched again.
- *   <li>It was listed in this group, or in one that this group came from, before the takeover: somebody has retired it,
- *       and it is deleted.
- *   <li>It was listed in a group that was taken over, but only after the takeover: it stays, and is not listed. If it
- *       was set aside, it is deleted once that was dropped for certain; while the disk does not tell, it stays.
- *   <li>It was never listed in this group, because this host left another one, or the agent was killed between storing
- *       and listing it: a voter lists it, a follower keeps it.
+ *   <li>It is in the catalog. Its reference records the group and the name. If part of it is corrupt or missing, it is
+ *       marked as incomplete and fetched again.
+ *   <li>It used to be in the catalog of this group, or of an ancestor group before the takeover. It has been retired,
+ *       so it is deleted.
+ *   <li>It was added to an ancestor group after the takeover. It is kept, but not added to the catalog. If it was set
+ *       aside, it is deleted once the set-aside changes are known to have been discarded.
+ *   <li>It was never in this group's catalog, because this host left another group or the agent was killed between
+ *       storing and adding it. A voter adds it to the catalog, and a follower keeps it.
  * </ul>
  *
- * Safe for use by any thread.
+ * <p>Thread-safe.
  */
 final class HeldContentReconciler {
     private static final Logger LOG = LoggerFactory.getLogger(HeldContentReconciler.class);
 
     private final DiskContentStore store;
-    private final ContentSlice listing;
+    private final ContentSlice contentSlice;
     private volatile long seenAlarms;
 
-    HeldContentReconciler(DiskContentStore store, ContentSlice listing) {
+    HeldContentReconciler(DiskContentStore store, ContentSlice contentSlice) {
         this.store = store;
-        this.listing = listing;
+        this.contentSlice = contentSlice;
     }
 
     synchronized void run() throws IOException {
-        WantedContent wanted = listing.wanted();
-        if (wanted.view().known()) {
-            compare(wanted);
-            dropDamaged(listing.wanted());
+        WantedContent desired = contentSlice.desired();
+        if (desired.view().known()) {
+            compare(desired);
+            dropDamaged(contentSlice.desired());
         }
     }
 
-    /** Whether the store has found damage since the last run. */
+    /** Returns whether the store has detected corruption since the last run. */
     boolean hasAlarm() {
-        return store.checks().alarms() != seenAlarms;
+        return store.verifier().alarms() != seenAlarms;
     }
 
-    private void compare(WantedContent wanted) throws IOException {
-        SetAsideContent aside = setAside(wanted);
+    private void compare(WantedContent desired) throws IOException {
+        SetAsideContent aside = setAside(desired);
         List<CatalogItem> unlisted = new ArrayList<>();
         List<Digest> retired = new ArrayList<>();
         Map<Digest, ContentReference> changed = new HashMap<>();
         for (ContentReference ref : store.refs().all().values()) {
             Digest digest = ref.item().digest();
-            Entry<CatalogItem> listed = wanted.entries().get(digest);
+            Entry<CatalogItem> listed = desired.entries().get(digest);
             if (listed != null) {
                 CatalogItem item = listed.value().withManifest(ref.item().manifest());
                 ContentReference now =
-                        ContentReference.listed(item, wanted.view().id(), listed.revision());
+                        ContentReference.listed(item, desired.view().id(), listed.revision());
                 if (!now.equals(ref)) {
                     changed.put(digest, now);
                 }
             } else if (!ref.aside().isEmpty() && aside.ids().contains(ref.aside())) {
-                continue; // it stays, and is not listed
+                continue; // keep it, but do not add it to the catalog
             } else if (aside.items().containsKey(digest)) {
                 changed.put(digest, ref.setAside(aside.items().get(digest).id()));
-            } else if (!ref.aside().isEmpty() || isRetired(ref, wanted)) {
-                LOG.info("{} is not wanted any more: {}", ref.item().name(), digest);
+            } else if (!ref.aside().isEmpty() || isRetired(ref, desired)) {
+                LOG.info(
+                        "Deleting {} ({}), which is no longer in the catalog",
+                        ref.item().name(),
+                        digest);
                 retired.add(digest);
-            } else if (isForeign(ref, wanted)) {
+            } else if (isForeign(ref, desired)) {
                 unlisted.add(ref.item());
             }
         }
         if (!retired.isEmpty()) {
             store.refs().removeAll(retired);
-            store.sweepSoon();
+            store.scheduleSweep();
         }
         store.refs().putAll(changed);
-        forgetFetches(wanted, aside);
-        if (wanted.view().voter() && wanted.view().challenge().isEmpty()) {
+        forgetFetches(desired, aside);
+        if (desired.view().voter() && desired.view().challenge().isEmpty()) {
             list(unlisted);
-            listing.settleRevisions();
+            contentSlice.settleRevisions();
         }
     }
 
-    /** Reads what was set aside only if there is content that is not listed, because it is read from disk. */
-    private SetAsideContent setAside(WantedContent wanted) {
+    /** Reads the set-aside content only if some local item is not in the catalog, because it requires disk I/O. */
+    private SetAsideContent setAside(WantedContent desired) {
         Set<Digest> unlisted = new HashSet<>(store.refs().all().keySet());
         unlisted.addAll(store.fetches().all().keySet());
-        unlisted.removeAll(wanted.entries().keySet());
-        return unlisted.isEmpty() ? SetAsideContent.NONE : listing.setAside();
+        unlisted.removeAll(desired.entries().keySet());
+        return unlisted.isEmpty() ? SetAsideContent.NONE : contentSlice.setAside();
     }
 
-    /** Whether it was listed in this group or in one that this group came from, and is not any more. */
-    private static boolean isRetired(ContentReference ref, WantedContent wanted) {
-        boolean kept = ref.group().equals(wanted.view().id())
-                || wanted.ancestor(ref.group())
+    /** Returns whether the item has been removed from the catalog of this group or one of its ancestors. */
+    private static boolean isRetired(ContentReference ref, WantedContent desired) {
+        boolean sameHistory = ref.group().equals(desired.view().id())
+                || desired.ancestor(ref.group())
                         .filter(ancestor -> ref.seen() <= ancestor.revision())
                         .isPresent();
-        return kept && wanted.view().revision() >= ref.seen();
+        return sameHistory && desired.view().revision() >= ref.seen();
     }
 
-    /** Whether neither this group nor one that it came from has ever listed it. */
-    private static boolean isForeign(ContentReference ref, WantedContent wanted) {
-        return !ref.group().equals(wanted.view().id())
-                && wanted.ancestor(ref.group()).isEmpty();
+    /** Returns whether the item has never been in the catalog of this group or any of its ancestors. */
+    private static boolean isForeign(ContentReference ref, WantedContent desired) {
+        return !ref.group().equals(desired.view().id())
+                && desired.ancestor(ref.group()).isEmpty();
     }
 
-    private void forgetFetches(WantedContent wanted, SetAsideContent aside) throws IOException {
-        boolean fed = wanted.view().voter() || wanted.view().feed() == FeedState.CONNECTED;
-        if (!fed || !aside.complete()) {
-            return; // it may still be wanted
+    private void forgetFetches(WantedContent desired, SetAsideContent aside) throws IOException {
+        boolean upToDate = desired.view().voter() || desired.view().feed() == FeedState.CONNECTED;
+        if (!upToDate || !aside.complete()) {
+            return; // the fetches may still be needed
         }
         for (Digest digest : store.fetches().all().keySet()) {
-            if (!wanted.entries().containsKey(digest) && !aside.items().containsKey(digest)) {
+            if (!desired.entries().containsKey(digest) && !aside.items().containsKey(digest)) {
                 store.abandonFetch(digest);
             }
         }
@@ -140,27 +143,29 @@ final class HeldContentReconciler {
     private void list(List<CatalogItem> unlisted) throws IOException {
         if (!unlisted.isEmpty()) {
             unlisted.sort(Comparator.comparing(CatalogItem::name).thenComparing(CatalogItem::revision));
-            listing.addAll(unlisted, Actor.SYSTEM);
-            LOG.info("Listed {} content bundles that this host holds", unlisted.size());
+            contentSlice.addAll(unlisted, Actor.SYSTEM);
+            LOG.info("Added {} content items from this host's store to the catalog", unlisted.size());
         }
     }
 
-    /** Has damaged content fetched again. Content that the group does not list stays: no host could send it. */
-    private void dropDamaged(WantedContent wanted) throws IOException {
-        long alarms = store.checks().alarms();
-        if (alarms == seenAlarms || !wanted.view().known()) {
+    /**
+     * Marks corrupt content to be fetched again. Content outside the catalog is kept, because no host could send it.
+     */
+    private void dropDamaged(WantedContent desired) throws IOException {
+        long alarms = store.verifier().alarms();
+        if (alarms == seenAlarms || !desired.view().known()) {
             return;
         }
-        for (Entry<CatalogItem> entry : wanted.entries().values()) {
+        for (Entry<CatalogItem> entry : desired.entries().values()) {
             Digest digest = entry.value().digest();
             Optional<CatalogItem> held = store.refs().get(digest).map(ContentReference::item);
             if (held.isPresent() && !isComplete(held.get())) {
                 LOG.warn(
-                        "A part of {} is damaged or gone: fetching it again",
+                        "Part of {} is corrupt or missing; fetching it again",
                         entry.value().name());
                 store.fetches().put(digest, held.get());
-                store.fetches()
-                        .force(digest); // else a power cut could leave all of its chunks to the garbage collector
+                // Flush first, or a power failure could expose all of the item's chunks to the garbage collector.
+                store.fetches().force(digest);
                 store.refs().remove(digest);
             }
         }
@@ -168,7 +173,7 @@ final class HeldContentReconciler {
     }
 
     private boolean isComplete(CatalogItem item) throws IOException {
-        if (!store.checks().manifest(item.manifest())) {
+        if (!store.verifier().manifest(item.manifest())) {
             return false;
         }
         try (ChunkList list = store.manifests().open(item.manifest()).chunks()) {

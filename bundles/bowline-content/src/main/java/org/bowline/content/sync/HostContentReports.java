@@ -17,47 +17,47 @@ import org.bowline.api.peers.PresenceParser;
 import org.bowline.base.json.Json;
 import org.bowline.content.catalog.ContentSlice;
 
-/** What the other hosts report about their content. Safe for use by any thread; no call waits. */
+/** Reads the content reports of the other hosts. Thread-safe and non-blocking. */
 public final class HostContentReports {
 
-    /** The key in presence under which a host says how many bytes it can still store. */
+    /** The presence key under which a host reports its free space in bytes. */
     static final String FREE = "content-free";
 
     private final Presence presence;
-    private final ContentSlice listing;
+    private final ContentSlice contentSlice;
     private final PresenceParser<ContentReport> parser =
             new PresenceParser<>(ContentReport.KEY, text -> Json.parse(text, ContentReport.class));
 
-    public HostContentReports(Presence presence, ContentSlice listing) {
+    public HostContentReports(Presence presence, ContentSlice contentSlice) {
         this.presence = presence;
-        this.listing = listing;
+        this.contentSlice = contentSlice;
     }
 
-    /** What the hosts report about their running transfers. */
+    /** Returns the hosts' reports about their running transfers. */
     ChainReports transfers() {
         return new ChainReports(presence);
     }
 
-    /** Hosts that do not answer the leaders. */
+    /** Returns the hosts that the leaders cannot reach. */
     Set<HostId> unreachable() {
         return presence.heard().entrySet().stream()
-                .filter(heard -> !heard.getValue().reachable())
+                .filter(peer -> !peer.getValue().reachable())
                 .map(Map.Entry::getKey)
                 .collect(Collectors.toSet());
     }
 
-    /** The report of each host that has sent a readable one. */
+    /** Returns the report of each host that has sent a valid one. */
     public Map<HostId, ContentReport> all() {
         Map<HostId, ContentReport> all = new HashMap<>();
-        presence.heard().forEach((host, said) -> parser.of(said).ifPresent(report -> all.put(host, report)));
+        presence.heard().forEach((host, peer) -> parser.of(peer).ifPresent(report -> all.put(host, report)));
         return all;
     }
 
-    /** How many bytes each host can still store, if it has reported that. */
+    /** Returns the free space in bytes of each host that has reported it. */
     public Map<HostId, Long> free() {
         Map<HostId, Long> free = new HashMap<>();
         presence.heard()
-                .forEach((host, said) -> said.text(FREE)
+                .forEach((host, peer) -> peer.text(FREE)
                         .filter(text -> text.matches("[0-9]{1,18}"))
                         .ifPresent(text -> free.put(host, Long.parseLong(text))));
         return free;
@@ -65,13 +65,13 @@ public final class HostContentReports {
 
     /** Reachable hosts that report the item as Synced. */
     Set<HostId> holders(CatalogItem item) {
-        long listed = listing.get(item.digest()).map(Entry::revision).orElse(Long.MAX_VALUE);
+        long listed = contentSlice.get(item.digest()).map(Entry::revision).orElse(Long.MAX_VALUE);
         Map<HostId, ContentReport> reports = reachable();
         reports.values().removeIf(report -> !has(report, item, listed));
         return reports.keySet();
     }
 
-    /** Those items that a reachable host reports as Synced. */
+    /** Returns the items that some reachable host reports as Synced. */
     Set<Digest> held(List<Entry<CatalogItem>> entries) {
         Collection<ContentReport> reports = reachable().values();
         return entries.stream()

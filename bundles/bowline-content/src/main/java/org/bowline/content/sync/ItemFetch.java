@@ -17,26 +17,26 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One item of a {@link ContentFetch}: how far it is, and the checks that it has to pass. The thread of the fetch
- * changes it; any thread may read it.
+ * The progress and validation of one item in a {@link ContentFetch}. Only the fetch thread modifies it, but any thread
+ * may read it.
  */
 final class ItemFetch {
     private static final Logger LOG = LoggerFactory.getLogger(ItemFetch.class);
 
     private final CatalogItem item;
     private final DiskContentStore store;
-    private final LongSupplier promisedToOthers;
+    private final LongSupplier reservedForOthers;
     private final FetchProgress progress;
 
-    private volatile boolean counted; // whether it is known which chunks are missing
+    private volatile boolean counted; // whether the missing chunks have been determined
     private volatile boolean stopped;
     private volatile @Nullable Exception failure;
 
-    /** @param promisedToOthers bytes of the store that all other items still need */
-    ItemFetch(CatalogItem item, DiskContentStore store, LongSupplier promisedToOthers) {
+    /** @param reservedForOthers supplies the store space that is reserved for all other items, in bytes */
+    ItemFetch(CatalogItem item, DiskContentStore store, LongSupplier reservedForOthers) {
         this.item = item;
         this.store = store;
-        this.promisedToOthers = promisedToOthers;
+        this.reservedForOthers = reservedForOthers;
         this.progress = new FetchProgress(item.size());
     }
 
@@ -48,17 +48,17 @@ final class ItemFetch {
         return progress;
     }
 
-    /** Bytes that the store must have free for the next step. The first step is to fetch the manifest. */
+    /** Returns the free space required for the next step, in bytes. The first step is to fetch the manifest. */
     long needed() {
-        return Math.max(1, counted ? progress.bytesLeft() : Manifest.longest(item.size()));
+        return Math.max(1, counted ? progress.bytesLeft() : Manifest.maxLength(item.size()));
     }
 
-    /** Bytes that it will still store; 0 while that is not known. */
-    long promised() {
+    /** Returns the number of bytes still to be stored, or 0 if that is not known yet. */
+    long reserved() {
         return counted && failure == null ? progress.bytesLeft() : 0;
     }
 
-    /** Nobody wants it any more. The fetch ends soon if that is true of all its items. */
+    /** Cancels this item. The fetch ends soon after all its items have been cancelled. */
     void stop() {
         stopped = true;
     }
@@ -67,7 +67,7 @@ final class ItemFetch {
         return stopped;
     }
 
-    /** The fetch goes on without it. */
+    /** Marks this item as failed. The fetch continues with the other items. */
     void fail(Exception cause) {
         failure = cause;
     }
@@ -77,13 +77,13 @@ final class ItemFetch {
     }
 
     /**
-     * Counts the missing chunks, and makes sure that there is space for them.
+     * Counts the missing chunks, and checks that there is space for them.
      *
-     * @param found gets the chunks that are here already, but that a power cut could still take
+     * @param found receives the chunks that are already stored but not yet flushed
      * @throws org.bowline.api.RefusedException {@code STORE_FULL}
      */
     void reserveSpace(ChunkBatch found) throws IOException {
-        store.require(count(found), promisedToOthers.getAsLong());
+        store.require(count(found), reservedForOthers.getAsLong());
     }
 
     /** Throws {@link ContentFetch.NoSourceException} if a chunk is still missing after the transfer. */
@@ -93,14 +93,14 @@ final class ItemFetch {
         }
     }
 
-    /** Bytes that are not here; equal chunks in a row count once. */
+    /** Returns the number of missing bytes. Consecutive identical chunks count once. */
     private long count(ChunkBatch found) throws IOException {
         long missing = 0;
         long size = 0;
         try (ChunkList.Opened opened = store.manifests().open(item.manifest())) {
             Manifest manifest = opened.manifest();
             if (!manifest.content().equals(item.digest()) || manifest.size() != item.size()) {
-                throw new MalformedException("the manifest is that of " + manifest.content());
+                throw new MalformedException("The manifest describes different content: " + manifest.content());
             }
             Optional<Chunk> before = Optional.empty();
             for (var next = opened.chunks().next();
@@ -114,39 +114,40 @@ final class ItemFetch {
             }
         }
         if (size != item.size()) {
-            throw new MalformedException("manifest of " + size + " bytes for " + item.size());
+            throw new MalformedException(
+                    "The chunks in the manifest total " + size + " bytes instead of " + item.size());
         }
         progress.restart(size - missing);
         counted = true;
         return missing;
     }
 
-    /** Hashes the whole content, and throws {@link ContentFetch.WrongContentException} if it has another digest. */
+    /** Hashes the whole item, and throws {@link ContentFetch.WrongContentException} if the digest does not match. */
     void verify() throws IOException {
-        boolean right = false;
+        boolean intact = false;
         try (InputStream in = store.read(item.manifest(), 0)) {
-            right = Digests.digest(in).equals(item.digest());
+            intact = Digests.digest(in).equals(item.digest());
         } finally {
-            if (!right) {
+            if (!intact) {
                 requireUndamaged();
             }
         }
-        if (!right) {
-            LOG.warn("{}, added by {}, does not have its digest", item.name(), item.addedOn());
+        if (!intact) {
+            LOG.warn("{}, added by {}, does not match its digest", item.name(), item.addedOn());
             throw new ContentFetch.WrongContentException();
         }
     }
 
-    /** Some chunks were here before, and the disk may have damaged them since. */
+    /** Verifies each chunk, because those that were already stored may have been corrupted on disk. */
     private void requireUndamaged() throws IOException {
         boolean undamaged = true;
         try (ChunkList list = store.manifests().open(item.manifest()).chunks()) {
             for (var next = list.next(); next.isPresent(); next = list.next()) {
-                undamaged &= store.checks().chunk(next.get().digest());
+                undamaged &= store.verifier().chunk(next.get().digest());
             }
         }
         if (!undamaged) {
-            throw new IOException("the disk has damaged some of it, which is fetched again");
+            throw new IOException("Some chunks are corrupt on disk and will be fetched again");
         }
     }
 }

@@ -13,8 +13,8 @@ import org.bowline.content.store.ManifestFiles;
 import org.bowline.content.wire.ContentClient;
 
 /**
- * Fetches the manifests of a {@link ContentFetch}. A host is asked for all of them at once, and they are forced to the
- * disk together. One thread.
+ * Fetches the manifests of a {@link ContentFetch}. All of them are requested from a host at once, and flushed to disk
+ * together. Not thread-safe.
  */
 final class ManifestFetch implements Closeable {
     private final ManifestFiles files;
@@ -26,23 +26,23 @@ final class ManifestFetch implements Closeable {
         this.items = items;
     }
 
-    /** The items whose manifest has not come yet. */
+    /** Returns the items whose manifest has not been received yet. */
     List<CatalogItem> missing() {
         return items.stream()
                 .filter(item -> !received.containsKey(item.manifest()))
                 .toList();
     }
 
-    /** Asks one host for all that are missing; answers false if it lacks some. */
-    boolean ask(ContentClient client) throws IOException {
+    /** Requests all missing manifests from one host. Returns false if the host does not have all of them. */
+    boolean request(ContentClient client) throws IOException {
         long began = System.nanoTime();
-        List<CatalogItem> asked = missing();
-        for (CatalogItem item : asked) {
-            client.askManifest(item.manifest());
+        List<CatalogItem> requested = missing();
+        for (CatalogItem item : requested) {
+            client.requestManifest(item.manifest());
         }
-        for (CatalogItem item : asked) {
+        for (CatalogItem item : requested) {
             if (System.nanoTime() - began > ChunkTransfer.MAX_TINY_TIME.toNanos()) {
-                throw new SocketTimeoutException("the manifests come too slowly");
+                throw new SocketTimeoutException("Timed out while receiving manifests");
             }
             ManifestFiles.Draft draft = draft();
             boolean added = false;
@@ -68,18 +68,18 @@ final class ManifestFetch implements Closeable {
     private static boolean receive(ContentClient client, CatalogItem item, ManifestFiles.Draft draft)
             throws IOException {
         boolean complete = client.take((in, length) -> {
-            if (draft.length() + length > Manifest.longest(item.size())) {
-                throw new IOException("a manifest that is too long");
+            if (draft.length() + length > Manifest.maxLength(item.size())) {
+                throw new IOException("The host sent an oversized manifest");
             }
             draft.raw(in.readNBytes(length));
         });
         if (complete && !draft.end().equals(item.manifest())) {
-            throw new ContentSources.WrongBytesException("a wrong manifest of " + item.name());
+            throw new ContentSources.WrongBytesException("a corrupt manifest for " + item.name());
         }
         return complete;
     }
 
-    /** Stores those that have come, see {@link ManifestFiles#keepAll}. */
+    /** Stores the received manifests; see {@link ManifestFiles#keepAll}. */
     void keep(ManifestFiles.Note note) throws IOException {
         if (!received.isEmpty()) {
             files.keepAll(received, note);

@@ -7,6 +7,6 @@ import org.bowline.content.chunk.Chunk;
 /**
  * A chunk that this host has to fetch.
  *
- * @param bases chunks on this host that are probably similar to it; often none
+ * @param bases local chunks that are probably similar to it; often empty
  */
 record MissingChunk(Chunk chunk, List<Digest> bases) {}

@@ -19,8 +19,9 @@ import org.bowline.base.json.Json;
 import org.bowline.content.catalog.WantedContent;
 
 /**
- * Writes this host's report. It names as many missing bundles as fit into presence, in the group's order. If some do
- * not fit, the report's revision ends before the first of them, so that nobody takes it for Synced.
+ * Builds this host's content report. It lists as many missing items as fit into a presence value, in commit order. If
+ * some do not fit, the report covers only the revisions before the first omitted item, so that other hosts do not
+ * mistake that item for Synced.
  */
 final class OwnContentReport {
     private static final int MAX_OTHERS = 16; // more would leave too little space for reasons
@@ -29,11 +30,11 @@ final class OwnContentReport {
 
     private record Missing(CatalogItem item, long revision, HostContentStatus status) {}
 
-    static ContentReport of(WantedContent wanted, Function<CatalogItem, HostContentStatus> statuses) {
+    static ContentReport of(WantedContent desired, Function<CatalogItem, HostContentStatus> statuses) {
         List<Missing> missing = new ArrayList<>();
         double size = 0; // the sum may not fit into a long
         double left = 0;
-        for (Entry<CatalogItem> entry : wanted.entries().values()) {
+        for (Entry<CatalogItem> entry : desired.entries().values()) {
             HostContentStatus status = statuses.apply(entry.value());
             size += entry.value().size();
             left += status.bytesLeft();
@@ -44,9 +45,9 @@ final class OwnContentReport {
         missing.sort(comparingLong(Missing::revision));
         int percent = size == 0 ? 100 : (int) ((size - left) * 100 / size);
         percent = missing.isEmpty() ? 100 : Math.min(99, percent);
-        ContentReport report = naming(0, wanted, missing, percent);
-        for (int named = 1; named <= missing.size(); named++) { // upwards: thousands may be missing, and a few fit
-            ContentReport longer = naming(named, wanted, missing, percent);
+        ContentReport report = reportWith(0, desired, missing, percent);
+        for (int named = 1; named <= missing.size(); named++) { // count up: only a few of possibly thousands fit
+            ContentReport longer = reportWith(named, desired, missing, percent);
             if (Json.bytes(longer).length > Presence.MAX_VALUE) {
                 return report;
             }
@@ -55,8 +56,8 @@ final class OwnContentReport {
         return report;
     }
 
-    /** A report that names the first {@code count} missing bundles. */
-    private static ContentReport naming(int count, WantedContent wanted, List<Missing> missing, int percent) {
+    /** Returns a report that lists the first {@code count} missing items. */
+    private static ContentReport reportWith(int count, WantedContent desired, List<Missing> missing, int percent) {
         HostContentStatus worst = missing.stream()
                 .map(Missing::status)
                 .min(comparing(status -> status.state() != State.NOT_SYNCED))
@@ -66,13 +67,13 @@ final class OwnContentReport {
         List<Missing> others = missing.subList(count, missing.size());
         boolean fits = !others.isEmpty() && others.size() <= MAX_OTHERS;
         return new ContentReport(
-                others.isEmpty() ? wanted.newest() : others.get(0).revision() - 1,
+                others.isEmpty() ? desired.newest() : others.get(0).revision() - 1,
                 worst.state(),
                 percent,
                 worst.reason(),
                 worst.fix(),
                 named,
-                fits ? wanted.newest() : 0,
+                fits ? desired.newest() : 0,
                 fits ? prefixes(others) : "");
     }
 

@@ -12,29 +12,31 @@ import org.bowline.content.wire.ContentClient;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds out whether the source of a {@link SourceDownload} holds it up. The rate alone does not tell, because every
- * host behind a slow one is just as slow. So it probes the host before the source, for a chunk that is not due yet. In
- * a healthy chain that host does not have it either, and the probe costs nothing. If it sends the chunk twice as fast
- * as the source, and does so again, the source is slow. One thread.
+ * Detects whether the source of a {@link SourceDownload} is the bottleneck. The transfer rate alone cannot show this,
+ * because every host downstream of a slow one is equally slow. Instead, this class probes the source's predecessor for
+ * a chunk that is not due yet. In a healthy chain that host does not have the chunk either, so the probe costs nothing.
+ * If it delivers at twice the source's rate two times in a row, the source is slow. Not thread-safe.
  */
 final class SlowSourceDetector {
     private static final Duration START =
-            Duration.ofMillis(1500); // for the first byte: the source may have begun later
+            Duration.ofMillis(1500); // grace period for the first byte, since the source may have started later
     private static final Duration INTERVAL = Duration.ofMillis(500);
-    private static final int FASTER = 2; // times
-    private static final int WINS = 2; // in a row
-    private static final long TRICKLE = 16 << 10; // bytes; fewer are no progress, unless they complete a chunk
+    private static final int FASTER = 2; // required speed-up factor
+    private static final int WINS = 2; // consecutive probes that must be faster
+    private static final long TRICKLE = 16 << 10; // bytes; less is not progress, unless it completes a chunk
 
-    /** What the download had done at one nano time. */
+    /** The download's counters at a given nano time. */
     private record Sample(long at, long received, long worked) {
-        /** Bytes a second from then until now, not counting the time in which this host was the limit. */
+        /**
+         * Returns the rate in bytes per second since this sample, excluding time in which this host was the bottleneck.
+         */
         double rateUntil(Sample now) {
             long elapsed = now.at - at;
             return (now.received - received) * 1e9 / Math.max(elapsed / 10 + 1, elapsed - (now.worked - worked));
         }
     }
 
-    /** @param rate bytes a second; 0 if the host did not have the chunk */
+    /** @param rate bytes per second, or 0 if the host did not have the chunk */
     private record Probe(HostId host, CompletableFuture<Double> rate) {}
 
     private final SourceDownload download;
@@ -61,8 +63,8 @@ final class SlowSourceDetector {
         return new Sample(System.nanoTime(), download.received(), download.worked());
     }
 
-    /** For how long nothing or only a trickle has come though bytes were due. */
-    Duration silence() {
+    /** Returns how long the source has sent little or no data although data was expected. */
+    Duration idleTime() {
         Sample now = sample();
         boolean moved = now.received() - lastProgress.received() >= TRICKLE || now.worked() > lastProgress.worked();
         if (moved || queue.waitsForUpload() && !queue.isFetching()) {
@@ -72,14 +74,14 @@ final class SlowSourceDetector {
     }
 
     /**
-     * To be called several times a second; does not wait.
+     * Advances the detection without blocking. Call this several times per second.
      *
      * @param alternative the host to compare the source with
      * @return the host that has proven to be faster, if any
      */
     Optional<HostId> check(HostId alternative) {
         Sample now = sample();
-        if (compared != null && !compared.equals(alternative)) { // the source has moved, and has another rate now
+        if (compared != null && !compared.equals(alternative)) { // the source has switched, so its rate has changed
             since = now;
             probe = null;
             wins = 0;
@@ -90,8 +92,8 @@ final class SlowSourceDetector {
             return running.rate().isDone() ? compare(running, now) : Optional.empty();
         }
         boolean starting = now.received() == 0 && now.at() - began < START.toNanos();
-        if (starting || queue.waitsForUpload() && silence().compareTo(INTERVAL) < 0) {
-            since = now; // the rate says nothing about the source
+        if (starting || queue.waitsForUpload() && idleTime().compareTo(INTERVAL) < 0) {
+            since = now; // the current rate does not reflect the source's speed
         } else if (now.at() - since.at() >= INTERVAL.toNanos()) {
             if (!sources.wasNoFaster(alternative, since.rateUntil(now) * FASTER)) {
                 probe(alternative);
@@ -115,14 +117,14 @@ final class SlowSourceDetector {
             return Optional.empty();
         }
         if (rate > 0) {
-            sources.probedInVain(done.host(), Math.max(rate, sourceRate));
+            sources.recordSlowProbe(done.host(), Math.max(rate, sourceRate));
         }
         since = now;
         return Optional.empty();
     }
 
     private void probe(HostId host) {
-        queue.ahead()
+        queue.probeCandidate()
                 .ifPresent(chunk ->
                         probe = new Probe(host, CompletableFuture.supplyAsync(() -> measure(host, chunk), threads)));
     }
@@ -130,21 +132,21 @@ final class SlowSourceDetector {
     private double measure(HostId host, Chunk chunk) {
         double[] rate = new double[1];
         try {
-            sources.ask(host, client -> {
+            sources.send(host, client -> {
                 rate[0] = measure(client, chunk);
                 return true;
             });
             return rate[0];
         } catch (ContentSources.DiskException e) {
-            throw new IllegalStateException("a probe writes nothing", e);
+            throw new IllegalStateException("Unexpected disk failure during a read-only probe", e);
         }
     }
 
-    /** The bytes are not kept: the source was asked for them too. */
+    /** Discards the data, because the chunk has also been requested from the source. */
     private static double measure(ContentClient client, Chunk chunk) throws IOException {
         long began = System.nanoTime();
         long[] received = new long[1];
-        client.askChunk(chunk.digest(), ChunkEncoding.RAW, false);
+        client.requestChunk(chunk.digest(), ChunkEncoding.RAW, false);
         boolean complete = client.take((in, length) -> {
             received[0] += length;
             if (received[0] > chunk.length()) {

@@ -14,17 +14,19 @@ import org.bowline.content.wire.ContentClient;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The part of a {@link ChunkTransfer} that comes from one host: one {@link ChunkFetcher} for each channel, each on a
- * thread. If one of them fails, the download is over. Safe for use by any thread.
+ * The part of a {@link ChunkTransfer} that is fetched from one host. Each channel has its own {@link ChunkFetcher} and
+ * thread. If one of them fails, the download ends. Thread-safe.
  */
 final class SourceDownload {
-    private static final long WINDOW = 4L << 20; // bytes asked for and not yet here, on all channels together
-    private static final Duration FAR = Duration.ofMillis(12); // there and back; a LAN takes less than 1 ms
+    private static final long WINDOW = 4L << 20; // bytes requested but not yet received, across all channels
+    private static final Duration FAR = Duration.ofMillis(12); // round-trip time; less than 1 ms on a LAN
     private static final Duration FAR_AHEAD = Duration.ofMillis(200);
     private static final int MIN_FAR_CHANNELS = 6;
     private static final int MAX_CHANNELS = 16;
 
-    /** Bytes. At 1 % loss TCP Reno keeps about 17 KB in flight, whatever the distance (Mathis et al., 1997). */
+    /**
+     * In bytes. At 1 % packet loss, TCP Reno keeps about 17 KB in flight regardless of latency (Mathis et al., 1997).
+     */
     private static final int IN_FLIGHT_PER_CHANNEL = 10 << 10;
 
     private final HostId host;
@@ -37,7 +39,7 @@ final class SourceDownload {
     private final AtomicLong received = new AtomicLong();
     private final AtomicLong worked = new AtomicLong();
     private final long began = System.nanoTime();
-    private volatile int channels; // that fetch or are about to; changed under this
+    private volatile int channels; // active or starting; modified only while holding this lock
     private volatile boolean ending;
 
     // Guarded by this.
@@ -45,12 +47,12 @@ final class SourceDownload {
     private boolean large;
     private long roundTrip; // nanoseconds; 0 until the first channel is open
     private int threadCount;
-    private int connected; // of the threads; the others may wait long for a host that does not answer
+    private int connected; // connected threads; the others may be blocked on an unresponsive host
     private boolean failed;
     private boolean aborted;
     private ContentSources.@Nullable DiskException diskFailure;
 
-    /** @param relayed whether the host is still fetching the content itself, and passes it on */
+    /** @param relayed whether the host is forwarding content that it is still fetching itself */
     SourceDownload(
             HostId host,
             boolean relayed,
@@ -67,13 +69,13 @@ final class SourceDownload {
         this.fetchers = fetchers;
     }
 
-    /** @param large whether it is worth more channels if the host is far away */
+    /** @param large whether the content is large enough to justify extra channels on a high-latency link */
     synchronized void start(boolean large) {
         this.large = large;
         open();
     }
 
-    /** Opens more channels if they are needed: two at a time, since the next one may find that the host is near. */
+    /** Opens more channels if needed, only two at a time, because a new one may measure a lower round-trip time. */
     synchronized void addChannels() {
         for (int i = 0; i < 2 && channels < neededChannels() && !ending; i++) {
             open();
@@ -81,9 +83,9 @@ final class SourceDownload {
     }
 
     /**
-     * A lost packet slows only its own channel, so a far host gets several. More than the link needs would fill the
-     * queues of the network, which slows the next hosts of the chain. A relay gets twice as many, because some of them
-     * always wait for its own source.
+     * Returns the number of channels to use. A lost packet slows only its own channel, so high-latency hosts get
+     * several. Too many would fill the network's queues and slow the next hosts of the chain. A relay gets twice as
+     * many, because some of its channels are always waiting for its own source.
      */
     private int neededChannels() {
         if (!large || roundTrip < FAR.toNanos()) {
@@ -93,7 +95,7 @@ final class SourceDownload {
         return (int) Math.min(MAX_CHANNELS, relayed ? 2 * needed : needed);
     }
 
-    /** Bytes that arrive in so many nanoseconds, on average. */
+    /** Returns the average number of bytes received in the given number of nanoseconds. */
     private long receivedIn(long nanos) {
         return (long) (received() / Math.max(1, (double) (System.nanoTime() - began) / nanos));
     }
@@ -104,15 +106,15 @@ final class SourceDownload {
             threadCount++;
             channels++;
         } catch (RejectedExecutionException e) {
-            failed = true; // the agent ends
+            failed = true; // the agent is shutting down
         }
     }
 
     private void run() {
         ContentClient[] own = new ContentClient[1];
-        boolean well = false;
+        boolean succeeded = false;
         try {
-            well = sources.ask(host, client -> {
+            succeeded = sources.send(host, client -> {
                 own[0] = client;
                 return !connect(client) || fetch(client);
             });
@@ -121,7 +123,7 @@ final class SourceDownload {
                 diskFailure = e;
             }
         } finally {
-            ended(own[0] != null, well);
+            ended(own[0] != null, succeeded);
         }
     }
 
@@ -146,7 +148,8 @@ final class SourceDownload {
     }
 
     /**
-     * Decides whether a new channel is used. A busy host measures too long a time now and then, so the shortest counts.
+     * Decides whether to use a new channel. Uses the lowest round-trip time seen, because load inflates some
+     * measurements.
      */
     private synchronized boolean isNeeded(ContentClient client) {
         long measured = client.connectTime().toNanos();
@@ -163,14 +166,14 @@ final class SourceDownload {
         return aborted;
     }
 
-    private synchronized void ended(boolean wasConnected, boolean well) {
+    private synchronized void ended(boolean wasConnected, boolean succeeded) {
         threadCount--;
         connected -= wasConnected ? 1 : 0;
-        failed |= !well;
+        failed |= !succeeded;
         notifyAll();
     }
 
-    /** Waits at most that long; answers whether it is over. */
+    /** Waits up to the limit, and returns whether the download has ended. */
     synchronized boolean await(Duration limit) throws InterruptedException {
         if (!isOver()) {
             TimeUnit.NANOSECONDS.timedWait(this, limit.toNanos());
@@ -182,7 +185,7 @@ final class SourceDownload {
         return failed || threadCount == 0 || connected == 0 && (ending || queue.isDrained());
     }
 
-    /** Asks for nothing more; what was asked for still comes. */
+    /** Stops sending requests. Outstanding requests still complete. */
     void finish() {
         ending = true;
     }
@@ -190,7 +193,7 @@ final class SourceDownload {
     /**
      * Closes the channels that are still in use, and waits until their chunks are back in the queue.
      *
-     * @return false if the host failed, or lacks something
+     * @return false if the host failed or was missing a chunk
      */
     synchronized boolean abort() throws ContentSources.DiskException, InterruptedException {
         ending = true;
@@ -222,8 +225,9 @@ final class SourceDownload {
     }
 
     /**
-     * Bytes that one channel asks for ahead. Several channels ask only for what arrives within a moment. Otherwise
-     * chunks wait behind one that lost packets, and each host of a chain falls a whole window behind its source.
+     * Returns the request window of one channel, in bytes. With several channels, the window covers only a short time.
+     * Otherwise chunks would queue behind one that lost packets, and each host of a chain would fall a whole window
+     * behind its source.
      */
     long window() {
         if (channels == 1) {
@@ -236,7 +240,7 @@ final class SourceDownload {
         received.addAndGet(bytes);
     }
 
-    /** Bytes that came over the wire so far. */
+    /** Returns the number of bytes received so far. */
     long received() {
         return received.get();
     }
@@ -245,7 +249,7 @@ final class SourceDownload {
         worked.addAndGet(nanos / channels);
     }
 
-    /** For how many nanoseconds so far this host was busy with chunks, and did not wait for the other one. */
+    /** Returns the nanoseconds that this host has spent processing chunks rather than waiting for the source. */
     long worked() {
         return worked.get();
     }

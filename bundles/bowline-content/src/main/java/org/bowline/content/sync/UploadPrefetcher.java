@@ -24,15 +24,16 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Fetches the chunks of a large upload while it is still running on a leader. Nothing of it is listed or shown: when
- * the content is in the catalog, its {@link ContentFetch} finds the chunks here and takes the transfer over. If it
- * never gets there, the garbage collector deletes them. {@link #run} belongs to one thread and does not wait.
+ * Fetches the chunks of a large upload while it is still running on a leader. Prefetching is invisible to users. Once
+ * the item is in the catalog, its {@link ContentFetch} finds the chunks and takes over the transfer. If the upload
+ * never completes, the garbage collector deletes them. {@link #run} must be called from a single thread and does not
+ * block.
  */
 final class UploadPrefetcher {
     private static final Logger LOG = LoggerFactory.getLogger(UploadPrefetcher.class);
-    private static final int MAX_UNREAD = 256; // chunks that are known and not asked for yet
-    private static final Duration BETWEEN_PARTS = Duration.ofMillis(50); // of the list
-    private static final Duration UNTIL_LISTED = Duration.ofSeconds(3); // it goes on so long after the upload's end
+    private static final int MAX_UNREAD = 256; // chunks that are known but not yet requested
+    private static final Duration BETWEEN_PARTS = Duration.ofMillis(50); // polling interval for the chunk list
+    private static final Duration UNTIL_LISTED = Duration.ofSeconds(3); // grace period after the upload ends
     private static final Duration UNTIL_SWEEP = Duration.ofMinutes(1);
 
     private final DiskContentStore store;
@@ -47,7 +48,7 @@ final class UploadPrefetcher {
         this.threads = threads;
     }
 
-    /** Announces this host's running upload, and begins to fetch that of another leader. */
+    /** Announces this host's running upload, and starts prefetching an upload from another leader. */
     void run(GroupView view) {
         sources.reports().announce(store.uploadIndex().announcement());
         Prefetch before = last;
@@ -67,16 +68,16 @@ final class UploadPrefetcher {
         }
         if (!swept && before != null && System.nanoTime() - before.endedAt > UNTIL_SWEEP.toNanos()) {
             swept = true;
-            store.sweepSoon();
+            store.scheduleSweep();
         }
     }
 
     /**
-     * If the upload that became this item is still being fetched, lets that transfer go on to the end of the item, and
-     * waits for it. A new transfer would leave the link idle for a moment, on each host of the chain. Any thread may
-     * call this.
+     * If this item's upload is still being prefetched, extends that transfer to the end of the item and waits for it.
+     * Starting a new transfer would briefly leave the link idle on each host of the chain. May be called from any
+     * thread.
      *
-     * @param item its manifest is here
+     * @param item an item whose manifest is already stored
      * @return false if chunks may still be missing
      */
     boolean finish(CatalogItem item, ChunkTransfer.Content content) throws IOException {
@@ -92,7 +93,7 @@ final class UploadPrefetcher {
         }
     }
 
-    /** Whether it fetches nothing now. */
+    /** Returns whether no prefetch is running. */
     boolean isIdle() {
         return last == null || !last.isRunning();
     }
@@ -130,7 +131,7 @@ final class UploadPrefetcher {
             return !ended.isDone();
         }
 
-        /** If this guess is wrong, the transfer still brings the right chunks: those of the manifest. */
+        /** A wrong guess is harmless, because the transfer then fetches the chunks of the item's manifest anyway. */
         boolean mayBeOf(CatalogItem item) {
             return leader.equals(item.addedOn()) && upload.length() == item.size();
         }
@@ -142,7 +143,8 @@ final class UploadPrefetcher {
                 threads.execute(this::readList);
                 transfer.run();
             } catch (IOException | RuntimeException e) {
-                LOG.debug("The rest of the upload on {} is fetched after its end", leader, e);
+                LOG.debug(
+                        "Stopped prefetching from {}; the rest will be fetched after the upload completes", leader, e);
             } finally {
                 stopped.countDown();
                 endedAt = System.nanoTime();
@@ -152,11 +154,11 @@ final class UploadPrefetcher {
 
         private void readList() {
             try {
-                sources.ask(leader, this::readList);
+                sources.send(leader, this::readList);
                 queue.complete();
                 isStoppedWithin(UNTIL_LISTED);
             } catch (ContentSources.DiskException e) {
-                throw new IllegalStateException("reading a list writes nothing", e);
+                throw new IllegalStateException("Unexpected disk failure while reading a remote chunk list", e);
             } finally {
                 stopped.countDown();
             }
@@ -173,9 +175,10 @@ final class UploadPrefetcher {
                     }
                     known += entries.get().length / Chunk.ENCODED;
                     if (known > ChunkingParameters.TAR.maxChunks(upload.length())) {
-                        throw new IOException(known + " chunks in an upload of " + upload.length() + " bytes");
+                        throw new IOException(
+                                "The host listed " + known + " chunks for an upload of " + upload.length() + " bytes");
                     }
-                    queue.add(ChunkList.bare(entries.get()));
+                    queue.add(ChunkList.headerless(entries.get()));
                 }
             } while (!isStoppedWithin(BETWEEN_PARTS));
             return true;

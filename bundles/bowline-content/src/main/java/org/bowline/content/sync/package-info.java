@@ -1,21 +1,19 @@
 /**
- * Keeps this host's content equal to what the group wants. From top to bottom:
+ * Keeps this host's content in sync with the group's catalog. From top to bottom:
  *
  * <ol>
- *   <li>{@link ContentSync} does a round whenever the group, another host's report or a fetch has changed.
+ *   <li>{@link ContentSync} runs a round whenever the group, another host's report or a fetch changes.
  *   <li>{@link HeldContentReconciler} compares the content on this disk with the group's catalog.
- *   <li>{@link FetchQueue} decides which missing contents are fetched now; {@link FetchFailure} when one is tried
- *       again.
- *   <li>{@link ContentFetch} fetches one content, or many tiny ones: the manifests, then the chunks; then
- *       {@link ItemFetch} checks each whole.
- *   <li>Up to four {@link ChunkFetcher}s take chunks from the content's {@link ChunkQueue} and ask one host after
- *       another.
- *   <li>{@link ContentSources} chooses the host to ask, and keeps the channels ({@code org.bowline.content.wire}).
- *   <li>{@link OwnContentReport} tells the others how far this host is; {@link HostContentReports} reads what they
- *       tell.
+ *   <li>{@link FetchQueue} decides which missing items to fetch now, and {@link FetchFailure} when to retry.
+ *   <li>{@link ContentFetch} fetches the manifests and then the chunks of one item, or of many tiny ones.
+ *       {@link ItemFetch} validates each item.
+ *   <li>{@link ChunkFetcher}s take chunks from the item's {@link ChunkQueue} and request them from one host at a time.
+ *   <li>{@link ContentSources} selects the source and pools the channels ({@code org.bowline.content.wire}).
+ *   <li>{@link OwnContentReport} reports this host's progress, and {@link HostContentReports} reads the reports of the
+ *       other hosts.
  * </ol>
  *
- * <p>A host serves each chunk as soon as it has it. But hosts are asked first that report the whole content as Synced.
+ * <p>A host serves each chunk as soon as it has it, but hosts that report the whole item as Synced are preferred.
  */
 @NullMarked
 package org.bowline.content.sync;

@@ -18,9 +18,9 @@ import org.bowline.content.store.DiskContentStore;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Hashes and stores the chunks of an upload on a second thread, while the first one reads and cuts. At most 8 MiB wait
- * for it. After every 64 MiB it forces the chunks to the disk and notes them, so that a crash loses no more than that.
- * One caller at a time.
+ * Hashes and stores the chunks of an upload on a second thread, while the calling thread reads and splits the input. At
+ * most 8 MiB are queued. The chunks are flushed and recorded every 64 MiB, so a crash loses no more than that. Not
+ * thread-safe.
  */
 final class ChunkWriter implements AutoCloseable {
     private static final int MAX_WAITING = 8; // chunks of at most 1 MiB
@@ -36,26 +36,26 @@ final class ChunkWriter implements AutoCloseable {
 
     // Used by the writing thread, and by the caller while nothing is being written.
     private long unforced;
-    private long noted;
+    private long recorded;
     private long added;
 
-    // Of the last chunk; all others are written before it.
+    // The write of the most recent chunk. Chunks are written in order.
     private @Nullable Future<?> last;
     private volatile @Nullable IOException failed;
 
     /**
-     * @param noted bytes of the chunks that are noted already
+     * @param recorded the total size of the chunks that are already recorded
      * @param stored called for each chunk as soon as it can be read from the store
      */
-    ChunkWriter(DiskContentStore store, UploadFiles files, long noted, ChunkList.Visitor stored) {
+    ChunkWriter(DiskContentStore store, UploadFiles files, long recorded, ChunkList.Visitor stored) {
         this.stored = stored;
         this.store = store;
         this.files = files;
-        this.noted = noted;
+        this.recorded = recorded;
         this.batch = store.batch();
     }
 
-    /** Hands a chunk over; waits while too many others wait. */
+    /** Queues a chunk for writing. Blocks while the queue is full. */
     void put(byte[] bytes, int off, int len) throws IOException {
         check();
         byte[] own = Arrays.copyOfRange(bytes, off, off + len);
@@ -88,14 +88,14 @@ final class ChunkWriter implements AutoCloseable {
         batch.force(chunks.size());
         files.append(chunks);
         batch.forget(chunks.size());
-        noted += unforced;
+        recorded += unforced;
         unforced = 0;
     }
 
     /**
-     * Waits until all chunks are on the disk and noted; answers how many bytes they have.
+     * Waits until all chunks have been flushed and recorded, and returns their total size.
      *
-     * @throws IOException if a chunk could not be stored; those before it are noted
+     * @throws IOException if a chunk could not be stored; the preceding chunks are still recorded
      */
     long settle() throws IOException {
         await();
@@ -103,10 +103,10 @@ final class ChunkWriter implements AutoCloseable {
             force();
         }
         check();
-        return noted;
+        return recorded;
     }
 
-    /** Bytes that the store did not have; after {@link #settle}. */
+    /** Returns the number of bytes that were new to the store. Call this after {@link #settle}. */
     long added() {
         return added;
     }
@@ -119,10 +119,10 @@ final class ChunkWriter implements AutoCloseable {
         try {
             waiting.get();
         } catch (ExecutionException e) {
-            throw new IOException("a chunk could not be stored", e.getCause());
+            throw new IOException("Cannot store a chunk of the upload", e.getCause());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new InterruptedIOException("interrupted");
+            throw new InterruptedIOException("Interrupted while storing an upload");
         }
     }
 

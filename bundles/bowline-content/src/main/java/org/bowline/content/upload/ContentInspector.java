@@ -28,7 +28,7 @@ import org.slf4j.LoggerFactory;
  */
 final class ContentInspector {
     private static final Logger LOG = LoggerFactory.getLogger(ContentInspector.class);
-    private static final long MAX_SEARCH = 2L << 30; // decompressed bytes that are searched for images; some seconds
+    private static final long MAX_SEARCH = 2L << 30; // decompressed bytes to search for images; takes a few seconds
     private static final long MIN_DECOMPRESSED = 32L << 20; // bytes that are allowed at any ratio
     private static final int MAX_PROVIDER_SEARCH = 200; // members
 
@@ -39,10 +39,12 @@ final class ContentInspector {
     }
 
     /**
-     * A file, and what is inside.
+     * The result of inspecting a file.
      *
-     * @param note why it is only a file although it looks like images or a provider; usually empty
-     * @param decompressed the plain archive that is listed instead of the uploaded file, with this name and size
+     * @param note why the file is treated as an ordinary file although it looks like an image archive or a provider;
+     *     usually empty
+     * @param decompressed the decompressed archive that replaces the uploaded file in the catalog, with this name and
+     *     size
      */
     record Identified(
             String name,
@@ -58,11 +60,12 @@ final class ContentInspector {
     }
 
     /**
-     * Inspects a tar archive, which may be compressed; blocks on disk I/O.
+     * Inspects a tar archive, which may be compressed. Blocks on disk I/O.
      *
-     * @param digest of the file, which is quarantined if it crashes the agent
-     * @param target receives the plain archive if the file is a compressed image archive
-     * @throws RefusedException {@code IMAGE_INVALID}, {@code STORE_FULL}, or as {@link DiskContentStore#parse}
+     * @param digest the digest of the file, which is quarantined if it crashes the agent
+     * @param target receives the decompressed archive if the file is a compressed image archive
+     * @throws RefusedException {@code IMAGE_INVALID}, {@code STORE_FULL}, or a refusal from
+     *     {@link DiskContentStore#parse}
      */
     synchronized Identified inspect(
             Digest digest, String name, long size, ImageArchive.Source bytes, FolderUpload target) throws IOException {
@@ -71,23 +74,23 @@ final class ContentInspector {
     }
 
     /**
-     * A broken layout at the top level or one folder down is refused. A deeper one is probably test data in a source
-     * archive, which is still useful as a file.
+     * A broken layout at the top level or one directory down is rejected. A deeper one is probably test data in a
+     * source archive, which is still useful as an ordinary file.
      */
     private static Identified inspectTar(String name, long size, ImageArchive.Source bytes, FolderUpload target)
             throws IOException {
-        byte[] begin;
+        byte[] head;
         try (InputStream in = bytes.open(0)) {
-            begin = in.readNBytes(FileTypeDetector.LENGTH);
+            head = in.readNBytes(FileTypeDetector.LENGTH);
         }
-        Optional<String> layout = findLayout(name, begin, size, bytes);
+        Optional<String> layout = findLayout(name, head, size, bytes);
         if (layout.isEmpty()) {
-            return Identified.withoutImages(name, size, Kind.FILE, providerNote(begin, bytes));
+            return Identified.withoutImages(name, size, Kind.FILE, providerNote(head, bytes));
         }
         String reason = name + " has files of an image layout, but no index.json or manifest.json that lists an image";
         try {
-            Identified found = OuterCompression.isCompressed(begin)
-                    ? decompress(name, begin, size, bytes, target)
+            Identified found = OuterCompression.isCompressed(head)
+                    ? decompress(name, head, size, bytes, target)
                     : verify(name, size, bytes, Optional.empty());
             if (!found.images().isEmpty()) {
                 return found;
@@ -99,22 +102,24 @@ final class ContentInspector {
             }
             reason = e.detail();
         }
-        return Identified.withoutImages(name, size, Kind.FILE, "Not served as images: " + reason + ".");
+        return Identified.withoutImages(
+                name, size, Kind.FILE, "This file is not served by the image registry: " + reason + ".");
     }
 
-    /** Explains why an archive with a misplaced {@code provider.yaml} is not a provider; otherwise returns no text. */
-    private static String providerNote(byte[] begin, ImageArchive.Source bytes) throws IOException {
-        try (InputStream in = OuterCompression.isCompressed(begin)
-                ? new ByteArrayInputStream(OuterCompression.peek(begin, FileTypeDetector.PEEKED))
+    /** Explains why an archive with a misplaced {@code provider.yaml} is not a provider, or returns an empty string. */
+    private static String providerNote(byte[] head, ImageArchive.Source bytes) throws IOException {
+        try (InputStream in = OuterCompression.isCompressed(head)
+                ? new ByteArrayInputStream(OuterCompression.peek(head, FileTypeDetector.PEEKED))
                 : bytes.open(0)) {
-            TarReader tar = new TarReader(in, wrong -> new RefusedException(Refusal.ARCHIVE_INVALID, wrong));
+            TarReader tar = new TarReader(in, problem -> new RefusedException(Refusal.ARCHIVE_INVALID, problem));
             for (int count = 0; count < MAX_PROVIDER_SEARCH; count++) {
                 Optional<TarReader.Entry> entry = tar.nextEntry();
                 if (entry.isEmpty()) {
                     break;
                 }
                 if (entry.get().path().matches("(\\./)?provider\\.yaml")) {
-                    return "Not a provider. Create it with: tar -cf NAME provider.yaml FILES (uncompressed, without ./).";
+                    return "This archive is not a provider. To create one, run: tar -cf NAME provider.yaml FILES"
+                            + " (uncompressed, and without a ./ prefix).";
                 }
             }
         } catch (RefusedException e) {
@@ -124,29 +129,29 @@ final class ContentInspector {
     }
 
     /** The first bytes are searched separately, because they can be decompressed even if the window is too large. */
-    private static Optional<String> findLayout(String name, byte[] begin, long size, ImageArchive.Source bytes)
+    private static Optional<String> findLayout(String name, byte[] head, long size, ImageArchive.Source bytes)
             throws IOException {
         try (InputStream in = bytes.open(0)) {
-            if (!OuterCompression.isCompressed(begin)) {
+            if (!OuterCompression.isCompressed(head)) {
                 return findLayout(name, in);
             }
             Optional<String> early =
-                    findLayout(name, new ByteArrayInputStream(OuterCompression.peek(begin, FileTypeDetector.PEEKED)));
+                    findLayout(name, new ByteArrayInputStream(OuterCompression.peek(head, FileTypeDetector.PEEKED)));
             if (early.isPresent()) {
                 return early;
             }
             long limit = Math.min(MAX_SEARCH, maxDecompressed(size));
-            try (InputStream plain = OuterCompression.open(name, begin, in, limit)) {
+            try (InputStream plain = OuterCompression.open(name, head, in, limit)) {
                 return findLayout(name, plain);
             }
         }
     }
 
-    /** An archive that is damaged or too long before any sign of images is an ordinary file. */
+    /** An archive that turns out to be corrupt or too long before any image is found counts as an ordinary file. */
     private static Optional<String> findLayout(String name, InputStream tar) throws IOException {
         try {
             return ImageDetector.findLayout(
-                    new TarReader(tar, wrong -> new RefusedException(Refusal.ARCHIVE_INVALID, name + " " + wrong)));
+                    new TarReader(tar, problem -> new RefusedException(Refusal.ARCHIVE_INVALID, name + " " + problem)));
         } catch (RefusedException e) {
             LOG.debug("Stopped searching for images: {}", e.detail());
             return Optional.empty();
@@ -157,13 +162,13 @@ final class ContentInspector {
         return MIN_DECOMPRESSED + OuterCompression.MAX_RATIO * size;
     }
 
-    /** Layers cannot be served from the middle of a compressed file. */
+    /** Stores a decompressed copy, because layers cannot be served from the middle of a compressed file. */
     private static Identified decompress(
-            String name, byte[] begin, long size, ImageArchive.Source bytes, FolderUpload target) throws IOException {
+            String name, byte[] head, long size, ImageArchive.Source bytes, FolderUpload target) throws IOException {
         String plainName = OuterCompression.plainName(name);
         FolderUpload.File file;
         try (InputStream in = bytes.open(0);
-                InputStream plain = OuterCompression.open(name, begin, in, maxDecompressed(size))) {
+                InputStream plain = OuterCompression.open(name, head, in, maxDecompressed(size))) {
             file = target.addDecompressed(ContentSlice.isName(plainName) ? plainName : name, plain);
         }
         return verify(file.name(), file.manifest().size(), at -> target.open(file, at), Optional.of(file));
@@ -173,7 +178,7 @@ final class ContentInspector {
             String name, long size, ImageArchive.Source bytes, Optional<FolderUpload.File> decompressed)
             throws IOException {
         List<Image> images = ImageArchive.verify(name, size, bytes);
-        boolean runs = images.stream().anyMatch(image -> !image.platforms().isEmpty());
-        return new Identified(name, size, runs ? Kind.IMAGE : Kind.ARTIFACT, images, "", decompressed);
+        boolean runnable = images.stream().anyMatch(image -> !image.platforms().isEmpty());
+        return new Identified(name, size, runnable ? Kind.IMAGE : Kind.ARTIFACT, images, "", decompressed);
     }
 }

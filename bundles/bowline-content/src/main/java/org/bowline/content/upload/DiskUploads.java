@@ -40,12 +40,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Uploads into the store. Each has its own directory until it is complete and listed. At most 4 of them receive bytes
- * at the same time, each with a thread {@code bowline-content-upload} and some 13 MiB of heap.
+ * Receives uploads into the store. Each upload has its own directory until it is complete and in the catalog. At most 4
+ * uploads receive data at the same time, each using a {@code bowline-content-upload} thread and about 13 MiB of heap.
  *
- * <p>If nobody has touched an upload for an hour, the space for the rest of it is no longer reserved. After 7 days the
- * thread {@code bowline-content-stale} drops it. Both times are measured while the agent runs, and start again after a
- * restart, because the wall clock of a host may jump by years.
+ * <p>After an hour of inactivity, an upload loses its space reservation. After 7 days, the thread
+ * {@code bowline-content-stale} deletes it. Both periods count only the agent's uptime and reset on a restart, because
+ * a host's wall clock may jump by years.
  */
 @Component(immediate = true)
 public final class DiskUploads implements Uploads {
@@ -54,7 +54,7 @@ public final class DiskUploads implements Uploads {
     private static final int SLOTS = 4;
     private static final Duration SLOT_TIMEOUT = Duration.ofSeconds(10);
     private static final Duration STALE = Duration.ofDays(7);
-    private static final String ADD = "content.add"; // in the audit log
+    private static final String ADD = "content.add"; // the action name in the audit log
 
     @Reference(policy = ReferencePolicy.DYNAMIC)
     volatile List<UploadValidator> validators = List.of();
@@ -65,29 +65,29 @@ public final class DiskUploads implements Uploads {
     private final Audit audit;
     private final LongSupplier nanoTime;
     private final UploadSlots slots = new UploadSlots(SLOTS, SLOT_TIMEOUT);
-    private final Object endLock = new Object(); // of the one upload that cuts its last chunks
+    private final Object endLock = new Object(); // lets only one upload at a time cut its last chunks
     private final SecureRandom random = new SecureRandom();
     private final Map<String, OpenUpload> open = new ConcurrentHashMap<>();
     private final PlainUploads plain;
     private final UploadLimits limits;
     private final ScheduledExecutorService stale = ThreadPools.timer("bowline-content-stale");
 
-    /** Opens the uploads that a restart has interrupted. */
+    /** Reopens the uploads that were interrupted by a restart. */
     @Activate
     public DiskUploads(
             @Reference DiskContentStore store,
-            @Reference ContentSlice listing,
+            @Reference ContentSlice contentSlice,
             @Reference Group group,
             @Reference Audit audit)
             throws IOException {
-        this(store, listing, group, audit, System::nanoTime);
+        this(store, contentSlice, group, audit, System::nanoTime);
     }
 
-    DiskUploads(DiskContentStore store, ContentSlice listing, Group group, Audit audit, LongSupplier nanoTime)
+    DiskUploads(DiskContentStore store, ContentSlice contentSlice, Group group, Audit audit, LongSupplier nanoTime)
             throws IOException {
         this.store = store;
         this.group = group;
-        this.publication = new Publication(store, listing, group, () -> validators);
+        this.publication = new Publication(store, contentSlice, group, () -> validators);
         this.audit = audit;
         this.nanoTime = nanoTime;
         this.plain = new PlainUploads(open.values(), this::drop);
@@ -98,7 +98,7 @@ public final class DiskUploads implements Uploads {
                 try {
                     reopen(directory);
                 } catch (IOException e) {
-                    LOG.warn("The upload in {} cannot be read and is left alone", directory, e);
+                    LOG.warn("Skipping the unreadable upload in {}", directory, e);
                 }
             }
         }
@@ -110,11 +110,12 @@ public final class DiskUploads implements Uploads {
     }
 
     /**
-     * Requests may go on for a while. They write nothing any more, because the next component continues the uploads.
+     * Running requests may continue for a while, but can no longer write, because the next instance of this component
+     * takes over the uploads.
      */
     @Deactivate
     void stop() {
-        open.values().forEach(upload -> upload.files().leave());
+        open.values().forEach(upload -> upload.files().detach());
         stale.shutdown();
     }
 
@@ -127,7 +128,7 @@ public final class DiskUploads implements Uploads {
         }
         String id = String.valueOf(directory.getFileName());
         OpenUpload upload = new OpenUpload(id, description.get(), files, store);
-        files.mend();
+        files.repair();
         upload.reopen();
         upload.touch(nanoTime.getAsLong());
         open.put(id, upload);
@@ -141,7 +142,8 @@ public final class DiskUploads implements Uploads {
 
     private static UploadDescription description(Announced file, Actor actor, boolean plain) {
         if (file.length().isPresent() && file.length().getAsLong() < 0) {
-            throw new IllegalArgumentException("length " + file.length().getAsLong());
+            throw new IllegalArgumentException(
+                    "Negative upload length: " + file.length().getAsLong());
         }
         return new UploadDescription(
                 file.name(),
@@ -153,12 +155,12 @@ public final class DiskUploads implements Uploads {
     }
 
     /**
-     * One step of an upload. A refused step is written into the audit log together with the name of the content; what
-     * was done is one line at the end, by {@link #finish}.
+     * Runs one step of an upload, and audits a refusal together with the content name. A successful upload is audited
+     * only once, by {@link #finish}.
      */
     private <T> T step(UploadDescription upload, Audit.Action<T> step) throws IOException {
         try {
-            RefusedException.throwIf(group.view().cannotChange(Instant.now())); // before all the bytes are sent
+            RefusedException.throwIf(group.view().cannotChange(Instant.now())); // fail early, before the data is sent
             return step.run();
         } catch (RefusedException e) {
             String name = ContentSlice.isName(upload.name()) ? upload.name() + ": " : "";
@@ -172,11 +174,11 @@ public final class DiskUploads implements Uploads {
     }
 
     private synchronized OpenUpload create(UploadDescription description) throws IOException {
-        limits.requireFew(description.actor().name());
+        limits.requireBelowLimit(description.actor().name());
         if (!ContentSlice.isName(description.name())) {
             throw new RefusedException(
                     Refusal.CONTENT_NAME_INVALID,
-                    "The name has " + description.name().length() + " characters");
+                    "The content name (" + description.name().length() + " characters) is invalid");
         }
         limits.requireSpace(description);
         String id = newId();
@@ -209,7 +211,7 @@ public final class DiskUploads implements Uploads {
                 upload.append(offset, sender);
             } catch (RefusedException e) {
                 if (e.refusal() == Refusal.UPLOAD_TOO_LONG) {
-                    drop(upload); // what came is not what was announced, nor its beginning
+                    drop(upload); // the data is not the announced file, so it cannot be resumed
                 }
                 throw e;
             }
@@ -222,7 +224,7 @@ public final class DiskUploads implements Uploads {
     private OpenUpload known(String id) throws RefusedException {
         OpenUpload upload = open.get(id);
         if (upload == null) {
-            RefusedException.throwIf(group.view().cannotChange(Instant.now())); // the leader may know it
+            RefusedException.throwIf(group.view().cannotChange(Instant.now())); // the upload may exist on the leader
             throw OpenUpload.unknown(id);
         }
         return upload;
@@ -235,30 +237,30 @@ public final class DiskUploads implements Uploads {
     }
 
     private CatalogItem finish(OpenUpload upload, Optional<Digest> expected) throws IOException {
-        Optional<Digest> wanted =
+        Optional<Digest> expectedDigest =
                 expected.or(() -> Optional.ofNullable(upload.description().digest()));
         try (OpenUpload.Claim claim = upload.claim()) {
-            OpenUpload.Whole bytes = end(upload);
-            if (wanted.isPresent() && !wanted.get().equals(bytes.digest())) {
+            OpenUpload.Completed bytes = end(upload);
+            if (expectedDigest.isPresent() && !expectedDigest.get().equals(bytes.digest())) {
                 drop(upload);
                 throw new RefusedException(
                         Refusal.CHECKSUM_MISMATCH,
-                        "The bytes have " + bytes.digest() + ", announced was " + wanted.get());
+                        "The uploaded file has the digest " + bytes.digest() + " instead of " + expectedDigest.get());
             }
             CatalogItem item = publish(upload, bytes);
             drop(upload);
-            LOG.info("{} is here: {} bytes, {}", item.name(), item.size(), item.digest());
+            LOG.info("Added {}: {} bytes, {}", item.name(), item.size(), item.digest());
             Actor actor = upload.description().actor();
             audit.record(AuditEvent.done(actor, ADD, item.digest().value(), ContentSlice.text(item)));
             return item;
         }
     }
 
-    private CatalogItem publish(OpenUpload upload, OpenUpload.Whole bytes) throws IOException {
+    private CatalogItem publish(OpenUpload upload, OpenUpload.Completed bytes) throws IOException {
         try (FolderUpload decompressed = new FolderUpload(store, directory(newId()))) {
             return publication.publish(upload, bytes, decompressed);
         } catch (RefusedException e) {
-            if (e.refusal().status() == HttpURLConnection.HTTP_BAD_REQUEST) { // the same bytes would fail again
+            if (e.refusal().status() == HttpURLConnection.HTTP_BAD_REQUEST) { // retrying the same data would fail again
                 drop(upload);
             }
             throw e;
@@ -269,8 +271,8 @@ public final class DiskUploads implements Uploads {
         return new UploadFiles(store, store.layout().uploads().resolve(id));
     }
 
-    /** One at a time; it holds as much memory as an append, and never waits for a sender. */
-    private OpenUpload.Whole end(OpenUpload upload) throws IOException {
+    /** Ends one upload at a time, because this needs as much memory as an append. It never waits for a sender. */
+    private OpenUpload.Completed end(OpenUpload upload) throws IOException {
         upload.touch(nanoTime.getAsLong());
         synchronized (endLock) {
             return upload.end();
@@ -280,8 +282,9 @@ public final class DiskUploads implements Uploads {
     @Override
     public Taken take(Announced file, long from, InputStream bytes, Actor actor) throws IOException {
         UploadDescription description = description(file, actor, true);
-        long before =
-                from > 0 ? 0 : plain.kept(description).map(OpenUpload::offset).orElse(0L);
+        long before = from > 0
+                ? 0
+                : plain.longestPartial(description).map(OpenUpload::offset).orElse(0L);
         OpenUpload upload = from == 0 ? open(description) : step(description, () -> plain.resume(description, from));
         String id = upload.view().id();
         boolean done = false;
@@ -301,7 +304,7 @@ public final class DiskUploads implements Uploads {
     }
 
     private Unpacked unpackAll(InputStream archive, Actor actor) throws IOException {
-        RefusedException.throwIf(group.view().cannotChange(Instant.now())); // before all the bytes are sent
+        RefusedException.throwIf(group.view().cannotChange(Instant.now())); // fail early, before the data is sent
         SenderStream sender = new SenderStream(archive, nanoTime);
         try (OpenUpload.Claim slot = slots.next(actor.name(), sender);
                 FolderUpload folder = new FolderUpload(store, directory(newId()))) {
@@ -314,23 +317,23 @@ public final class DiskUploads implements Uploads {
 
     @Override
     public Optional<Upload> kept(String name, Actor actor) {
-        return plain.kept(name, actor).map(OpenUpload::view);
+        return plain.longestPartial(name, actor).map(OpenUpload::view);
     }
 
     @Override
     public void cancel(String id) throws IOException {
         OpenUpload upload = known(id);
-        RefusedException why = new RefusedException(Refusal.UPLOAD_UNKNOWN, "It was dropped");
-        try (OpenUpload.Claim claim = upload.take(why)) {
+        RefusedException reason = new RefusedException(Refusal.UPLOAD_UNKNOWN, "The upload was cancelled");
+        try (OpenUpload.Claim claim = upload.take(reason)) {
             drop(upload);
         }
     }
 
-    /** Drops uploads that nobody has touched for 7 days. */
+    /** Deletes uploads that have been inactive for 7 days. */
     void dropStale() {
         long now = nanoTime.getAsLong();
         open.forEach((id, upload) -> {
-            if (upload.untouched(now) >= STALE.toNanos()) {
+            if (upload.idleNanos(now) >= STALE.toNanos()) {
                 upload.claimIfIdle().ifPresent(claim -> dropStale(id, upload, claim));
             }
         });
@@ -340,11 +343,11 @@ public final class DiskUploads implements Uploads {
         try (claim) {
             drop(upload);
             LOG.info(
-                    "Dropped the upload of {}: untouched for {} days",
+                    "Deleted the upload of {} after {} days of inactivity",
                     upload.description().name(),
                     STALE.toDays());
         } catch (IOException e) {
-            LOG.warn("The upload {} could not be dropped; a restart tries again", id, e);
+            LOG.warn("Cannot delete the stale upload {}; retrying after the next restart", id, e);
         }
     }
 
@@ -353,7 +356,7 @@ public final class DiskUploads implements Uploads {
             return;
         }
         upload.drop();
-        store.sweepSoon();
+        store.scheduleSweep();
     }
 
     @Override

@@ -13,10 +13,10 @@ import org.slf4j.LoggerFactory;
 
 /** Detects the type of a file from its first bytes, never from its name. */
 final class FileTypeDetector {
-    /** As many bytes are looked at: Zstandard needs a whole block of up to 128 KiB. */
+    /** The number of bytes to examine. Zstandard needs a whole block of up to 128 KiB. */
     static final int LENGTH = 160 << 10;
 
-    /** Bytes that are looked at after decompression. */
+    /** The number of bytes to examine after decompression. */
     static final int PEEKED = 8 << 10;
 
     private static final Logger LOG = LoggerFactory.getLogger(FileTypeDetector.class);
@@ -30,11 +30,11 @@ final class FileTypeDetector {
      * Releases, providers and charts are recognised by their first member. Any other tar archive is reported as
      * {@link Kind#IMAGE}, because its images may be anywhere; {@link ContentInspector} decides.
      */
-    static Kind kind(byte[] begin) {
-        boolean compressed = OuterCompression.isCompressed(begin);
-        Optional<String> first = firstMember(OuterCompression.peek(begin, PEEKED));
+    static Kind kind(byte[] head) {
+        boolean compressed = OuterCompression.isCompressed(head);
+        Optional<String> first = firstMember(OuterCompression.peek(head, PEEKED));
         if (first.isEmpty()) {
-            return !compressed && isKubernetesYaml(new String(begin, StandardCharsets.ISO_8859_1))
+            return !compressed && isKubernetesYaml(new String(head, StandardCharsets.ISO_8859_1))
                     ? Kind.MANIFEST
                     : Kind.FILE;
         }
@@ -48,9 +48,9 @@ final class FileTypeDetector {
         };
     }
 
-    private static Optional<String> firstMember(byte[] begin) {
+    private static Optional<String> firstMember(byte[] head) {
         try {
-            return new TarReader(new ByteArrayInputStream(begin), IOException::new)
+            return new TarReader(new ByteArrayInputStream(head), IOException::new)
                     .nextEntry()
                     .map(TarReader.Entry::path);
         } catch (IOException e) {

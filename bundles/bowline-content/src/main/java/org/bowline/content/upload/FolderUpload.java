@@ -26,17 +26,17 @@ import org.bowline.content.store.ByteSizes;
 import org.bowline.content.store.DiskContentStore;
 
 /**
- * Cuts each file of a tar archive into chunks and stores them. The chunks of all files go into one list, as those of a
- * single upload do, so they are forced to the disk together. One thread.
+ * Splits each file of a tar archive into chunks and stores them. The chunks of all files go into one list, as in a
+ * single upload, so that they are flushed to disk together. Not thread-safe.
  */
 final class FolderUpload implements Closeable {
-    private static final int SHOWN = 100; // characters of a name that is refused
+    private static final int SHOWN = 100; // characters of an invalid name to show in the error
 
     /**
      * A file whose chunks are stored.
      *
-     * @param offset bytes that precede it in the upload's list of chunks
-     * @param firstChunk chunks that precede it in that list
+     * @param offset the number of bytes before the file in the upload's chunk list
+     * @param firstChunk the number of chunks before the file in that list
      */
     record File(String name, Kind kind, Manifest manifest, long offset, long firstChunk) {}
 
@@ -55,7 +55,7 @@ final class FolderUpload implements Closeable {
     }
 
     /**
-     * Reads all of the archive.
+     * Reads the whole archive.
      *
      * @throws RefusedException {@code ARCHIVE_INVALID}, {@code CONTENT_NAME_INVALID}, {@code FILES_TOO_MANY},
      *     {@code STORE_FULL}
@@ -74,8 +74,8 @@ final class FolderUpload implements Closeable {
      * @throws RefusedException {@code STORE_FULL}
      */
     File addDecompressed(String name, InputStream content) throws IOException {
-        long most = store.space().free() + store.space().used();
-        return store((chunker, writer) -> cut(name, Kind.IMAGE, content, most, chunker, writer));
+        long maxBytes = store.space().free() + store.space().used();
+        return store((chunker, writer) -> cut(name, Kind.IMAGE, content, maxBytes, chunker, writer));
     }
 
     /** Reads a stored file from an offset; the caller closes the stream, which continues with the next file. */
@@ -88,7 +88,7 @@ final class FolderUpload implements Closeable {
         return directory.chunks();
     }
 
-    /** Bytes that the store did not have before. */
+    /** Returns the number of bytes that were new to the store. */
     long added() {
         return added;
     }
@@ -98,7 +98,7 @@ final class FolderUpload implements Closeable {
     public void close() throws IOException {
         if (created) {
             directory.delete();
-            store.sweepSoon();
+            store.scheduleSweep();
         }
     }
 
@@ -115,7 +115,7 @@ final class FolderUpload implements Closeable {
             try {
                 return reading.into(new Chunker(), writer);
             } finally {
-                writer.settle(); // also after a failure: no chunk may be written after the sweep
+                writer.settle(); // even after a failure, so that no chunk is written after the sweep
                 added += writer.added();
             }
         }
@@ -131,25 +131,28 @@ final class FolderUpload implements Closeable {
             throw invalid("is truncated");
         }
         if (files.isEmpty()) {
-            throw invalid("has no file");
+            throw invalid("contains no files");
         }
     }
 
     private void add(String name, InputStream content, Chunker chunker, ChunkWriter writer) throws IOException {
-        byte[] begin = content.readNBytes(FileTypeDetector.LENGTH);
-        InputStream all = new SequenceInputStream(new ByteArrayInputStream(begin), content);
-        files.add(cut(name, FileTypeDetector.kind(begin), all, Long.MAX_VALUE, chunker, writer));
+        byte[] head = content.readNBytes(FileTypeDetector.LENGTH);
+        InputStream all = new SequenceInputStream(new ByteArrayInputStream(head), content);
+        files.add(cut(name, FileTypeDetector.kind(head), all, Long.MAX_VALUE, chunker, writer));
     }
 
-    /** @param most bytes; a small file can decompress to terabytes of zeros, which would never fill the store */
-    private File cut(String name, Kind kind, InputStream content, long most, Chunker chunker, ChunkWriter writer)
+    /**
+     * @param maxBytes the size limit; a small file can decompress to terabytes of zeros, which deduplicate and so would
+     *     never fill the store
+     */
+    private File cut(String name, Kind kind, InputStream content, long maxBytes, Chunker chunker, ChunkWriter writer)
             throws IOException {
-        Cutting cut = new Cutting(writer, most);
+        HashingSink cut = new HashingSink(writer, maxBytes);
         try {
             chunker.reset();
             chunker.feed(content, cut);
             chunker.finish(cut);
-            Manifest manifest = new Manifest(Digests.named(cut.sha.digest()), cut.size, chunker.cutting(), cut.chunks);
+            Manifest manifest = new Manifest(Digests.from(cut.sha.digest()), cut.size, chunker.chunking(), cut.chunks);
             return new File(name, kind, manifest, storedBytes, storedChunks);
         } finally { // the chunks of a file that failed stay in the list
             storedBytes += cut.size;
@@ -157,41 +160,43 @@ final class FolderUpload implements Closeable {
         }
     }
 
-    /** The name of the next file; {@code tar -cf - .} begins each path with {@code ./}. */
+    /** Validates and returns the name of the next file, without the {@code ./} prefix that {@code tar -cf - .} adds. */
     private String name(String path) throws RefusedException {
         String name = path.startsWith("./") ? path.substring(2) : path;
         if (!ContentSlice.isName(name)) {
             throw new RefusedException(
-                    Refusal.CONTENT_NAME_INVALID, "One of the files is called " + DisplayName.shown(name, SHOWN));
+                    Refusal.CONTENT_NAME_INVALID,
+                    "The folder contains a file with an invalid name: " + DisplayName.shown(name, SHOWN));
         }
         if (!names.add(name)) {
-            throw invalid("has two members in one place: " + name);
+            throw invalid("contains a duplicate path: " + name);
         }
         if (names.size() > Uploads.MAX_FILES) {
-            throw new RefusedException(Refusal.FILES_TOO_MANY, "There are more than " + Uploads.MAX_FILES + " files");
+            throw new RefusedException(
+                    Refusal.FILES_TOO_MANY, "The folder contains more than " + Uploads.MAX_FILES + " files");
         }
         return name;
     }
 
-    private static RefusedException invalid(String wrong) {
-        return new RefusedException(Refusal.ARCHIVE_INVALID, "The archive " + wrong);
+    private static RefusedException invalid(String problem) {
+        return new RefusedException(Refusal.ARCHIVE_INVALID, "The archive " + problem);
     }
 
-    /** After {@link #read}: the files, in the order of the archive. */
+    /** Returns the files in archive order. Call this after {@link #read}. */
     List<File> files() {
         return files;
     }
 
     /** Hashes one file, and hands its chunks to the writer. */
-    private static final class Cutting implements Chunker.Sink {
+    private static final class HashingSink implements Chunker.Sink {
         private final ChunkWriter writer;
         private final MessageDigest sha = Sha256.digest();
-        private final long most;
+        private final long maxBytes;
         private long size;
         private long chunks;
 
-        Cutting(ChunkWriter writer, long most) {
-            this.most = most;
+        HashingSink(ChunkWriter writer, long maxBytes) {
+            this.maxBytes = maxBytes;
             this.writer = writer;
         }
 
@@ -204,8 +209,9 @@ final class FolderUpload implements Closeable {
         public void chunk(byte[] bytes, int off, int len) throws IOException {
             chunks++;
             size += len;
-            if (size > most) {
-                throw new RefusedException(Refusal.STORE_FULL, "Decompressed it has more than " + ByteSizes.text(most));
+            if (size > maxBytes) {
+                throw new RefusedException(
+                        Refusal.STORE_FULL, "The decompressed archive is larger than " + ByteSizes.text(maxBytes));
             }
             writer.put(bytes, off, len);
         }

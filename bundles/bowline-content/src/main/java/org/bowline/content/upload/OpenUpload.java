@@ -27,41 +27,40 @@ import org.bowline.content.store.ManifestFiles;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One upload that is not finished. Between requests only the state of its digest is in memory; the bytes that are not
- * cut into chunks yet are on disk. After a restart the stored bytes are hashed again, because the state of a digest
- * cannot be written to disk.
+ * An unfinished upload. Between requests, only the hash state is kept in memory, and the bytes after the last chunk are
+ * on disk. After a restart the stored data is hashed again, because the hash state cannot be saved.
  */
 final class OpenUpload {
-    /** All bytes of a finished upload. */
-    record Whole(Digest digest, ChunkingParameters cutting) {}
+    /** The digest and chunking parameters of a complete upload. */
+    record Completed(Digest digest, ChunkingParameters chunking) {}
 
-    /** The right to change it, until closed. */
+    /** Exclusive access to the upload, until closed. */
     interface Claim extends AutoCloseable {
         @Override
         void close();
     }
 
-    /** The digest of all bytes so far, and the cutter that has passed their chunks. */
-    private record Known(MessageDigest sha, Cutter cutter) {}
+    /** The hash of all data so far, and a cutter positioned after its last chunk. */
+    private record HashState(MessageDigest sha, Cutter cutter) {}
 
     private final String id;
     private final UploadDescription description;
     private final UploadFiles files;
     private final DiskContentStore store;
 
-    // Held by whoever appends, finishes or cancels.
+    // Held while appending, finishing or cancelling.
     private final ReentrantLock lock = new ReentrantLock();
 
-    // Guarded by lock; offset is read by anyone.
+    // Guarded by lock, except that any thread may read offset.
     private volatile long offset;
     private long cut;
-    private long added; // bytes of it that the store did not have
+    private long added; // bytes that were new to the store
     private boolean dropped;
     private boolean ended;
-    private @Nullable Known known;
+    private @Nullable HashState hashState;
 
     private volatile long touched; // nano time
-    private volatile @Nullable SenderStream sender; // while a request brings bytes
+    private volatile @Nullable SenderStream sender; // set while a request is sending data
 
     OpenUpload(String id, UploadDescription description, UploadFiles files, DiskContentStore store) {
         this.id = id;
@@ -70,13 +69,13 @@ final class OpenUpload {
         this.store = store;
     }
 
-    /** Finds out how many bytes are on the disk. */
+    /** Restores the offset from the data on disk. */
     void reopen() throws IOException {
-        known = null;
+        hashState = null;
         cut = 0;
         files.chunks().forEach(chunk -> cut += chunk.length());
         offset = cut + files.tail(cut).length;
-        added = cut; // as far as is known
+        added = cut; // an estimate, because the exact number is not saved
     }
 
     Upload view() {
@@ -94,7 +93,7 @@ final class OpenUpload {
         return description;
     }
 
-    /** Bytes taken in and safe on disk. */
+    /** Returns the number of bytes that have been received and flushed to disk. */
     long offset() {
         return offset;
     }
@@ -108,12 +107,13 @@ final class OpenUpload {
     }
 
     /**
-     * Bytes still to come, as far as announced; none once nobody has sent any for so long.
+     * Returns the number of announced bytes that are still expected, or 0 if the upload has been idle for longer than
+     * the timeout.
      *
-     * @param now nano time
+     * @param now a {@link System#nanoTime} value
      */
-    long promised(long now, Duration kept) {
-        boolean left = !lock.isLocked() && untouched(now) >= kept.toNanos();
+    long reserved(long now, Duration timeout) {
+        boolean left = !lock.isLocked() && idleNanos(now) >= timeout.toNanos();
         return left || length().isEmpty() ? 0 : Math.max(0, description.length() - offset);
     }
 
@@ -123,21 +123,21 @@ final class OpenUpload {
                 : OptionalLong.of(description.length());
     }
 
-    /** Notes that somebody still uses it. */
+    /** Records activity on the upload. */
     void touch(long now) {
         touched = now;
     }
 
-    /** Nanoseconds since it was touched. */
-    long untouched(long now) {
+    /** Returns the nanoseconds since the last activity. */
+    long idleNanos(long now) {
         return now - touched;
     }
 
-    /** Takes the lock at once, or refuses: another request holds it. */
+    /** Claims the upload without waiting, and throws if another request holds it. */
     Claim claim() throws RefusedException {
         Claim claim = claimIfIdle()
-                .orElseThrow(() ->
-                        new RefusedException(Refusal.UPLOAD_OFFSET, "Another request is sending bytes of this upload"));
+                .orElseThrow(() -> new RefusedException(
+                        Refusal.UPLOAD_OFFSET, "Another request is already sending data for this upload"));
         if (dropped) {
             claim.close();
             throw unknown(id);
@@ -145,12 +145,12 @@ final class OpenUpload {
         return claim;
     }
 
-    /** Takes the lock at once; empty if another request holds it. */
+    /** Claims the upload without waiting, or returns empty if another request holds it. */
     Optional<Claim> claimIfIdle() {
         return lock.tryLock() ? Optional.of(lock::unlock) : Optional.empty();
     }
 
-    /** As {@link #claim()}, for bytes of that sender: {@link #take} ends them. */
+    /** Like {@link #claim()}, but also registers the sender's stream so that {@link #take} can abort it. */
     Claim claim(SenderStream bytes) throws RefusedException {
         Claim claim = claim();
         sender = bytes;
@@ -161,38 +161,39 @@ final class OpenUpload {
     }
 
     /**
-     * Takes the lock away from the request that sends bytes, which fails with that exception; waits only for the disk.
+     * Aborts the request that is sending data with the given exception, and claims the upload. Blocks only on disk I/O.
      */
-    Claim take(RefusedException why) throws IOException {
+    Claim take(RefusedException reason) throws IOException {
         try {
             do {
                 SenderStream now = sender;
                 if (now != null) {
-                    now.end(why);
+                    now.end(reason);
                 }
             } while (!lock.tryLock(1, TimeUnit.SECONDS));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new InterruptedIOException("interrupted");
+            throw new InterruptedIOException("Interrupted while waiting for the upload lock");
         }
         return lock::unlock;
     }
 
     static RefusedException unknown(String id) {
-        return new RefusedException(Refusal.UPLOAD_UNKNOWN, "No upload " + id);
+        return new RefusedException(Refusal.UPLOAD_UNKNOWN, "Upload " + id + " does not exist");
     }
 
-    /** Under the claim: appends all of the stream. */
+    /** Appends the whole stream. Requires the claim. */
     void append(long at, InputStream in) throws IOException {
         if (at != offset) {
-            throw new RefusedException(Refusal.UPLOAD_OFFSET, "The upload goes on at byte " + offset + ", not " + at);
+            throw new RefusedException(
+                    Refusal.UPLOAD_OFFSET, "The upload must resume at byte " + offset + ", not " + at);
         }
-        Known before = restored();
+        HashState before = restored();
         Chunker chunker = chunker(before);
         write(before, chunker, sink -> chunker.feed(in, sink));
     }
 
-    /** How many more bytes may follow; none after the last chunk, because that one may be short. */
+    /** Returns how many more bytes may be appended. None may follow the final chunk, because it can be short. */
     private long bytesLeft() {
         if (ended) {
             return 0;
@@ -200,57 +201,58 @@ final class OpenUpload {
         return description.length() == UploadDescription.UNKNOWN ? Long.MAX_VALUE : description.length() - offset;
     }
 
-    /** If the disk has lost a chunk, it has to be sent again with all that followed it. */
+    /** Checks for lost chunks. A lost chunk has to be sent again, along with everything after it. */
     private void requireChunks() throws IOException {
         long before = offset;
-        if (files.mend()) {
+        if (files.repair()) {
             reopen();
         }
         if (offset != before) {
             throw new RefusedException(
-                    Refusal.UPLOAD_OFFSET, "The disk has lost some of the upload: it goes on at byte " + offset);
+                    Refusal.UPLOAD_OFFSET, "Part of the upload was lost on disk; resume at byte " + offset);
         }
     }
 
-    /** Under the claim: cuts the last chunks. */
-    Whole end() throws IOException {
+    /** Writes the last chunks. Requires the claim. */
+    Completed end() throws IOException {
         requireChunks();
         if (description.length() > offset) {
             throw new RefusedException(
-                    Refusal.UPLOAD_TRUNCATED, offset + " of " + description.length() + " bytes have come");
+                    Refusal.UPLOAD_TRUNCATED,
+                    "Only " + offset + " of " + description.length() + " bytes were received");
         }
-        Known before = restored();
+        HashState before = restored();
         Chunker chunker = chunker(before);
         write(before, chunker, chunker::finish);
         ended = true;
-        return new Whole(Digests.named(copy(before.sha()).digest()), chunker.cutting());
+        return new Completed(Digests.from(copy(before.sha()).digest()), chunker.chunking());
     }
 
-    /** After {@link #end}: how many of its bytes this host did not have before. */
+    /** Returns the number of bytes that were new to this host. Call this after {@link #end}. */
     long added() {
         return added;
     }
 
-    /** Under the claim, after {@link #end}: writes its manifest. */
-    void manifest(Whole whole, ManifestFiles.Draft draft) throws IOException {
+    /** Writes the upload's manifest. Call this after {@link #end}, while holding the claim. */
+    void manifest(Completed whole, ManifestFiles.Draft draft) throws IOException {
         ChunkList list = files.chunks();
-        draft.head(new Manifest(whole.digest(), offset, whole.cutting(), list.left()));
+        draft.head(new Manifest(whole.digest(), offset, whole.chunking(), list.left()));
         list.forEach(draft::chunk);
     }
 
-    /** Under the claim, after {@link #end}: its bytes from an offset; the caller closes them. */
+    /** Reads the upload from an offset. Call this after {@link #end}, while holding the claim, and close the stream. */
     InputStream read(long from) throws IOException {
         return store.read(files.chunks(), from);
     }
 
-    /** Under the claim, after {@link #end}: the bytes that tell its kind. */
+    /** Returns the leading bytes for file type detection. Call this after {@link #end}, while holding the claim. */
     byte[] begin() throws IOException {
         try (InputStream in = read(0)) {
             return in.readNBytes(FileTypeDetector.LENGTH);
         }
     }
 
-    /** Under the claim: deletes all of it. */
+    /** Deletes the upload. Requires the claim. */
     void drop() throws IOException {
         dropped = true;
         store.uploadIndex().end(id);
@@ -261,8 +263,8 @@ final class OpenUpload {
         void into(Chunker.Sink sink) throws IOException;
     }
 
-    /** Cuts, stores and forces to the disk. If it fails, the offset tells how much was kept. */
-    private void write(Known before, Chunker chunker, Feeding feeding) throws IOException {
+    /** Splits, stores and flushes the data. After a failure, the offset shows how much was kept. */
+    private void write(HashState before, Chunker chunker, Feeding feeding) throws IOException {
         ChunkList.Visitor stored = chunk -> store.uploadIndex().add(id, description.length(), chunk);
         try (ChunkWriter writer = new ChunkWriter(store, files, cut, stored)) {
             try {
@@ -306,7 +308,7 @@ final class OpenUpload {
         public void read(byte[] bytes, int off, int len) throws IOException {
             left -= len;
             if (left < 0) {
-                throw new RefusedException(Refusal.UPLOAD_TOO_LONG, "More bytes came than were announced");
+                throw new RefusedException(Refusal.UPLOAD_TOO_LONG, "The upload is longer than its announced length");
             }
             sha.update(bytes, off, len);
         }
@@ -317,21 +319,21 @@ final class OpenUpload {
         }
     }
 
-    private Known restored() throws IOException {
-        if (known == null) {
+    private HashState restored() throws IOException {
+        if (hashState == null) {
             requireChunks();
-            known = restore();
+            hashState = restore();
         }
-        return known;
+        return hashState;
     }
 
-    private Chunker chunker(Known before) throws IOException {
+    private Chunker chunker(HashState before) throws IOException {
         Chunker chunker = new Chunker(before.cutter());
         chunker.restore(files.tail(cut));
         return chunker;
     }
 
-    private Known restore() throws IOException {
+    private HashState restore() throws IOException {
         MessageDigest sha = Sha256.digest();
         Cutter cutter = new Cutter();
         files.chunks().forEach(chunk -> {
@@ -341,13 +343,14 @@ final class OpenUpload {
         });
         sha.update(files.tail(cut));
         ended = cutter.hasEnded();
-        return new Known(sha, cutter);
+        return new HashState(sha, cutter);
     }
 
     private byte[] bytes(Chunk chunk) throws IOException {
         try (InputStream in = store.chunks()
                 .open(chunk.digest())
-                .orElseThrow(() -> new FileNotFoundException("no " + chunk.digest()))) {
+                .orElseThrow(
+                        () -> new FileNotFoundException("Chunk " + chunk.digest() + " is missing from the store"))) {
             return in.readAllBytes();
         }
     }
@@ -356,7 +359,7 @@ final class OpenUpload {
         try {
             return (MessageDigest) sha.clone();
         } catch (CloneNotSupportedException e) {
-            throw new IllegalStateException("the platform's SHA-256 can be cloned", e);
+            throw new IllegalStateException("The platform's SHA-256 implementation does not support cloning", e);
         }
     }
 }

@@ -13,15 +13,16 @@ import org.bowline.api.Refusal;
 import org.bowline.api.RefusedException;
 
 /**
- * Uploads that are sent in one request each. Their senders know no id, so an interrupted upload is found again by user,
- * name and length. If a file was sent several times, only the longest part is kept, and nothing once the file is here.
+ * Uploads that are sent in a single request. Their clients never learn an upload id, so an interrupted upload is
+ * identified by user, name and length. If a file was sent several times, only the longest partial upload is kept, and
+ * none once the file is complete.
  */
 final class PlainUploads {
     private final Collection<OpenUpload> open;
     private final Dropper dropper;
     private final Set<OpenUpload> running = ConcurrentHashMap.newKeySet();
 
-    /** Drops an upload; called under its claim. */
+    /** Deletes an upload. Called while holding its claim. */
     interface Dropper {
         void drop(OpenUpload upload) throws IOException;
     }
@@ -31,7 +32,7 @@ final class PlainUploads {
         this.dropper = dropper;
     }
 
-    /** No other request drops it until it has {@link #ended}. */
+    /** Protects the upload from deletion by other requests until {@link #ended} is called. */
     void started(OpenUpload upload) {
         if (upload.description().whole()) {
             running.add(upload);
@@ -39,22 +40,23 @@ final class PlainUploads {
     }
 
     /**
-     * The interrupted upload of that file. Its request may not have noticed yet that it was interrupted.
+     * Returns the interrupted upload of the file, aborting its earlier request if that is still running.
      *
-     * @throws RefusedException {@code UPLOAD_OFFSET} if the upload has another offset
+     * @throws RefusedException {@code UPLOAD_OFFSET} if the upload is at a different offset
      */
     OpenUpload resume(UploadDescription file, long from) throws IOException {
-        RefusedException why = new RefusedException(Refusal.UPLOAD_OFFSET, "Its user continues in another request");
+        RefusedException reason =
+                new RefusedException(Refusal.UPLOAD_OFFSET, "The upload was resumed by another request");
         for (OpenUpload left : sentBefore(file).toList()) {
-            left.take(why).close();
+            left.take(reason).close();
         }
-        Optional<OpenUpload> upload = kept(file);
-        long here = upload.map(OpenUpload::offset).orElse(0L);
-        if (here != from) {
+        Optional<OpenUpload> upload = longestPartial(file);
+        long received = upload.map(OpenUpload::offset).orElse(0L);
+        if (received != from) {
             throw new RefusedException(
                     Refusal.UPLOAD_OFFSET,
-                    "%d of %d bytes of this file are here, sent by %s, so it goes on at byte %d"
-                            .formatted(here, file.length(), file.actor().name(), here));
+                    "%d of %d bytes of this file were received from %s; resume at byte %d"
+                            .formatted(received, file.length(), file.actor().name(), received));
         }
         started(upload.orElseThrow());
         return upload.get();
@@ -64,13 +66,13 @@ final class PlainUploads {
         return open.stream().filter(upload -> upload.description().isRepeatedBy(file));
     }
 
-    /** The longest part of that file. */
-    Optional<OpenUpload> kept(UploadDescription file) {
+    /** Returns the longest partial upload of the file. */
+    Optional<OpenUpload> longestPartial(UploadDescription file) {
         return sentBefore(file).max(Comparator.comparingLong(OpenUpload::offset));
     }
 
-    /** The longest part of any file of that name. */
-    Optional<OpenUpload> kept(String name, Actor actor) {
+    /** Returns the user's longest partial upload with the given name. */
+    Optional<OpenUpload> longestPartial(String name, Actor actor) {
         return open.stream()
                 .filter(upload -> upload.description().whole())
                 .filter(upload -> upload.description().name().equals(name))
@@ -79,9 +81,9 @@ final class PlainUploads {
     }
 
     /**
-     * Its request ended.
+     * Cleans up after the upload's request has ended.
      *
-     * @param done whether the file is here now
+     * @param done whether the file was uploaded completely
      */
     void ended(OpenUpload ended, boolean done) throws IOException {
         running.remove(ended);
@@ -92,8 +94,8 @@ final class PlainUploads {
                 .toList();
         boolean keeps = !done && file.length() != UploadDescription.UNKNOWN;
         for (OpenUpload upload : left) {
-            boolean kept = keeps && upload == left.get(0) && upload.offset() > 0;
-            Optional<OpenUpload.Claim> claim = kept ? Optional.empty() : upload.claimIfIdle();
+            boolean retained = keeps && upload == left.get(0) && upload.offset() > 0;
+            Optional<OpenUpload.Claim> claim = retained ? Optional.empty() : upload.claimIfIdle();
             if (claim.isPresent()) {
                 try (OpenUpload.Claim idle = claim.get()) {
                     dropper.drop(upload);

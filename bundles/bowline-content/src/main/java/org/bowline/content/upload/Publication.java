@@ -34,29 +34,33 @@ import org.bowline.content.store.DiskContentStore;
 import org.bowline.content.store.ManifestFiles;
 import org.bowline.content.upload.ContentInspector.Identified;
 
-/** Turns a complete upload into content: first on this disk, then in the group's catalog. */
+/** Turns a complete upload into a content item: first in the local store, then in the group's catalog. */
 final class Publication {
     private final DiskContentStore store;
-    private final ContentSlice listing;
+    private final ContentSlice contentSlice;
     private final Group group;
     private final Supplier<List<UploadValidator>> validators;
     private final ContentInspector inspector;
 
-    Publication(DiskContentStore store, ContentSlice listing, Group group, Supplier<List<UploadValidator>> validators) {
+    Publication(
+            DiskContentStore store,
+            ContentSlice contentSlice,
+            Group group,
+            Supplier<List<UploadValidator>> validators) {
         this.store = store;
-        this.listing = listing;
+        this.contentSlice = contentSlice;
         this.group = group;
         this.inspector = new ContentInspector(store);
         this.validators = validators;
     }
 
     /**
-     * Lists the upload as the newest revision of its name.
+     * Adds the upload to the catalog as the newest revision of its name.
      *
-     * @param plain receives the plain archive if the upload is a compressed image archive
-     * @throws RefusedException as the group's commit: then it is an upload again
+     * @param plain receives the decompressed archive if the upload is a compressed image archive
+     * @throws RefusedException if the group refuses the commit, in which case the upload stays open
      */
-    CatalogItem publish(OpenUpload upload, OpenUpload.Whole whole, FolderUpload plain) throws IOException {
+    CatalogItem publish(OpenUpload upload, OpenUpload.Completed whole, FolderUpload plain) throws IOException {
         UploadDescription description = upload.description();
         Kind kind = FileTypeDetector.kind(upload.begin());
         Identified file = identify(whole.digest(), description.name(), kind, upload.offset(), upload::read, plain);
@@ -66,18 +70,18 @@ final class Publication {
         }
         Function<Digest, CatalogItem> item = manifest -> item(whole.digest(), file, manifest, description.actor());
         Optional<CatalogItem> held = store.refs().get(whole.digest()).map(ContentReference::item);
-        CatalogItem draft = held.isPresent() && isListed(whole.digest())
+        CatalogItem draft = held.isPresent() && isInCatalog(whole.digest())
                 ? item.apply(held.get().manifest())
                 : keep(upload, whole, item);
         try {
-            return listing.add(draft, upload.description().actor());
+            return contentSlice.add(draft, upload.description().actor());
         } catch (RefusedException e) {
             withdraw(List.of(draft), e);
             throw e;
         }
     }
 
-    /** Lists the files of a folder, as {@link #publish(OpenUpload, OpenUpload.Whole, FolderUpload)} does one. */
+    /** Adds the files of a folder to the catalog; see {@link #publish(OpenUpload, OpenUpload.Whole, FolderUpload)}. */
     List<CatalogItem> publish(FolderUpload folder, Actor actor) throws IOException {
         Map<FolderUpload.File, Identified> files = new LinkedHashMap<>();
         long imageBytes = 0;
@@ -90,7 +94,7 @@ final class Publication {
                     at -> folder.open(file, at),
                     folder);
             imageBytes += ImageBudget.size(identified.images());
-            ImageBudget.requireFits(imageBytes); // before the names of 2000 archives fill the heap
+            ImageBudget.requireFits(imageBytes); // check early, before the names of 2000 archives fill the heap
             files.put(identified.decompressed().orElse(file), identified);
         }
         return publish(files, folder, actor);
@@ -134,22 +138,22 @@ final class Publication {
         return written;
     }
 
-    /** Lists the drafts; answers the item of each name. */
+    /** Adds the drafts to the catalog, and returns one item per name. */
     private List<CatalogItem> list(List<CatalogItem> drafts, List<CatalogItem> named, Actor actor) throws IOException {
         try {
-            listing.addUploads(drafts, actor);
+            contentSlice.addUploads(drafts, actor);
         } catch (RefusedException e) {
             withdraw(drafts, e);
             throw e;
         }
         List<CatalogItem> listed = new ArrayList<>();
         for (CatalogItem one : named) {
-            listed.add(listing.listed(one));
+            listed.add(contentSlice.listed(one));
         }
         return listed;
     }
 
-    /** Writes the manifest of the next chunks of the list, and adds it to the others unless they have it. */
+    /** Writes a manifest for the next chunks of the list, and adds it to the map unless it is a duplicate. */
     private Digest write(Manifest head, ChunkList chunks, Map<Digest, ManifestFiles.Draft> manifests)
             throws IOException {
         ManifestFiles.Draft draft = store.manifests().draft();
@@ -157,7 +161,7 @@ final class Publication {
         try {
             draft.head(head);
             for (long left = head.chunks(); left > 0; left--) {
-                draft.chunk(chunks.next().orElseThrow(() -> new IOException("the upload has lost chunks")));
+                draft.chunk(chunks.next().orElseThrow(() -> new IOException("The upload is missing chunks")));
             }
             Digest manifest = draft.end();
             added = manifests.putIfAbsent(manifest, draft) == null;
@@ -169,13 +173,13 @@ final class Publication {
         }
     }
 
-    /** One item for all files with the same bytes; refuses more names than the catalog would list. */
+    /** Merges identical files into one item each, and refuses more names per item than the catalog allows. */
     private List<CatalogItem> joined(List<CatalogItem> named) throws RefusedException {
         Map<Digest, List<CatalogItem>> same = named.stream()
                 .collect(Collectors.groupingBy(CatalogItem::digest, LinkedHashMap::new, Collectors.toList()));
         for (List<CatalogItem> files : same.values()) {
             Stream<CatalogItem> listed =
-                    listing.get(files.get(0).digest()).stream().flatMap(entry -> entry.value().named().stream());
+                    contentSlice.get(files.get(0).digest()).stream().flatMap(entry -> entry.value().named().stream());
             long names = Stream.concat(files.stream(), listed)
                     .map(CatalogItem::name)
                     .distinct()
@@ -183,25 +187,25 @@ final class Publication {
             if (names > ContentSlice.MAX_NAMES) {
                 throw new RefusedException(
                         Refusal.FILES_TOO_MANY,
-                        "The bytes of %s would have %d names, and may have %d"
+                        "The content of %s would be stored under %d names; the limit is %d"
                                 .formatted(files.get(0).name(), names, ContentSlice.MAX_NAMES));
             }
         }
         return same.values().stream().map(CatalogItem::joined).toList();
     }
 
-    /** What is held and listed already keeps its reference. */
+    /** Returns references for the new drafts. Items that are already stored and in the catalog keep their reference. */
     private Map<Digest, ContentReference> newReferences(List<CatalogItem> drafts) {
         return drafts.stream()
-                .filter(draft -> store.refs().get(draft.digest()).isEmpty() || !isListed(draft.digest()))
+                .filter(draft -> store.refs().get(draft.digest()).isEmpty() || !isInCatalog(draft.digest()))
                 .collect(Collectors.toMap(CatalogItem::digest, ContentReference::unlisted));
     }
 
-    private boolean isListed(Digest digest) {
-        return listing.get(digest).isPresent();
+    private boolean isInCatalog(Digest digest) {
+        return contentSlice.get(digest).isPresent();
     }
 
-    /** @throws RefusedException as {@link ContentInspector#inspect} and {@link UploadValidator#validate} */
+    /** @throws RefusedException from {@link ContentInspector#inspect} or {@link UploadValidator#validate} */
     private Identified identify(
             Digest digest, String name, Kind kind, long size, ImageArchive.Source bytes, FolderUpload plain)
             throws IOException {
@@ -227,7 +231,7 @@ final class Publication {
         }
     }
 
-    /** An archive of images takes over its tags, also if it was uploaded before. */
+    /** Creates the catalog item. An image archive takes over its tags, even if it was uploaded before. */
     private CatalogItem item(Digest digest, Identified file, Digest manifest, Actor actor) {
         return new CatalogItem(
                 digest,
@@ -246,11 +250,11 @@ final class Publication {
     }
 
     private long highestPrecedence() {
-        return listing.items().stream().mapToLong(CatalogItem::precedence).reduce(0, Math::max);
+        return contentSlice.items().stream().mapToLong(CatalogItem::precedence).reduce(0, Math::max);
     }
 
-    /** Writes manifest and reference. From then on a crash loses nothing. */
-    private CatalogItem keep(OpenUpload upload, OpenUpload.Whole whole, Function<Digest, CatalogItem> withManifest)
+    /** Writes the manifest and the reference, after which the content survives a crash. */
+    private CatalogItem keep(OpenUpload upload, OpenUpload.Completed whole, Function<Digest, CatalogItem> withManifest)
             throws IOException {
         try (ManifestFiles.Draft draft = store.manifests().draft()) {
             upload.manifest(whole, draft);
@@ -261,15 +265,15 @@ final class Publication {
         }
     }
 
-    /** The group has refused it, so it is an upload again, unless it was listed all the same. */
+    /** Removes the references after a refused commit, except for items that are in the catalog anyway. */
     private void withdraw(List<CatalogItem> drafts, RefusedException refused) throws IOException {
         if (refused.refusal() == Refusal.NO_QUORUM) {
-            return; // it may still come true
+            return; // the change may still be committed
         }
         store.refs()
                 .removeAll(drafts.stream()
                         .map(CatalogItem::digest)
-                        .filter(digest -> !isListed(digest))
+                        .filter(digest -> !isInCatalog(digest))
                         .toList());
     }
 }

@@ -9,23 +9,23 @@ import org.bowline.api.RefusedException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The bytes of an upload as its sender brings them. Another thread may end it, also while a read waits for that sender:
- * only then is the reader interrupted, for elsewhere that would close files.
+ * The data of an upload as it arrives from the client. Another thread may abort the stream, even during a blocked read.
+ * The reader is interrupted only while it waits for the client, because an interrupt elsewhere would close files.
  */
 final class SenderStream extends FilterInputStream {
-    /** The least that a sender brings in {@link #WINDOW}, which is 16 KiB/s. */
-    static final int LEAST = 160 << 10; // bytes
+    /** The minimum that a client must send per {@link #WINDOW}, equivalent to 16 KiB/s. */
+    static final int MIN_BYTES = 160 << 10; // bytes
 
     static final Duration WINDOW = Duration.ofSeconds(10);
 
     private final LongSupplier nanoTime;
 
     // Guarded by this.
-    private @Nullable Thread reader; // while it waits for the sender
+    private @Nullable Thread reader; // set while a thread is waiting for the client
     private @Nullable RefusedException ended;
     private long since; // nano time at which the reader began to wait
-    private long waited; // nanoseconds in which the sender brought less than LEAST
-    private int brought; // bytes in these
+    private long waited; // nanoseconds spent waiting since the client last reached MIN_BYTES
+    private int received; // bytes received during that time
     private long count;
 
     SenderStream(InputStream in, LongSupplier nanoTime) {
@@ -33,17 +33,17 @@ final class SenderStream extends FilterInputStream {
         this.nanoTime = nanoTime;
     }
 
-    /** Lets every read fail with that, also the one that is waiting. */
-    synchronized void end(RefusedException why) {
+    /** Makes every read fail with the given exception, including one that is currently blocked. */
+    synchronized void end(RefusedException reason) {
         if (ended == null) {
-            ended = why;
+            ended = reason;
             if (reader != null) {
                 reader.interrupt();
             }
         }
     }
 
-    synchronized void requireGoing() throws RefusedException {
+    synchronized void throwIfAborted() throws RefusedException {
         if (ended != null) {
             throw ended;
         }
@@ -53,13 +53,15 @@ final class SenderStream extends FilterInputStream {
         return ended != null;
     }
 
-    /** Whether its sender is too slow to keep others waiting; a slow disk here does not count. */
+    /**
+     * Returns whether the client is so slow that it should yield its slot. Time spent on local disk I/O is excluded.
+     */
     synchronized boolean isSlow() {
         long now = reader == null ? 0 : nanoTime.getAsLong() - since;
         return waited + now >= WINDOW.toNanos();
     }
 
-    /** Bytes that came. */
+    /** Returns the number of bytes received. */
     synchronized long count() {
         return count;
     }
@@ -83,7 +85,7 @@ final class SenderStream extends FilterInputStream {
     }
 
     private synchronized void begin() throws RefusedException {
-        requireGoing();
+        throwIfAborted();
         reader = Thread.currentThread();
         since = nanoTime.getAsLong();
     }
@@ -91,14 +93,14 @@ final class SenderStream extends FilterInputStream {
     private synchronized void done(int length) throws RefusedException {
         reader = null;
         count += length;
-        brought += length;
+        received += length;
         waited += nanoTime.getAsLong() - since;
-        if (brought >= LEAST) {
-            brought = 0;
+        if (received >= MIN_BYTES) {
+            received = 0;
             waited = 0;
         }
         if (ended != null) {
-            Thread.interrupted(); // it was meant for the read that has just ended
+            Thread.interrupted(); // clear the interrupt, which was meant only for this read
             throw ended;
         }
     }

@@ -6,15 +6,15 @@ import org.bowline.api.content.Digest;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What is known of an upload before its first byte; lies in its directory as JSON.
+ * The metadata that is known before an upload starts. It is stored as JSON in the upload's directory.
  *
- * @param name of the content
- * @param length its bytes; -1 if unknown
- * @param actor who uploads it
- * @param begunAt by this host's clock
- * @param whole whether all of it was to come in one request: then nobody knows the upload's id, and whoever goes on
- *     tells the file
- * @param digest what the bytes must have, if the sender said so
+ * @param name the content name
+ * @param length the size in bytes, or -1 if unknown
+ * @param actor the user who is uploading
+ * @param begunAt the start time, by this host's clock
+ * @param whole whether the file is sent in a single request. The client then does not know the upload id, and resumes
+ *     by describing the file again
+ * @param digest the expected digest, if the client specified one
  */
 record UploadDescription(
         String name,
@@ -25,7 +25,7 @@ record UploadDescription(
         @Nullable Digest digest) {
     static final long UNKNOWN = -1;
 
-    /** Whether the other one brings the same file again, as far as can be told without its bytes. */
+    /** Returns whether the other upload is for the same file, as far as the metadata shows. */
     boolean isRepeatedBy(UploadDescription next) {
         return whole
                 && next.whole

@@ -18,9 +18,9 @@ import org.bowline.content.chunk.ChunkList;
 import org.bowline.content.store.DiskContentStore;
 
 /**
- * One upload's directory: {@code upload.json} says what it is ({@link UploadDescription}), {@code chunks} lists the
- * chunks that are safe (32 bytes SHA-256, 4 bytes length each), {@code tail-<n>} holds the bytes after the last cut,
- * valid while the chunks have n bytes in all.
+ * The directory of one upload. {@code upload.json} contains the {@link UploadDescription}. {@code chunks} lists the
+ * flushed chunks (32 bytes of SHA-256 and 4 bytes of length each). {@code tail-<n>} holds the bytes after the last
+ * chunk, and is valid only while the chunks total n bytes.
  */
 final class UploadFiles {
     private static final String TAIL = "tail-";
@@ -28,7 +28,7 @@ final class UploadFiles {
     private final Path directory;
     private final Path list;
     private final DiskContentStore store;
-    private boolean left; // guarded by this
+    private boolean detached; // guarded by this
 
     UploadFiles(DiskContentStore store, Path directory) {
         this.directory = directory;
@@ -41,12 +41,12 @@ final class UploadFiles {
         AtomicFiles.replace(directory.resolve("upload.json"), Json.MAPPER.writeValueAsBytes(description));
     }
 
-    /** Makes the directory without a description: the next start deletes it. */
+    /** Creates the directory without a description, so that the next start deletes it. */
     void create() throws IOException {
         Files.createDirectory(directory);
     }
 
-    /** Empty if it was not whole when the agent died. */
+    /** Returns the description, or empty if the agent stopped before writing it. */
     Optional<UploadDescription> description() throws IOException {
         Path file = directory.resolve("upload.json");
         return Files.exists(file)
@@ -54,16 +54,16 @@ final class UploadFiles {
                 : Optional.empty();
     }
 
-    /** The chunks that are on the disk; the caller closes the list. */
+    /** Returns the flushed chunks. The caller closes the list. */
     ChunkList chunks() throws IOException {
-        return ChunkList.bare(list);
+        return ChunkList.headerless(list);
     }
 
     /**
-     * Ends the list before the first chunk that is not here: a power cut left anything there, or the disk has lost the
-     * chunk. Answers whether there was one.
+     * Truncates the list before the first missing chunk, which may result from a power failure or a disk fault. Returns
+     * whether the list was truncated.
      */
-    synchronized boolean mend() throws IOException {
+    synchronized boolean repair() throws IOException {
         long whole = 0;
         try (ChunkList all = chunks()) {
             for (var next = all.next(); next.isPresent() && store.chunks().has(next.get()); next = all.next()) {
@@ -73,7 +73,7 @@ final class UploadFiles {
         if (!Files.exists(list) || Files.size(list) == whole) {
             return false;
         }
-        requireOwn();
+        requireAttached();
         try (FileChannel file = FileChannel.open(list, StandardOpenOption.WRITE)) {
             file.truncate(whole);
         }
@@ -81,32 +81,31 @@ final class UploadFiles {
     }
 
     /**
-     * Leaves them to another one for this upload: from now on this one changes nothing.
-     *
-     * <p>What is being written is there when this returns.
+     * Hands the files over to the next instance, after which this one rejects all changes. Waits for a running write to
+     * complete.
      */
-    synchronized void leave() {
-        left = true;
+    synchronized void detach() {
+        detached = true;
     }
 
-    private void requireOwn() throws RefusedException {
-        if (left) {
-            throw new RefusedException(Refusal.BEING_UPDATED, "What takes uploads is being replaced");
+    private void requireAttached() throws RefusedException {
+        if (detached) {
+            throw new RefusedException(Refusal.BEING_UPDATED, "The content module is being replaced");
         }
     }
 
-    /** Notes more chunks; safe when it returns. */
+    /** Appends chunks to the list and flushes it to disk. */
     synchronized void append(List<Chunk> chunks) throws IOException {
-        requireOwn();
+        requireAttached();
         ByteBuffer entries = ByteBuffer.allocate(chunks.size() * Chunk.ENCODED);
         chunks.forEach(chunk -> entries.put(chunk.encode()));
         Files.write(list, entries.array(), StandardOpenOption.CREATE, StandardOpenOption.APPEND);
         AtomicFiles.force(list);
     }
 
-    /** Replaces the bytes after the last cut; safe when it returns. */
+    /** Durably replaces the bytes after the last chunk. */
     synchronized void tail(long cut, byte[] bytes) throws IOException {
-        requireOwn();
+        requireAttached();
         Path file = directory.resolve(TAIL + cut);
         AtomicFiles.replace(file, bytes);
         try (DirectoryStream<Path> tails = Files.newDirectoryStream(directory, TAIL + "*")) {
@@ -124,7 +123,7 @@ final class UploadFiles {
     }
 
     synchronized void delete() throws IOException {
-        requireOwn();
+        requireAttached();
         AtomicFiles.deleteTree(directory);
     }
 }

@@ -10,28 +10,28 @@ import org.bowline.content.store.DiskContentStore;
 
 /** Limits how many uploads are open, and how much space they reserve. */
 record UploadLimits(DiskContentStore store, Collection<OpenUpload> open, LongSupplier nanoTime) {
-    private static final int MOST_OPEN = 64;
-    private static final int MOST_OF_ONE = 32; // user
-    private static final Duration PROMISED = Duration.ofHours(1); // what is to come
+    private static final int MAX_OPEN = 64;
+    private static final int MAX_OPEN_PER_USER = 32;
+    private static final Duration RESERVATION_TIMEOUT = Duration.ofHours(1); // for idle uploads
 
     /**
-     * Refuses what is one too many.
+     * Checks that the user may open another upload.
      *
      * @throws RefusedException {@code UPLOADS_TOO_MANY}
      */
-    void requireFew(String user) throws RefusedException {
+    void requireBelowLimit(String user) throws RefusedException {
         long own = open.stream().filter(upload -> upload.isBy(user)).count();
-        if (open.size() >= MOST_OPEN || own >= MOST_OF_ONE) {
+        if (open.size() >= MAX_OPEN || own >= MAX_OPEN_PER_USER) {
             throw new RefusedException(
                     Refusal.UPLOADS_TOO_MANY,
-                    open.size() + " uploads have not ended yet, " + own + " of them by " + user);
+                    open.size() + " uploads are already open, " + own + " of them by " + user);
         }
     }
 
     /**
-     * Refuses what does not fit. Uploads of others reserve at most half of the free space, because they may never send
-     * their bytes. A file that is as long as some stored content may be the same one, and then needs no space: it is
-     * refused only once it does need some.
+     * Checks that the upload fits into the store. Other users' uploads reserve at most half of the free space, because
+     * they may never complete. A file with the same size as a stored item may be a duplicate that needs no space, so it
+     * is refused only when it actually runs out of space.
      *
      * @throws RefusedException {@code STORE_FULL}
      */
@@ -44,16 +44,17 @@ record UploadLimits(DiskContentStore store, Collection<OpenUpload> open, LongSup
         long now = nanoTime.getAsLong();
         long own = 0;
         long others = 0;
-        long here = 0;
+        long received = 0;
         for (OpenUpload upload : open) {
             if (upload.description().isRepeatedBy(next)) {
-                here = Math.max(here, upload.offset());
+                received = Math.max(received, upload.offset());
             } else if (upload.isBy(next.actor().name())) {
-                own += upload.promised(now, PROMISED);
+                own += upload.reserved(now, RESERVATION_TIMEOUT);
             } else {
-                others += upload.promised(now, PROMISED);
+                others += upload.reserved(now, RESERVATION_TIMEOUT);
             }
         }
-        store.require(next.length() - here, own + Math.min(others, store.space().free() / 2));
+        store.require(
+                next.length() - received, own + Math.min(others, store.space().free() / 2));
     }
 }

@@ -11,19 +11,19 @@ import org.bowline.api.Refusal;
 import org.bowline.api.RefusedException;
 
 /**
- * Limits how many uploads receive bytes at the same time, because each takes memory. Further ones wait for some
- * seconds; the user with the fewest running uploads comes first. While somebody waits, an upload that is too slow is
- * ended, and so is the latest upload of a user who has two more than the one who waits.
+ * Limits how many uploads receive data at the same time, because each needs memory. Further uploads wait for a few
+ * seconds, and the user with the fewest running uploads goes first. While an upload is waiting, a slow upload is
+ * aborted, as is the latest upload of a user who has at least two more running than the waiting user.
  */
 final class UploadSlots {
-    private static final int MAX_WAITING = 4; // of one user: each takes a thread
-    private static final long CHECK_PAUSE = 1000; // ms between two checks for a slow sender
+    private static final int MAX_WAITING = 4; // per user, because each waiting upload occupies a thread
+    private static final long CHECK_PAUSE = 1000; // ms between checks for a slow client
 
     private final int slots;
     private final Duration timeout;
 
     // Guarded by this.
-    private final Map<SenderStream, String> sending = new LinkedHashMap<>(); // with their users
+    private final Map<SenderStream, String> sending = new LinkedHashMap<>(); // maps streams to user names
     private final Map<SenderStream, String> waiting = new LinkedHashMap<>();
 
     UploadSlots(int slots, Duration timeout) {
@@ -45,7 +45,7 @@ final class UploadSlots {
             await(user, sender);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new InterruptedIOException("interrupted");
+            throw new InterruptedIOException("Interrupted while waiting for an upload slot");
         } finally {
             waiting.remove(sender);
             notifyAll();
@@ -57,20 +57,20 @@ final class UploadSlots {
     private void await(String user, SenderStream sender) throws IOException, InterruptedException {
         long end = System.nanoTime() + timeout.toNanos();
         while (sending.size() >= slots || first() != sender) {
-            sender.requireGoing();
+            sender.throwIfAborted();
             long left = (end - System.nanoTime()) / 1_000_000;
             if (left <= 0) {
                 throw tooMany();
             }
             if (sending.size() >= slots && first() == sender) {
-                endAnother(user, left < timeout.toMillis() / 2);
+                abortAnother(user, left < timeout.toMillis() / 2);
             }
             wait(Math.min(left, CHECK_PAUSE));
         }
     }
 
     private RefusedException tooMany() {
-        return new RefusedException(Refusal.UPLOADS_TOO_MANY, slots + " uploads are sending bytes already");
+        return new RefusedException(Refusal.UPLOADS_TOO_MANY, slots + " uploads are already in progress");
     }
 
     private SenderStream first() {
@@ -84,26 +84,27 @@ final class UploadSlots {
         return sending.values().stream().filter(user::equals).count();
     }
 
-    /** @param patient whether the user has waited long enough to take a slot from one who has many */
-    private void endAnother(String user, boolean patient) {
+    /** @param mayPreempt whether the user has waited long enough to take a slot from a user who has more */
+    private void abortAnother(String user, boolean mayPreempt) {
         if (sending.keySet().stream().anyMatch(SenderStream::isEnded)) {
-            return; // its slot is free in a moment
+            return; // a slot is about to become free
         }
         Optional<SenderStream> slow =
                 sending.keySet().stream().filter(SenderStream::isSlow).findFirst();
-        slow.ifPresent(one -> one.end(ended("it brought less than 16 KiB/s")));
-        if (slow.isPresent() || !patient) {
+        slow.ifPresent(one -> one.end(ended("it was slower than 16 KiB/s")));
+        if (slow.isPresent() || !mayPreempt) {
             return;
         }
-        long most = held(user) + 2;
+        long threshold = held(user) + 2;
         sending.entrySet().stream()
-                .filter(one -> held(one.getValue()) >= most)
+                .filter(one -> held(one.getValue()) >= threshold)
                 .reduce((before, after) -> after)
-                .ifPresent(one -> one.getKey().end(ended("its user has more of them")));
+                .ifPresent(one -> one.getKey().end(ended("the same user has too many uploads running")));
     }
 
     private static RefusedException ended(String reason) {
-        return new RefusedException(Refusal.UPLOADS_TOO_MANY, "The upload was ended in favour of another: " + reason);
+        return new RefusedException(
+                Refusal.UPLOADS_TOO_MANY, "The upload was aborted to free a slot, because " + reason);
     }
 
     private synchronized void end(SenderStream sender) {

@@ -1,4 +1,4 @@
-/** Receives new content from people. */
+/** Receives content that users upload. */
 @NullMarked
 package org.bowline.content.upload;
 

@@ -18,19 +18,18 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Compresses chunks for the wire, and restores them; see {@link ChunkEncoding}. Safe for use by any thread. Calls wait
- * for the disk if there are bases, and for each other, because a dictionary takes up to 12 MiB of heap while it is
- * read.
+ * Compresses and decompresses chunks for the wire; see {@link ChunkEncoding}. Thread-safe. Calls with base chunks block
+ * on disk I/O and are serialised, because loading a dictionary takes up to 12 MiB of heap.
  */
 public final class ChunkCompression {
     private static final Logger LOG = LoggerFactory.getLogger(ChunkCompression.class);
     private static final int LEVEL = 1; // faster than 1 Gbit/s on one core
     private static final int DIFFERENCE_LEVEL = 3;
-    private static final int DIFFERENCE_HASH_LOG = 20; // with less, Zstandard looks only at the end of the dictionary
-    private static final int DIFFERENCE_WINDOW_LOG = 23; // all bases and the chunk
+    private static final int DIFFERENCE_HASH_LOG = 20; // with less, Zstandard uses only the end of the dictionary
+    private static final int DIFFERENCE_WINDOW_LOG = 23; // covers all base chunks and the chunk itself
     private static final Object DICTIONARY_LOCK = new Object();
 
-    /** Loads the native library at its first use. */
+    /** Loads the native library on first use. */
     private static final class Library {
         static final boolean LOADED = load();
 
@@ -39,7 +38,7 @@ public final class ChunkCompression {
                 Native.load();
                 return true;
             } catch (LinkageError e) {
-                LOG.warn("Zstandard does not run on this host, so content travels to and from it uncompressed", e);
+                LOG.warn("Cannot load Zstandard; this host will send and receive content uncompressed", e);
                 return false;
             }
         }
@@ -47,12 +46,12 @@ public final class ChunkCompression {
 
     private ChunkCompression() {}
 
-    /** The best encoding that this host can read, given these bases. */
+    /** Returns the best encoding that this host can decode with these base chunks. */
     public static ChunkEncoding best(List<Digest> bases) {
         return Library.LOADED ? new ChunkEncoding(true, bases) : ChunkEncoding.RAW;
     }
 
-    /** Encodes a chunk; empty if this host cannot, or lacks a base. */
+    /** Encodes a chunk. Returns empty if Zstandard is unavailable or a base chunk is missing. */
     static Optional<byte[]> compress(byte[] chunk, ChunkEncoding encoding, DiskContentStore store) throws IOException {
         if (!Library.LOADED) {
             return Optional.empty();
@@ -70,10 +69,10 @@ public final class ChunkCompression {
     }
 
     /**
-     * The bytes of a chunk that has arrived; they are not verified yet. Empty if they cannot be decoded or have another
+     * Decodes a received chunk without verifying its digest. Returns empty if it cannot be decoded or has the wrong
      * length.
      *
-     * @throws IOException if this host has lost one of the bases
+     * @throws IOException if one of the base chunks is missing on this host
      */
     public static Optional<byte[]> restore(ArrivingChunk arrived, DiskContentStore store) throws IOException {
         ChunkEncoding encoding = arrived.encoding();
@@ -84,19 +83,23 @@ public final class ChunkCompression {
             if (!encoding.bases().isEmpty()) {
                 synchronized (DICTIONARY_LOCK) {
                     zstd.loadDict(dictionary(encoding.bases(), store)
-                            .orElseThrow(() -> new FileNotFoundException("one of " + encoding.bases() + " is lost")));
+                            .orElseThrow(() ->
+                                    new FileNotFoundException("A base chunk is missing: one of " + encoding.bases())));
                 }
             }
             byte[] bytes = new byte[arrived.chunk().length()];
             int length = zstd.decompressByteArray(bytes, 0, bytes.length, arrived.bytes(), 0, arrived.filled());
             return length == bytes.length ? Optional.of(bytes) : Optional.empty();
         } catch (ZstdException e) {
-            LOG.debug("{} cannot be decompressed", arrived.chunk().digest(), e);
+            LOG.debug("Cannot decompress chunk {}", arrived.chunk().digest(), e);
             return Optional.empty();
         }
     }
 
-    /** A zero and the bases in their order. Without the zero, content could pass for a trained dictionary. */
+    /**
+     * Concatenates a zero byte and the base chunks. Without the zero byte, content could be mistaken for a trained
+     * dictionary.
+     */
     private static Optional<byte[]> dictionary(List<Digest> bases, DiskContentStore store) throws IOException {
         List<byte[]> parts = new ArrayList<>(List.of(new byte[1]));
         for (Digest base : bases) {

@@ -8,29 +8,29 @@ import org.bowline.content.chunk.ChunkEncoding;
 import org.bowline.content.store.DiskContentStore;
 
 /**
- * Chooses the encodings of the chunks on one channel. Most content is compressed already, and most new parts of an
- * update resemble nothing. So an encoding that has not helped several times in a row is tried only now and then. One
- * thread.
+ * Chooses the encoding of each chunk on one channel. Most content is already compressed, and most new parts of an
+ * update resemble no earlier data. An encoding that fails to help several times in a row is therefore tried only
+ * occasionally. Not thread-safe.
  */
 final class ChunkEncoder {
-    private static final int TRIES = 8; // after so many failures in a row, one chunk in so many is tried
-    private static final double MAX_COMPRESSED = 0.97; // of the chunk's length
-    private static final double MAX_DIFFERENCE = 0.8; // of what it takes without bases; less is not worth the CPU
+    private static final int TRIES = 8; // after this many consecutive failures, try only every nth chunk
+    private static final double MAX_COMPRESSED = 0.97; // fraction of the chunk's length
+    private static final double MAX_DIFFERENCE = 0.8; // fraction of the size without bases; smaller gains waste CPU
 
-    /** A chunk as it is sent. */
+    /** A chunk in its wire encoding. */
     record Encoded(byte[] bytes, ChunkEncoding encoding) {}
 
     private final DiskContentStore store;
     private int sinceCompressed; // chunks
     private int sinceDifference;
-    private Optional<Digest> firstBase = Optional.empty(); // the same for all chunks of one changed part
-    private Optional<Digest> secondBase = Optional.empty(); // of the first chunks of that part
+    private Optional<Digest> firstBase = Optional.empty(); // the same for all chunks of one changed region
+    private Optional<Digest> secondBase = Optional.empty(); // the second base at the start of that region
 
     ChunkEncoder(DiskContentStore store) {
         this.store = store;
     }
 
-    /** The next chunk is asked for; answers what is worth trying with it. */
+    /** Returns the encoding that is worth trying for the next requested chunk. */
     ChunkEncoding next(ChunkEncoding readable) {
         if (beginsPart(readable.bases())) {
             sinceDifference = 0;
@@ -41,7 +41,10 @@ final class ChunkEncoder {
         return readable.compressed() && isDue(sinceCompressed++) ? ChunkEncoding.COMPRESSED : ChunkEncoding.RAW;
     }
 
-    /** A channel outlives a content, and the next content may have the same bases: they then begin anew. */
+    /**
+     * Returns whether a new changed region starts. Channels are reused, so the next item may start over with the same
+     * bases.
+     */
     private boolean beginsPart(List<Digest> bases) {
         Optional<Digest> first = bases.stream().findFirst();
         Optional<Digest> second = bases.stream().skip(1).findFirst();
@@ -57,12 +60,12 @@ final class ChunkEncoder {
         return failures < TRIES || failures % TRIES == 0;
     }
 
-    /** A difference takes milliseconds, and the bases may be those of another content: the tries get rarer. */
+    /** Backs off progressively, because computing a delta takes milliseconds and the bases may be unrelated. */
     private static boolean isDifferenceDue(int failures) {
         return isDue(failures) && failures % Math.max(1, Integer.highestOneBit(failures) / TRIES) == 0;
     }
 
-    /** The shortest form of the chunk; waits for the disk if there are bases. */
+    /** Returns the smallest encoding of the chunk. Blocks on disk I/O if there are base chunks. */
     Encoded encode(byte[] chunk, ChunkEncoding tried) throws IOException {
         Encoded best = new Encoded(chunk, ChunkEncoding.RAW);
         Optional<byte[]> compressed = ChunkCompression.compress(chunk, ChunkEncoding.COMPRESSED, store);

@@ -22,30 +22,30 @@ import org.bowline.content.chunk.ChunkEncoding;
 import org.bowline.content.chunk.Digests;
 
 /**
- * The asking side of one channel. Several questions may be asked before the first answer is taken; the answers come in
- * the order of the questions. One thread at a time, but any thread may call {@link #close}.
+ * The client side of one channel. Requests can be pipelined, and responses arrive in request order. Not thread-safe,
+ * except for {@link #close}.
  */
 public final class ContentClient implements Closeable {
-    private static final Duration READ_TIMEOUT = Duration.ofSeconds(10); // for the next bytes
+    private static final Duration READ_TIMEOUT = Duration.ofSeconds(10); // per read
     private static final Duration MIN_TIMEOUT = Duration.ofMillis(1);
-    private static final Duration FREE_TIME = Duration.ofSeconds(30); // in which an answer may be as slow as it likes
-    private static final long MIN_RATE = 16 << 10; // bytes a second
+    private static final Duration GRACE_PERIOD = Duration.ofSeconds(30); // grace period before MIN_RATE is enforced
+    private static final long MIN_RATE = 16 << 10; // bytes per second
 
     private final Channel channel;
     private final DataInputStream in;
     private final OutputStream out;
-    private final Deque<Question> open = new ArrayDeque<>();
+    private final Deque<Request> open = new ArrayDeque<>();
     private final TransferRateLimit rate;
     private final LongSupplier nanoTime;
     private volatile boolean closed;
     private int next;
-    private long started; // nano time at which the current answer was awaited
-    private long received; // bytes of its payload
+    private long started; // nano time at which the wait for the current response began
+    private long received; // payload bytes of the current response
 
-    /** @param readable the best encoding that the answer may have */
-    private record Question(int id, ChunkEncoding readable) {}
+    /** @param readable the best encoding that the response may use */
+    private record Request(int id, ChunkEncoding readable) {}
 
-    /** The peer answers, but far too slowly. */
+    /** Thrown when the peer responds far too slowly. */
     public static final class SlowException extends IOException {
         private static final long serialVersionUID = 1L;
 
@@ -55,8 +55,8 @@ public final class ContentClient implements Closeable {
     }
 
     /**
-     * Gives an answer up that comes too slowly: after 30 s it must have brought 16 KiB a second on average. So a chunk
-     * takes 64 s at most, even if a byte comes now and then. The channel's own timeout limits each single read.
+     * Aborts a response that, after 30 s, has averaged less than 16 KiB per second. A chunk therefore takes at most 64
+     * s, even if the peer trickles bytes. The channel's own timeout limits each individual read.
      */
     private final class RateCheckedInput extends BulkInputStream {
         private final InputStream source;
@@ -68,22 +68,24 @@ public final class ContentClient implements Closeable {
         @Override
         public int read(byte[] into, int off, int len) throws IOException {
             long taken = nanoTime.getAsLong() - started;
-            if (taken > FREE_TIME.toNanos() && received < taken / 1_000_000 * MIN_RATE / 1000) {
-                throw new SlowException(received + " bytes of an answer in " + taken / 1_000_000_000 + " s");
+            if (taken > GRACE_PERIOD.toNanos() && received < taken / 1_000_000 * MIN_RATE / 1000) {
+                throw new SlowException("The host sent only " + received + " bytes in " + taken / 1_000_000_000 + " s");
             }
             return source.read(into, off, len);
         }
     }
 
-    /** Takes the bytes of an answer. */
+    /** Receives the payload of a response. */
     public interface Sink {
-        /** The answer begins, or begins anew: bytes that came before do not count. Only that of a chunk may. */
+        /**
+         * Called when the response starts or restarts. Earlier bytes must be discarded. Only chunk responses restart.
+         */
         default void begin(ChunkEncoding encoding) {}
 
         /**
-         * The next bytes of the answer.
+         * Reads the next bytes of the response.
          *
-         * @throws IOException to give the answer up: the channel must then be closed
+         * @throws IOException to abort the response, after which the channel must be closed
          */
         void accept(DataInputStream in, int length) throws IOException;
     }
@@ -111,14 +113,14 @@ public final class ContentClient implements Closeable {
     }
 
     /**
-     * Whether the peer has not closed the channel, as far as this host knows. Waits a millisecond; call it only while
-     * no answer is awaited.
+     * Returns whether the channel still appears to be open. Blocks for a millisecond. Call this only when no response
+     * is outstanding.
      */
     public boolean isAlive() {
         try {
             channel.readTimeout(MIN_TIMEOUT);
             channel.input().read();
-            return false; // closed, or an answer that nobody asked for
+            return false; // end of stream, or an unsolicited response
         } catch (SocketTimeoutException e) {
             return resetTimeout();
         } catch (IOException e) {
@@ -135,84 +137,84 @@ public final class ContentClient implements Closeable {
         }
     }
 
-    /** Whether it is open, and every question was answered to its end. */
+    /** Returns whether the channel is open and has no outstanding responses. */
     public boolean isIdle() {
         return !closed && open.isEmpty();
     }
 
-    public void askManifest(Digest manifest) throws IOException {
-        ask(ContentFrame.GET_MANIFEST, 0, Digests.bytes(manifest), ChunkEncoding.RAW);
+    public void requestManifest(Digest manifest) throws IOException {
+        send(ContentFrame.GET_MANIFEST, 0, Digests.bytes(manifest), ChunkEncoding.RAW);
     }
 
     /**
-     * Asks for a chunk.
+     * Requests a chunk.
      *
-     * @param readable the best encoding that the answer may have
-     * @param wait whether the peer is to wait some seconds for a chunk that it does not have yet
+     * @param readable the best encoding that the response may use
+     * @param wait whether the peer should wait a few seconds for a chunk that it does not have yet
      */
-    public void askChunk(Digest chunk, ChunkEncoding readable, boolean wait) throws IOException {
+    public void requestChunk(Digest chunk, ChunkEncoding readable, boolean wait) throws IOException {
         ByteBuffer digests = ByteBuffer.allocate((1 + readable.bases().size()) * Digests.LENGTH);
         digests.put(Digests.bytes(chunk));
         readable.bases().forEach(base -> digests.put(Digests.bytes(base)));
         int flags = (readable.compressed() ? ContentFrame.COMPRESSED : 0) | (wait ? ContentFrame.WAIT : 0);
-        ask(ContentFrame.GET_CHUNK, flags, digests.array(), readable);
+        send(ContentFrame.GET_CHUNK, flags, digests.array(), readable);
     }
 
     /**
-     * Asks for the next chunks of a running upload, and waits for the answer. No other answer may be outstanding.
+     * Requests the next chunks of a running upload, and waits for the response. No other response may be outstanding.
      *
-     * @param from how many of its chunks are known already
-     * @return a bare list of chunks; empty if the upload has ended
+     * @param from the number of chunks that are already known
+     * @return a chunk list without a header, or empty if the upload has ended
      */
     public Optional<byte[]> uploadChunks(long number, long from) throws IOException {
         byte[] payload = ByteBuffer.allocate(2 * Long.BYTES)
                 .putLong(number)
                 .putLong(from)
                 .array();
-        ask(ContentFrame.GET_UPLOAD, 0, payload, ChunkEncoding.RAW);
-        ByteArrayOutputStream answer = new ByteArrayOutputStream();
+        send(ContentFrame.GET_UPLOAD, 0, payload, ChunkEncoding.RAW);
+        ByteArrayOutputStream response = new ByteArrayOutputStream();
         boolean complete = take((in, length) -> {
-            if (answer.size() + length > ContentFrame.MAX_PAYLOAD) {
-                throw new IOException("an answer that is too long");
+            if (response.size() + length > ContentFrame.MAX_PAYLOAD) {
+                throw new IOException("The host sent an oversized chunk list");
             }
-            answer.write(in.readNBytes(length));
+            response.write(in.readNBytes(length));
         });
-        return complete ? Optional.of(answer.toByteArray()) : Optional.empty();
+        return complete ? Optional.of(response.toByteArray()) : Optional.empty();
     }
 
-    private void ask(int kind, int flags, byte[] payload, ChunkEncoding readable) throws IOException {
+    private void send(int kind, int flags, byte[] payload, ChunkEncoding readable) throws IOException {
         byte[] frame = new byte[ContentFrame.HEAD + payload.length];
         System.arraycopy(payload, 0, frame, ContentFrame.HEAD, payload.length);
-        open.add(new Question(next, readable));
+        open.add(new Request(next, readable));
         ContentFrame.write(out, frame, kind, flags, next++, payload.length);
     }
 
     /**
-     * Takes the next answer; waits for the peer.
+     * Reads the next response. Blocks on network I/O.
      *
-     * @return false if the peer does not have it; the sink may have taken some bytes all the same
-     * @throws SlowException if it takes longer than any usable link needs
+     * @return false if the peer does not have the data, although the sink may already have received some bytes
+     * @throws SlowException if the response is slower than any usable link would be
      */
     public boolean take(Sink sink) throws IOException {
-        Question question = open.element();
+        Request request = open.element();
         started = nanoTime.getAsLong();
         received = 0;
-        ContentFrame last = read(question, sink);
-        for (int again = 1; last.kind() == ContentFrame.AGAIN; again++) {
-            if (again > ContentFrame.MAX_AGAIN) {
-                throw new IOException("an answer that begins anew too often");
+        ContentFrame last = read(request, sink);
+        for (int restarts = 1; last.kind() == ContentFrame.AGAIN; restarts++) {
+            if (restarts > ContentFrame.MAX_AGAIN) {
+                throw new IOException("The host restarted its response too many times");
             }
-            last = read(question, sink);
+            last = read(request, sink);
         }
         open.remove();
         return last.kind() == ContentFrame.DATA;
     }
 
-    /** Reads an answer from its beginning; returns the frame that ended it. */
-    private ContentFrame read(Question question, Sink sink) throws IOException {
+    /** Reads a response from its start, and returns its final frame. */
+    private ContentFrame read(Request request, Sink sink) throws IOException {
         for (boolean first = true; ; first = false) {
             ContentFrame frame = ContentFrame.read(in);
-            ChunkEncoding encoding = encoding(frame, question);
+            ChunkEncoding encoding = encoding(frame, request);
             if (frame.kind() != ContentFrame.DATA) {
                 in.skipNBytes(frame.length());
                 return frame;
@@ -229,14 +231,14 @@ public final class ContentClient implements Closeable {
         }
     }
 
-    private static ChunkEncoding encoding(ContentFrame frame, Question question) throws IOException {
-        for (ChunkEncoding encoding : List.of(ChunkEncoding.RAW, ChunkEncoding.COMPRESSED, question.readable())) {
+    private static ChunkEncoding encoding(ContentFrame frame, Request request) throws IOException {
+        for (ChunkEncoding encoding : List.of(ChunkEncoding.RAW, ChunkEncoding.COMPRESSED, request.readable())) {
             boolean named = (frame.flags() & ContentFrame.ENCODING) == ContentFrame.flags(encoding);
-            if (named && frame.id() == question.id() && question.readable().allows(encoding)) {
+            if (named && frame.id() == request.id() && request.readable().allows(encoding)) {
                 return encoding;
             }
         }
-        throw new IOException("an answer that was not asked for: " + frame);
+        throw new IOException("The host sent an unexpected response: " + frame);
     }
 
     @Override

@@ -8,27 +8,26 @@ import java.nio.ByteBuffer;
 import org.bowline.content.chunk.ChunkEncoding;
 
 /**
- * One frame of {@code content/1}. The side that opened the channel asks, as often as it likes and without waiting; the
- * other answers the questions in their order.
+ * One frame of {@code content/1}. The side that opened the channel sends any number of pipelined requests, and the
+ * other side responds in order.
  *
- * <p>A frame, big endian: kind (1 byte), flags (1), zero (2), number of the question (4), length of the payload (4),
- * payload.
+ * <p>Frame layout, big-endian: kind (1 byte), flags (1), zero (2), request id (4), payload length (4), payload.
  *
  * <ul>
- *   <li>{@link #GET_MANIFEST}: the payload is its SHA-256.
- *   <li>{@link #GET_CHUNK}: its SHA-256, then that of each base. The flags name the best encoding that the asker reads,
- *       and may include {@link #WAIT}.
- *   <li>{@link #GET_UPLOAD}: the number of a running upload (8 bytes), and how many of its chunks the asker knows (8).
- *       The answer lists the next ones.
- *   <li>An answer is {@link #DATA} as often as needed, the last with {@link #LAST}. Its flags name its encoding. A host
- *       sends the last frame only after it has verified the bytes; else {@link #NOT_HERE} ends the answer, or
- *       {@link #AGAIN} begins it anew. {@link #UNKNOWN} answers a question that this release does not know.
+ *   <li>{@link #GET_MANIFEST}: the payload is the manifest's SHA-256.
+ *   <li>{@link #GET_CHUNK}: the chunk's SHA-256, followed by that of each base chunk. The flags specify the best
+ *       encoding that the client accepts, and may include {@link #WAIT}.
+ *   <li>{@link #GET_UPLOAD}: the number of a running upload (8 bytes), and how many of its chunks the client already
+ *       knows (8). The response lists the next chunks.
+ *   <li>A response consists of {@link #DATA} frames whose flags specify the encoding. The final frame has the
+ *       {@link #LAST} flag, and is sent only after the data has been verified. Otherwise {@link #NOT_HERE} ends the
+ *       response, or {@link #AGAIN} restarts it. {@link #UNKNOWN} is the response to an unsupported request.
  * </ul>
  *
- * @param kind what it is
+ * @param kind the frame type
  * @param flags see above
- * @param id of the question
- * @param length of the payload in bytes
+ * @param id the request id
+ * @param length the payload length in bytes
  */
 record ContentFrame(int kind, int flags, int id, int length) {
     static final int GET_MANIFEST = 1;
@@ -39,30 +38,32 @@ record ContentFrame(int kind, int flags, int id, int length) {
     static final int UNKNOWN = 19;
     static final int AGAIN = 20;
 
-    /** Flag of an answer: it ends with this frame. */
+    /** Response flag: this is the final frame. */
     static final int LAST = 1;
-    /** Flag of a question: if the chunk is not there yet, pass it on when it arrives. */
+    /** Request flag: if the chunk has not arrived yet, forward it when it does. */
     static final int WAIT = 1;
     /** Flag: compressed, see {@link ChunkEncoding}. */
     static final int COMPRESSED = 0x10;
-    /** Flag of an answer: compressed with the bases of the question. */
+    /** Response flag: compressed against the base chunks of the request. */
     static final int DIFFERENCE = 0x20;
-    /** All flags that name encodings, also those of later releases. */
+    /** The mask of all encoding flags, including those reserved for later releases. */
     static final int ENCODING = 0xf0;
 
-    /** How often one answer may begin anew. */
+    /** The maximum number of times that a response may restart. */
     static final int MAX_AGAIN = 3;
 
     static final int HEAD = 12; // bytes
-    /** Bytes of payload that a frame may have: small, so that bulk never blocks a line for long. */
+    /** The maximum payload in bytes. It is small so that bulk transfers never block a connection for long. */
     static final int MAX_PAYLOAD = 128 << 10;
 
-    /** The flags of an answer in that encoding. */
+    /** Returns the response flags for an encoding. */
     static int flags(ChunkEncoding encoding) {
         return (encoding.compressed() ? COMPRESSED : 0) | (encoding.bases().isEmpty() ? 0 : DIFFERENCE);
     }
 
-    /** Writes a frame whose payload lies in {@code frame} already, behind {@link #HEAD} free bytes. */
+    /**
+     * Writes a frame. The payload must already be in {@code frame}, after {@link #HEAD} bytes reserved for the header.
+     */
     static void write(OutputStream out, byte[] frame, int kind, int flags, int id, int length) throws IOException {
         ByteBuffer.wrap(frame)
                 .put((byte) kind)
@@ -74,16 +75,16 @@ record ContentFrame(int kind, int flags, int id, int length) {
     }
 
     /**
-     * Reads a head; the caller reads the payload.
+     * Reads a frame header. The caller reads the payload.
      *
-     * @throws EOFException if the channel ends before one
+     * @throws EOFException if the channel ends before a complete header
      */
     static ContentFrame read(DataInputStream in) throws IOException {
         ByteBuffer head = ByteBuffer.allocate(HEAD);
         in.readFully(head.array());
         ContentFrame frame = new ContentFrame(head.get(0) & 0xff, head.get(1) & 0xff, head.getInt(4), head.getInt(8));
         if (frame.length < 0 || frame.length > MAX_PAYLOAD) {
-            throw new IOException("frame of " + frame.length + " bytes");
+            throw new IOException("Invalid frame length: " + frame.length + " bytes");
         }
         return frame;
     }

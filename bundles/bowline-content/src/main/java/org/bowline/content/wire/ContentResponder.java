@@ -22,14 +22,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Answers the questions of one channel: from the disk, or with the bytes of a chunk while they arrive. It never
- * completes an answer whose bytes have another digest. One thread.
+ * Serves the requests of one channel, either from disk or by forwarding a chunk as it arrives. It never completes a
+ * response whose data does not match the digest. Not thread-safe.
  */
 final class ContentResponder {
     private static final Logger LOG = LoggerFactory.getLogger(ContentResponder.class);
-    private static final int PAYLOAD =
-            60 << 10; // bytes; four records of TLS, and what each host of a chain adds in delay
-    private static final int MAX_QUESTION = (1 + ChunkEncoding.MAX_BASES) * Digests.LENGTH; // bytes
+    /** In bytes: four TLS records. Each host of a chain adds the latency of one such frame. */
+    private static final int PAYLOAD = 60 << 10;
+
+    private static final int MAX_REQUEST = (1 + ChunkEncoding.MAX_BASES) * Digests.LENGTH; // bytes
 
     private final DiskContentStore store;
     private final Semaphore memory;
@@ -38,9 +39,12 @@ final class ContentResponder {
     private final LongAdder sentBytes;
     private final ChunkEncoder encoder;
     private final byte[] frame = new byte[ContentFrame.HEAD + PAYLOAD];
-    private int id; // of the question that is being answered
+    private int id; // the id of the current request
 
-    /** @param memory one permit for each chunk that an answer keeps in memory; without one it comes from the disk */
+    /**
+     * @param memory one permit per chunk that a response holds in memory; without a permit, the chunk is streamed from
+     *     disk
+     */
     ContentResponder(
             DiskContentStore store, Semaphore memory, Duration maxWait, OutputStream out, LongAdder sentBytes) {
         this.maxWait = maxWait;
@@ -51,24 +55,24 @@ final class ContentResponder {
         this.encoder = new ChunkEncoder(store);
     }
 
-    /** Reads the payload of a question, and answers it. */
-    void answer(ContentFrame question, DataInputStream in) throws IOException {
-        id = question.id();
-        byte[] bytes = new byte[Math.min(question.length(), MAX_QUESTION)];
+    /** Reads the payload of a request and sends the response. */
+    void respond(ContentFrame request, DataInputStream in) throws IOException {
+        id = request.id();
+        byte[] bytes = new byte[Math.min(request.length(), MAX_REQUEST)];
         in.readFully(bytes);
-        in.skipNBytes(question.length() - bytes.length); // of a later release
+        in.skipNBytes(request.length() - bytes.length); // fields added by a later release
         ByteBuffer payload = ByteBuffer.wrap(bytes);
-        boolean answered = true;
-        if (question.kind() == ContentFrame.GET_CHUNK && bytes.length >= Digests.LENGTH) {
-            answered = chunk(digest(payload), encoding(question, payload), question.has(ContentFrame.WAIT));
-        } else if (question.kind() == ContentFrame.GET_MANIFEST && bytes.length >= Digests.LENGTH) {
-            answered = manifest(digest(payload));
-        } else if (question.kind() == ContentFrame.GET_UPLOAD && bytes.length >= 2 * Long.BYTES) {
-            answered = upload(payload.getLong(), payload.getLong());
+        boolean served = true;
+        if (request.kind() == ContentFrame.GET_CHUNK && bytes.length >= Digests.LENGTH) {
+            served = chunk(digest(payload), encoding(request, payload), request.has(ContentFrame.WAIT));
+        } else if (request.kind() == ContentFrame.GET_MANIFEST && bytes.length >= Digests.LENGTH) {
+            served = manifest(digest(payload));
+        } else if (request.kind() == ContentFrame.GET_UPLOAD && bytes.length >= 2 * Long.BYTES) {
+            served = upload(payload.getLong(), payload.getLong());
         } else {
             write(ContentFrame.UNKNOWN, 0, 0);
         }
-        if (!answered) {
+        if (!served) {
             write(ContentFrame.NOT_HERE, 0, 0);
         }
     }
@@ -76,15 +80,15 @@ final class ContentResponder {
     private static Digest digest(ByteBuffer payload) {
         byte[] hash = new byte[Digests.LENGTH];
         payload.get(hash);
-        return Digests.named(hash);
+        return Digests.from(hash);
     }
 
-    private static ChunkEncoding encoding(ContentFrame question, ByteBuffer payload) {
+    private static ChunkEncoding encoding(ContentFrame request, ByteBuffer payload) {
         List<Digest> bases = new ArrayList<>();
         while (payload.remaining() >= Digests.LENGTH) {
             bases.add(digest(payload));
         }
-        return question.has(ContentFrame.COMPRESSED) ? new ChunkEncoding(true, bases) : ChunkEncoding.RAW;
+        return request.has(ContentFrame.COMPRESSED) ? new ChunkEncoding(true, bases) : ChunkEncoding.RAW;
     }
 
     private boolean upload(long number, long from) throws IOException {
@@ -99,15 +103,15 @@ final class ContentResponder {
         Optional<InputStream> file = store.manifests().bytes(digest);
         boolean sent = file.isPresent() && stream(file.get(), ChunkCheck.digest(digest));
         if (file.isPresent() && !sent) {
-            store.checks().manifest(digest);
+            store.verifier().manifest(digest);
         }
         return sent;
     }
 
-    /** @param wait whether to wait for a chunk that is not here yet */
+    /** @param wait whether to wait for a chunk that has not arrived yet */
     private boolean chunk(Digest digest, ChunkEncoding readable, boolean wait) throws IOException {
         long deadline = deadline();
-        for (int again = 0; ; ) {
+        for (int restarts = 0; ; ) {
             long seen = store.arriving().changes();
             Optional<ArrivingChunk> arriving =
                     store.arriving().find(digest).filter(chunk -> wait && readable.allows(chunk.encoding()));
@@ -115,9 +119,9 @@ final class ContentResponder {
                 if (relay(arriving.get())) {
                     return true;
                 }
-                if (++again > ContentFrame.MAX_AGAIN
+                if (++restarts > ContentFrame.MAX_AGAIN
                         || store.arriving().find(digest).equals(arriving)) {
-                    return false; // it broke off too often, or stands still
+                    return false; // the incoming transfer failed too often or has stalled
                 }
                 write(ContentFrame.AGAIN, 0, 0);
                 deadline = deadline();
@@ -133,22 +137,24 @@ final class ContentResponder {
         return System.nanoTime() + maxWait.toNanos();
     }
 
-    /** Passes the bytes on as they come, and releases the permit. Answers false if the chunk did not arrive. */
+    /**
+     * Forwards the bytes as they arrive, and releases the permit. Returns false if the chunk did not arrive in full.
+     */
     private boolean relay(ArrivingChunk chunk) throws IOException {
         try {
             int flags = ContentFrame.flags(chunk.encoding());
             int sent = 0;
             while (true) {
-                int there = chunk.awaitMore(sent, deadline());
+                int available = chunk.awaitMore(sent, deadline());
                 if (chunk.isVerified()) {
                     send(chunk.bytes(), sent, chunk.filled(), flags | ContentFrame.LAST);
                     return true;
                 }
-                if (there == sent) {
+                if (available == sent) {
                     return false;
                 }
-                send(chunk.bytes(), sent, there, flags);
-                sent = there;
+                send(chunk.bytes(), sent, available, flags);
+                sent = available;
             }
         } finally {
             memory.release();
@@ -167,7 +173,7 @@ final class ContentResponder {
         Optional<InputStream> file = store.chunks().open(digest);
         boolean sent = file.isPresent() && stream(file.get(), store.chunks().check(digest));
         if (file.isPresent() && !sent) {
-            store.checks().chunk(digest);
+            store.verifier().chunk(digest);
         }
         return sent;
     }
@@ -182,18 +188,18 @@ final class ContentResponder {
         return true;
     }
 
-    /** Sends a file and closes it. Answers false, and sends no last frame, if the bytes are not the right ones. */
+    /** Sends a file and closes it. If verification fails, returns false without sending the final frame. */
     private boolean stream(InputStream file, ChunkCheck check) throws IOException {
         try (file) {
             int length = read(file, check);
             for (; length == PAYLOAD; length = read(file, check)) {
                 write(ContentFrame.DATA, 0, length);
             }
-            boolean right = check.isRight();
-            if (right) {
+            boolean intact = check.isIntact();
+            if (intact) {
                 write(ContentFrame.DATA, ContentFrame.LAST, length);
             }
-            return right;
+            return intact;
         }
     }
 
@@ -203,12 +209,12 @@ final class ContentResponder {
             check.update(frame, ContentFrame.HEAD, length);
             return length;
         } catch (IOException e) {
-            LOG.debug("The disk cannot read what another host asked for", e);
+            LOG.debug("Cannot read the content that another host requested", e);
             return 0;
         }
     }
 
-    /** Sends these bytes in one frame or more; only the last one may get the flag {@code LAST}. */
+    /** Sends the bytes in one or more frames. Only the last one can carry the {@code LAST} flag. */
     private void send(byte[] bytes, int from, int to, int flags) throws IOException {
         int at = from;
         do {

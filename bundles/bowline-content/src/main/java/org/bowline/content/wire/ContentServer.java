@@ -17,9 +17,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Gives other hosts the manifests and chunks that this one has or is receiving, whether or not the content is whole
- * here. Holds one frame in memory per channel, and 20 chunks for all channels together. Serves at most 256 channels at
- * once, 24 of one host, and closes others: who asked goes to another host, or comes again.
+ * Serves the manifests and chunks that this host has or is receiving, even if the item is still incomplete. Holds one
+ * frame in memory per channel, and 20 chunks across all channels. Serves at most 256 channels at once, and 24 per host.
+ * Further channels are closed, and their clients try another host or retry later.
  */
 @Component(service = {ProtocolHandler.class, ContentServer.class})
 public final class ContentServer implements ProtocolHandler {
@@ -27,17 +27,17 @@ public final class ContentServer implements ProtocolHandler {
     public static final String PROTOCOL = "content/1";
 
     private static final Logger LOG = LoggerFactory.getLogger(ContentServer.class);
-    private static final int QUESTIONS = 8 << 10; // bytes read ahead
+    private static final int READ_BUFFER_BYTES = 8 << 10;
     private static final int MAX_IN_MEMORY = 20; // chunks
     private static final Duration MAX_WAIT = Duration.ofSeconds(4); // for the next bytes of an arriving chunk
-    private static final int MOST = 256; // of the 1024 that all protocols share
-    private static final int MOST_PER_HOST = 24; // one that fetches has 21 at the most
+    private static final int MAX_CHANNELS = 256; // out of the 1024 channels that all protocols share
+    private static final int MAX_CHANNELS_PER_HOST = 24; // a fetching host opens at most 21
 
     private final DiskContentStore store;
     private final Duration maxWait;
     private final Semaphore memory = new Semaphore(MAX_IN_MEMORY);
     private final LongAdder sent = new LongAdder(); // bytes
-    private final ServingSlots slots = new ServingSlots(MOST, MOST_PER_HOST, System::nanoTime);
+    private final ServingSlots slots = new ServingSlots(MAX_CHANNELS, MAX_CHANNELS_PER_HOST, System::nanoTime);
 
     @Activate
     public ContentServer(@Reference DiskContentStore store) {
@@ -57,23 +57,23 @@ public final class ContentServer implements ProtocolHandler {
     @Override
     public void handle(Channel channel) throws IOException {
         if (!slots.take(channel)) {
-            LOG.debug("{} is one too many that asks for content; closed", channel.peer());
+            LOG.debug("Closing the content channel from {}: too many channels are open", channel.peer());
             return;
         }
         try {
-            DataInputStream in = new DataInputStream(new BufferedInputStream(channel.input(), QUESTIONS));
+            DataInputStream in = new DataInputStream(new BufferedInputStream(channel.input(), READ_BUFFER_BYTES));
             ContentResponder responder = new ContentResponder(store, memory, maxWait, channel.output(), sent);
             while (true) {
-                responder.answer(ContentFrame.read(in), in);
+                responder.respond(ContentFrame.read(in), in);
             }
         } catch (EOFException e) {
-            return; // the asker is done
+            return; // the client closed the channel
         } finally {
             slots.release(channel);
         }
     }
 
-    /** Bytes of payload that were sent so far. */
+    /** Returns the number of payload bytes sent so far. */
     long sent() {
         return sent.sum();
     }

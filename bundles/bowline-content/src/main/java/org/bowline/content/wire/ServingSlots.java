@@ -8,9 +8,9 @@ import org.bowline.api.identity.HostId;
 import org.bowline.api.transport.Channel;
 
 /**
- * Limits how many channels are served at the same time, in all and for each host, because each takes a thread of those
- * that all protocols share. Once all slots are taken, a new channel replaces the oldest one if that is older than a
- * minute, so that a release does not wait for bulk. Safe for use by any thread.
+ * Limits how many channels are served at the same time, in total and per host, because each occupies a thread from the
+ * pool that all protocols share. When all slots are taken, a new channel evicts the oldest one if that is more than a
+ * minute old, so that a release does not wait behind bulk transfers. Thread-safe.
  */
 final class ServingSlots {
     private static final Duration MIN_TIME = Duration.ofMinutes(1);
@@ -18,7 +18,7 @@ final class ServingSlots {
     private final int max;
     private final int maxPerHost;
     private final LongSupplier nanoTime;
-    private final Map<Channel, Long> taken = new LinkedHashMap<>(); // when; guarded by this
+    private final Map<Channel, Long> taken = new LinkedHashMap<>(); // start times; guarded by this
 
     ServingSlots(int max, int maxPerHost, LongSupplier nanoTime) {
         this.max = max;
@@ -27,7 +27,8 @@ final class ServingSlots {
     }
 
     /**
-     * Takes a slot until {@link #release}; answers false if there is none. May wait until another channel is closed.
+     * Takes a slot until {@link #release}, or returns false if none is available. May block while closing an evicted
+     * channel.
      */
     boolean take(Channel channel) {
         Channel oldest = null;
@@ -57,7 +58,7 @@ final class ServingSlots {
                 .count();
     }
 
-    /** Frees the slot of that channel. */
+    /** Frees the channel's slot. */
     synchronized void release(Channel channel) {
         taken.remove(channel);
     }

@@ -5,7 +5,7 @@ import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
 
-/** Offers the counters of the asking and the answering side as one service. */
+/** Exposes the client's and the server's traffic counters as one service. */
 @Component
 public final class TrafficCounters implements ContentTraffic {
     private final TransferRateLimit incoming;

@@ -13,9 +13,9 @@ import org.osgi.service.metatype.annotations.AttributeDefinition;
 import org.osgi.service.metatype.annotations.ObjectClassDefinition;
 
 /**
- * Limits how much content this host receives in a second, by the group's setting {@code bowline.transfer}. A change
- * counts at once, also for running transfers. Safe for use by any thread: a reader that is too fast waits here, and so
- * its sender has to wait too.
+ * Limits the rate at which this host receives content, according to the group's {@code bowline.transfer} setting.
+ * Changes apply immediately, even to running transfers. Thread-safe. A reader that exceeds the limit blocks, which
+ * applies backpressure to the sender.
  */
 @Component(
         service = {TransferRateLimit.class, SettingsForm.class},
@@ -25,15 +25,15 @@ public final class TransferRateLimit implements SettingsForm {
 
     private static final long SECOND = TimeUnit.SECONDS.toNanos(1);
 
-    /** The setting's field, which is 0 while it is not set. */
+    /** The configuration. The rate is 0 if it is not set. */
     @ObjectClassDefinition(
             id = PID,
             name = "Transfer limit",
-            description = "How much of the network content may take on its way to the hosts.")
+            description = "Limits the network bandwidth that is used to sync content.")
     public @interface Config {
         @AttributeDefinition(
                 name = "MiB per second",
-                description = "That each host fetches at most. None: as fast as it goes.",
+                description = "The maximum download rate of each host. Leave empty for no limit.",
                 min = "1",
                 max = "10000")
         int mibPerSecond();
@@ -41,8 +41,8 @@ public final class TransferRateLimit implements SettingsForm {
 
     private final LongSupplier nanoTime;
     private final LongAdder taken = new LongAdder(); // bytes
-    private long bytesPerSecond; // 0: as fast as it goes; guarded by this
-    private long free; // nano time from which on more may come; guarded by this
+    private long bytesPerSecond; // 0 means unlimited; guarded by this
+    private long free; // nano time at which more data may be received; guarded by this
 
     @Activate
     public TransferRateLimit(Config config) {
@@ -55,7 +55,7 @@ public final class TransferRateLimit implements SettingsForm {
         limit(mibPerSecond);
     }
 
-    /** Without a limit. */
+    /** Returns an instance without a limit. */
     public static TransferRateLimit unlimited() {
         return new TransferRateLimit(0, System::nanoTime);
     }
@@ -74,7 +74,7 @@ public final class TransferRateLimit implements SettingsForm {
         bytesPerSecond = (long) mibPerSecond << 20;
     }
 
-    /** Waits as long as it takes until so many bytes fit into the rate. */
+    /** Blocks until the given number of bytes is within the rate limit. */
     void take(int bytes) throws IOException {
         taken.add(bytes);
         long wait = reserve(bytes);
@@ -83,17 +83,17 @@ public final class TransferRateLimit implements SettingsForm {
                 TimeUnit.NANOSECONDS.sleep(wait);
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
-                throw new InterruptedIOException("interrupted while content came too fast");
+                throw new InterruptedIOException("Interrupted while waiting for the transfer rate limit");
             }
         }
     }
 
-    /** Bytes that were received so far. */
+    /** Returns the number of bytes received so far. */
     long taken() {
         return taken.sum();
     }
 
-    /** Nanoseconds to wait until that many bytes are within the limit. */
+    /** Reserves bandwidth for the bytes, and returns the nanoseconds to wait. */
     synchronized long reserve(int bytes) {
         if (bytesPerSecond == 0) {
             return 0;

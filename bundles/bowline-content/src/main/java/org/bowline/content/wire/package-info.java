@@ -1,4 +1,4 @@
-/** The protocol {@code content/1}, by which hosts fetch manifests and chunks from each other. */
+/** The {@code content/1} protocol, which hosts use to fetch manifests and chunks from each other. */
 @NullMarked
 package org.bowline.content.wire;
 

@@ -23,13 +23,13 @@ class ChunkListTest {
         return written(ChunkingParameters.BY_MEMBERS, 64 * KIB, size, chunks, lengths);
     }
 
-    /** A manifest's bytes as anybody could write them. */
-    private static byte[] written(int way, int min, long size, long chunks, int[] lengths) throws IOException {
+    /** Writes a manifest without any validation. */
+    private static byte[] written(int method, int min, long size, long chunks, int[] lengths) throws IOException {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         DataOutputStream out = new DataOutputStream(bytes);
         out.writeBytes("BWLM");
         out.writeByte(1);
-        out.writeByte(way);
+        out.writeByte(method);
         out.writeInt(min);
         out.writeInt(256 * KIB);
         out.writeInt(ChunkingParameters.MAX_CHUNK);
@@ -53,7 +53,7 @@ class ChunkListTest {
         }
     }
 
-    private static void malformed(byte[] manifest) {
+    private static void assertMalformed(byte[] manifest) {
         assertThatThrownBy(() -> count(manifest)).isInstanceOf(MalformedException.class);
     }
 
@@ -62,30 +62,30 @@ class ChunkListTest {
         int size = 64 * KIB + 64 * KIB + 1;
 
         assertThat(count(manifest(64 * KIB, size, 3, 64 * KIB, 64 * KIB, 1))).isEqualTo(3);
-        malformed(manifest(64 * KIB, size, 3, 64 * KIB, 1, 64 * KIB));
-        malformed(manifest(64 * KIB, size, 3, 64 * KIB, 64 * KIB, 0));
-        malformed(manifest(64 * KIB, size, 3, 64 * KIB, 64 * KIB, ChunkingParameters.MAX_CHUNK + 1));
+        assertMalformed(manifest(64 * KIB, size, 3, 64 * KIB, 1, 64 * KIB));
+        assertMalformed(manifest(64 * KIB, size, 3, 64 * KIB, 64 * KIB, 0));
+        assertMalformed(manifest(64 * KIB, size, 3, 64 * KIB, 64 * KIB, ChunkingParameters.MAX_CHUNK + 1));
     }
 
     @Test
     void anArchiveMayHaveTwoShortChunksForEachMebibyteButNeverMillions() throws IOException {
         assertThat(count(archiveOfTinyChunks(3 << 20, 8))).isEqualTo(8);
-        malformed(archiveOfTinyChunks(3 << 20, 9));
+        assertMalformed(archiveOfTinyChunks(3 << 20, 9));
         assertThat(count(archiveOfTinyChunks(1L << 40, 8194))).isEqualTo(8194);
-        malformed(archiveOfTinyChunks(1L << 40, 8195));
+        assertMalformed(archiveOfTinyChunks(1L << 40, 8195));
     }
 
     @Test
-    void aHeadCannotPromiseMillionsOfTinyChunks() throws IOException {
-        malformed(manifest(1, 100L << 20, 100L << 20));
-        malformed(manifest(64 * KIB, 100L << 20, 100L << 20));
-        malformed(manifest(64 * KIB, 0, -1));
+    void aHeaderCannotDeclareMillionsOfTinyChunks() throws IOException {
+        assertMalformed(manifest(1, 100L << 20, 100L << 20));
+        assertMalformed(manifest(64 * KIB, 100L << 20, 100L << 20));
+        assertMalformed(manifest(64 * KIB, 0, -1));
     }
 
     @Test
-    void aManifestThatEndsEarlyIsNone() throws IOException {
-        malformed(manifest(64 * KIB, 100, 1));
-        malformed(new byte[3]);
-        malformed(new byte[Manifest.HEAD]);
+    void aTruncatedManifestIsRejected() throws IOException {
+        assertMalformed(manifest(64 * KIB, 100, 1));
+        assertMalformed(new byte[3]);
+        assertMalformed(new byte[Manifest.HEAD]);
     }
 }

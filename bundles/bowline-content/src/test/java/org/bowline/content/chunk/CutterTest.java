@@ -20,7 +20,7 @@ class CutterTest {
         return FastCdcTest.cut(bytes, bytes.length);
     }
 
-    /** So many that several cuts fall into headers. */
+    /** Returns enough small members that several chunk boundaries fall inside headers. */
     private static byte[][] smallMembers() {
         return IntStream.range(0, 8000).mapToObj(i -> Tars.member(1 + i % 900)).toArray(byte[][]::new);
     }
@@ -41,7 +41,7 @@ class CutterTest {
     }
 
     @Test
-    void aCompressedMemberIsCutInEqualParts() throws IOException {
+    void aCompressedMemberIsSplitIntoFixedSizeChunks() throws IOException {
         assertThat(cut(Tars.of(gzip))).extracting(Chunk::length).containsExactly(512, MIB, MIB, 100, 412 + 1024);
     }
 
@@ -53,14 +53,14 @@ class CutterTest {
     }
 
     @Test
-    void partsMakeNoDifference() throws IOException {
+    void boundariesDoNotDependOnHowTheInputIsSplit() throws IOException {
         byte[] archive = mixedArchive();
 
         assertThat(FastCdcTest.cut(archive, 333)).isEqualTo(cut(archive));
     }
 
     @Test
-    void aNewCutterGoesOnBehindAnyChunk() throws IOException {
+    void aNewCutterCanResumeAfterAnyChunk() throws IOException {
         byte[] archive = mixedArchive();
         List<Chunk> chunks = cut(archive);
 
@@ -80,7 +80,7 @@ class CutterTest {
     }
 
     @Test
-    void nothingMayFollowAShortChunkThatNoMemberExplains() {
+    void aShortChunkThatIsNotAtAMemberBoundaryEndsTheContent() {
         Cutter cutter = new Cutter();
 
         cutter.replay(TarHeader.of("large", 2 * MIB));
@@ -104,7 +104,7 @@ class CutterTest {
     }
 
     @Test
-    void behindAHeaderThatCannotBeReadNoMemberIsFound() throws IOException {
+    void noMemberIsFoundAfterAnUnreadableHeader() throws IOException {
         byte[] archive = Tars.of(new byte[0], new byte[0], gzip);
         Arrays.fill(archive, 512, 1024, (byte) 0x80);
 
@@ -112,15 +112,15 @@ class CutterTest {
     }
 
     @Test
-    void onlySoManyMembersAreFound() {
-        TarMemberScanner position = new TarMemberScanner();
+    void theNumberOfLargeMembersIsLimited() {
+        TarMemberScanner scanner = new TarMemberScanner();
         byte[] member = Arrays.copyOf(TarHeader.of("large", MIB), 512 + MIB);
         int found = 0;
 
         for (int i = 0; i < TarMemberScanner.MAX_MEMBERS + 3; i++) {
-            int at = position.pass(member, 0, member.length);
-            found += position.isAtMemberStart() ? 1 : 0;
-            position.pass(member, at, member.length - at);
+            int at = scanner.advance(member, 0, member.length);
+            found += scanner.isAtMemberStart() ? 1 : 0;
+            scanner.advance(member, at, member.length - at);
         }
 
         assertThat(found).isEqualTo(TarMemberScanner.MAX_MEMBERS);

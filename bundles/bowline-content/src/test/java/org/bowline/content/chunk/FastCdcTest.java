@@ -21,13 +21,13 @@ class FastCdcTest {
         return bytes;
     }
 
-    /** Cuts what comes in parts of that size, each part an own stream. */
+    /** Chunks the input, feeding it as separate streams of the given size. */
     static List<Chunk> cut(byte[] bytes, int part) throws IOException {
         List<Chunk> chunks = new ArrayList<>();
         Chunker.Sink sink = new Chunker.Sink() {
             @Override
             public void read(byte[] from, int off, int len) {
-                // only the cuts matter here
+                // only the chunk boundaries matter here
             }
 
             @Override
@@ -45,11 +45,11 @@ class FastCdcTest {
     }
 
     /**
-     * Other figures here would mean that hosts of two releases share nothing. They were computed by a second
-     * implementation, in Python.
+     * If these values changed, hosts with different releases would share no chunks. They were computed by an
+     * independent implementation in Python.
      */
     @Test
-    void cutsAreFixedForEver() throws IOException {
+    void chunkBoundariesNeverChange() throws IOException {
         assertThat(FastCdc.gearTable()[0]).isEqualTo(-3589087347733181282L);
         assertThat(FastCdc.gearTable()[255]).isEqualTo(-635673608426269282L);
 
@@ -61,7 +61,7 @@ class FastCdcTest {
     }
 
     @Test
-    void partsMakeNoDifference() throws IOException {
+    void boundariesDoNotDependOnHowTheInputIsSplit() throws IOException {
         byte[] bytes = random(5_000_000, 7);
 
         assertThat(cut(bytes, 1_234_567)).isEqualTo(cut(bytes, bytes.length));
@@ -84,7 +84,7 @@ class FastCdcTest {
     }
 
     @Test
-    void chunksKeepTheirLimits() throws IOException {
+    void chunkSizesStayWithinTheLimits() throws IOException {
         List<Chunk> chunks = cut(random(64 << 20, 9), 64 << 20);
 
         assertThat(chunks.subList(0, chunks.size() - 1))
@@ -94,13 +94,13 @@ class FastCdcTest {
     }
 
     @Test
-    void zerosAreCutAtTheLongest() throws IOException {
+    void zerosProduceMaximumSizeChunks() throws IOException {
         assertThat(cut(new byte[3 << 20], 3 << 20))
                 .containsOnly(cut(new byte[1 << 20], 9).get(0));
     }
 
     @Test
-    void compressedContentIsCutInEqualParts() throws IOException {
+    void compressedContentIsSplitIntoFixedSizeChunks() throws IOException {
         byte[] gzip = random(2_500_000, 4);
         gzip[0] = 0x1f;
         gzip[1] = (byte) 0x8b;

@@ -4,11 +4,11 @@ import java.io.ByteArrayOutputStream;
 import java.util.Random;
 import org.bowline.base.archive.TarHeader;
 
-/** Makes tar archives for tests. */
+/** Builds tar archives for tests. */
 public final class Tars {
     private Tars() {}
 
-    /** An archive of these members; each is named after its length. */
+    /** Builds an archive of these members, each named after its length. */
     public static byte[] of(byte[]... members) {
         ByteArrayOutputStream tar = new ByteArrayOutputStream();
         for (byte[] member : members) {
@@ -20,14 +20,14 @@ public final class Tars {
         return tar.toByteArray();
     }
 
-    /** Random bytes, the same for the same length. */
+    /** Returns random bytes, seeded by the length. */
     public static byte[] member(int length) {
         byte[] bytes = new byte[length];
         new Random(length).nextBytes(bytes);
         return bytes;
     }
 
-    /** As {@link #member}, but it begins as gzip does. */
+    /** Like {@link #member}, but starts with the gzip magic number. */
     public static byte[] gzipMember(int length) {
         byte[] bytes = member(length);
         bytes[0] = 0x1f;

@@ -62,7 +62,7 @@ class ImageArchiveFuzzTest {
     }
 
     @Test
-    void changedManifestsAndConfigurationsAreReadOrRefused() {
+    void mutatedManifestsAndConfigurationsAreReadOrRefused() {
         ObjectNode image = archive.image("amd64", LAYER);
         byte[][] valid = List.of(image, archive.index(image), archive.attachment("application/x.sig", image)).stream()
                 .map(descriptor -> archive.files()
@@ -80,7 +80,7 @@ class ImageArchiveFuzzTest {
     }
 
     @Test
-    void changedListsAreReadOrRefused() {
+    void mutatedListsAreReadOrRefused() {
         archive.list(Map.of(ImageNames.CONTAINERD, "app:1", "kind", "dev.hauler/sigs"), archive.image("", LAYER));
         archive.list("app:1", archive.image("amd64", LAYER));
         Map<String, byte[]> docker = new TestImages().save("db:1", LAYER).layout("");
@@ -98,7 +98,7 @@ class ImageArchiveFuzzTest {
     }
 
     @Test
-    void changedArchivesAreReadOrRefused() {
+    void mutatedArchivesAreReadOrRefused() {
         archive.list("app:1", archive.image("amd64", LAYER));
 
         Fuzz.feed(
@@ -130,7 +130,7 @@ class ImageArchiveFuzzTest {
     }
 
     @Test
-    void indexesThatMultiplyEachOtherAreRefused() {
+    void exponentiallyExpandingIndexesAreRefused() {
         ObjectNode descriptor = archive.image("", LAYER);
         for (int depth = 0; depth < 4; depth++) {
             descriptor = repeated(descriptor, 100);

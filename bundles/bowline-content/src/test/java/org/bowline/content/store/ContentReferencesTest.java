@@ -19,7 +19,7 @@ class ContentReferencesTest {
     @TempDir
     Path base;
 
-    private final List<Integer> forced = new ArrayList<>(); // how many files each time
+    private final List<Integer> forced = new ArrayList<>(); // the number of paths in each flush
 
     private ContentReferences<String> open() throws IOException {
         StoreLayout layout = new StoreLayout(base);
@@ -39,14 +39,14 @@ class ContentReferencesTest {
     }
 
     @Test
-    void manyChangesWaitOnceForTheirFilesAndOnceForTheFolder() throws IOException {
+    void aBatchFlushesItsFilesOnceAndTheDirectoryOnce() throws IOException {
         open().putAll(Map.of(A, "one", B, "two"));
 
         assertThat(forced).containsExactly(2, 1);
     }
 
     @Test
-    void aFileThatAPowerCutLeftEmptyTakesNoOtherWithIt() throws IOException {
+    void aFileEmptiedByAPowerFailureDoesNotAffectTheOthers() throws IOException {
         open().putAll(Map.of(A, "one", B, "two"));
 
         Files.write(new StoreLayout(base).refs().resolve(B.hex()), new byte[0]);

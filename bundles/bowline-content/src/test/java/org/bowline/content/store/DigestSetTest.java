@@ -9,7 +9,7 @@ class DigestSetTest {
     private static final int DIFFERENT = 10_000;
 
     @Test
-    void whatIsMarkedAgainTakesNoMoreMemory() {
+    void duplicatesTakeNoExtraMemory() {
         DigestSet marks = new DigestSet();
 
         for (int revision = 0; revision < 5; revision++) {
@@ -27,7 +27,7 @@ class DigestSetTest {
                 .hasSizeLessThan(2 * DIFFERENT);
     }
 
-    /** Another for each number, in no order, as digests are. */
+    /** Returns a distinct pseudo-random value for each number, like a digest. */
     private static long mark(long number) {
         return number * 0x9e3779b97f4a7c15L;
     }

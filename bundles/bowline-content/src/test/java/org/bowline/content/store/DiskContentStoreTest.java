@@ -59,9 +59,9 @@ class DiskContentStoreTest {
 
     private boolean reopenedWithUsage() throws Exception {
         store.close();
-        boolean noted = Files.exists(base.resolve("usage"));
+        boolean saved = Files.exists(base.resolve("usage"));
         store = DiskContentStore.at(base, 0);
-        return noted;
+        return saved;
     }
 
     private static byte[] random(int length, long seed) {
@@ -74,7 +74,7 @@ class DiskContentStoreTest {
         return new Chunk(Digests.digest(bytes, 0, bytes.length), bytes.length);
     }
 
-    /** Stores content of which each part is a chunk. */
+    /** Stores an item with one chunk per part. */
     private CatalogItem put(byte[]... parts) throws IOException {
         List<Chunk> chunks = new ArrayList<>();
         int size = 0;
@@ -87,7 +87,7 @@ class DiskContentStoreTest {
                 whole.update(part);
                 size += part.length;
             }
-            Digest content = Digests.named(whole.digest());
+            Digest content = Digests.from(whole.digest());
             draft.head(new Manifest(content, size, ChunkingParameters.PLAIN, chunks.size()));
             for (Chunk chunk : chunks) {
                 draft.chunk(chunk);
@@ -136,7 +136,7 @@ class DiskContentStoreTest {
     }
 
     @Test
-    void givesNoByteOfAChunkThatTheDiskHasDamaged() throws IOException {
+    void returnsNoDataFromACorruptChunk() throws IOException {
         byte[] one = random(70 * KIB, 1);
         byte[] two = random(90 * KIB, 2);
         CatalogItem item = put(one, two);
@@ -147,27 +147,27 @@ class DiskContentStoreTest {
 
         try (InputStream in = store.open(item.digest(), 0)) {
             assertThat(in.readNBytes(70 * KIB)).isEqualTo(one);
-            assertThatThrownBy(in::read).hasMessageContaining("damaged");
+            assertThatThrownBy(in::read).hasMessageContaining("corrupt");
             assertThatThrownBy(in::read).isInstanceOf(IOException.class);
         }
 
         assertThat(damaged).doesNotExist();
-        assertThat(store.checks().alarms()).isOne(); // so that it is fetched again
+        assertThat(store.verifier().alarms()).isOne(); // so that it is fetched again
     }
 
     @Test
-    void aChunkThatIsNotThereIsAReasonToLookForWhatElseHasVanished() throws IOException {
+    void aMissingChunkTriggersACompletenessCheck() throws IOException {
         byte[] bytes = random(70 * KIB, 1);
         CatalogItem item = put(bytes);
         Files.delete(store.layout().chunk(chunk(bytes).digest()));
 
         assertThatThrownBy(() -> store.open(item.digest(), 0)).isInstanceOf(FileNotFoundException.class);
 
-        assertThat(store.checks().alarms()).isOne();
+        assertThat(store.verifier().alarms()).isOne();
     }
 
     @Test
-    void equalChunksTakeTheirSpaceOnce() throws IOException {
+    void identicalChunksAreStoredOnce() throws IOException {
         byte[] same = random(100 * KIB, 3);
 
         put(same, same, same);
@@ -177,7 +177,7 @@ class DiskContentStoreTest {
     }
 
     @Test
-    void aKillLeavesOnlyWhatTheNextStartCleans() throws Exception {
+    void temporaryFilesAreRemovedAtTheNextStart() throws Exception {
         CatalogItem item = put(random(80 * KIB, 4));
         Files.write(base.resolve("tmp").resolve("half"), random(999, 5));
         ManifestFiles.Draft draft = store.manifests().draft();
@@ -190,15 +190,15 @@ class DiskContentStoreTest {
     }
 
     @Test
-    void sweepsWhatNothingNeeds() throws Exception {
+    void deletesUnreferencedChunksAndManifests() throws Exception {
         byte[] shared = random(80 * KIB, 6);
-        CatalogItem gone = put(shared, random(90 * KIB, 7));
+        CatalogItem retired = put(shared, random(90 * KIB, 7));
         CatalogItem kept = put(shared, random(95 * KIB, 8));
         byte[] written = random(70 * KIB, 9);
         try (ChunkBatch batch = store.batch()) {
             store.chunks().put(chunk(written), written, batch);
-            store.refs().remove(gone.digest());
-            store.sweepSoon();
+            store.refs().remove(retired.digest());
+            store.scheduleSweep();
 
             await().until(() -> store.space().used() < 250 * KIB);
             assertThat(store.chunks().has(chunk(written))).isTrue();
@@ -208,41 +208,41 @@ class DiskContentStoreTest {
             await().ignoreExceptions()
                     .until(() -> files(base.resolve("objects")).size() == 1);
         }
-        store.sweepSoon();
+        store.scheduleSweep();
         await().until(() -> !store.chunks().has(chunk(written)));
     }
 
     @Test
-    void sparesTheChunksOfAManifestThatTheDiskHasDamaged() throws Exception {
+    void keepsTheChunksOfACorruptManifest() throws Exception {
         byte[] bytes = random(80 * KIB, 6);
         CatalogItem item = put(bytes);
-        CatalogItem gone = put(random(90 * KIB, 7));
+        CatalogItem retired = put(random(90 * KIB, 7));
         Path manifest = store.layout().object(item.manifest());
         byte[] list = Files.readAllBytes(manifest);
-        list[Manifest.HEAD - 1 - Long.BYTES] ^= 1; // of the content's digest
+        list[Manifest.HEAD - 1 - Long.BYTES] ^= 1; // a byte of the content digest
         Files.write(manifest, list);
-        assertThat(store.checks().manifest(item.manifest())).isFalse();
+        assertThat(store.verifier().manifest(item.manifest())).isFalse();
 
-        store.refs().remove(gone.digest());
-        store.sweepSoon();
+        store.refs().remove(retired.digest());
+        store.scheduleSweep();
 
         await().until(() -> store.space().used() < 90 * KIB);
         assertThat(store.chunks().has(chunk(bytes))).isTrue();
     }
 
     @Test
-    void freesTheRestWhereAManifestIsNotValidAnyMore() throws Exception {
+    void anInvalidManifestDoesNotBlockGarbageCollection() throws Exception {
         byte[] one = random(80 * KIB, 6);
         byte[] two = random(70 * KIB, 8);
         CatalogItem item = put(one, two);
-        CatalogItem gone = put(random(90 * KIB, 7));
+        CatalogItem retired = put(random(90 * KIB, 7));
         Path manifest = store.layout().object(item.manifest());
         byte[] list = Files.readAllBytes(manifest);
-        list[Manifest.HEAD + Digests.LENGTH] = -1; // of the first chunk's length
+        list[Manifest.HEAD + Digests.LENGTH] = -1; // a byte of the first chunk's length
         Files.write(manifest, list);
 
-        store.refs().remove(gone.digest());
-        store.sweepSoon();
+        store.refs().remove(retired.digest());
+        store.scheduleSweep();
 
         await().until(() -> !store.chunks().has(chunk(random(90 * KIB, 7))));
         assertThat(store.chunks().has(chunk(one))).isTrue();
@@ -251,7 +251,7 @@ class DiskContentStoreTest {
     }
 
     @Test
-    void refusesWhatIsBeyondTheQuota() throws Exception {
+    void refusesWritesThatExceedTheQuota() throws Exception {
         reopen(100 * KIB);
         byte[] first = random(80 * KIB, 10);
         byte[] second = random(80 * KIB, 11);
@@ -261,14 +261,14 @@ class DiskContentStoreTest {
             assertThatThrownBy(() -> store.chunks().put(chunk(second), second, batch))
                     .isInstanceOfSatisfying(
                             RefusedException.class, e -> assertThat(e.refusal()).isEqualTo(Refusal.STORE_FULL))
-                    .hasMessage("Needs 80.0 KiB, has 20.0 KiB");
+                    .hasMessageContainingAll("80.0 KiB", "20.0 KiB");
             assertThat(store.space().free()).isEqualTo(20 * KIB); // kept while the batch is open
             assertThat(store.space().quota()).isEqualTo(100 * KIB);
         }
     }
 
     @Test
-    void aChunkThatAPowerCutLeftShortIsWrittenAgain() throws IOException {
+    void aChunkTruncatedByAPowerFailureIsRewritten() throws IOException {
         byte[] bytes = random(80 * KIB, 12);
         CatalogItem item = put(bytes);
         Path file = files(base.resolve("chunks")).get(0);
@@ -282,11 +282,11 @@ class DiskContentStoreTest {
     }
 
     @Test
-    void countsAfterACrashWhatACleanStopNotes() throws Exception {
+    void usageIsSavedOnShutdownAndRecountedAfterACrash() throws Exception {
         put(random(80 * KIB, 13));
         long used = store.space().used();
 
-        await("a stop that breaks off no sweep").until(this::reopenedWithUsage);
+        await("a shutdown that does not interrupt a sweep").until(this::reopenedWithUsage);
         assertThat(base.resolve("usage")).doesNotExist();
         assertThat(store.space().used()).isEqualTo(used);
 
@@ -301,9 +301,9 @@ class DiskContentStoreTest {
                         RefusedException.class, e -> assertThat(e.refusal()).isEqualTo(Refusal.BEING_UPDATED));
     }
 
-    /** Somebody may be at it while this part of the agent is replaced. */
+    /** A caller may still be using the old store while the module is being replaced. */
     @Test
-    void nothingIsWrittenBehindTheBackOfTheNextStore() throws Exception {
+    void aClosedStoreRefusesWrites() throws Exception {
         DiskContentStore old = store;
         byte[] late = random(80 * KIB, 14);
         reopen(0);
@@ -320,7 +320,7 @@ class DiskContentStoreTest {
     }
 
     @Test
-    void whoWritesWaitsForTheCountWhoReadsDoesNot() throws Exception {
+    void writersWaitForTheInitialCountButReadersDoNot() throws Exception {
         StoreCapacity capacity = new StoreCapacity(base, 100);
         CompletableFuture<Long> taken = CompletableFuture.supplyAsync(() -> {
             try {
@@ -342,10 +342,10 @@ class DiskContentStoreTest {
     }
 
     @Test
-    void takesNothingIfItCannotCount() throws Exception {
+    void refusesWritesIfTheInitialCountFails() throws Exception {
         StoreCapacity capacity = new StoreCapacity(base, 0);
 
-        capacity.uncountable(new IOException("a broken disk"));
+        capacity.countFailure(new IOException("a broken disk"));
 
         assertThatThrownBy(() -> capacity.take(1)).hasRootCauseMessage("a broken disk");
     }

@@ -30,7 +30,7 @@ class GarbageCollectorTest {
     @TempDir
     Path base;
 
-    private final SweepLock gate = new SweepLock();
+    private final SweepLock sweepLock = new SweepLock();
     private final Set<Digest> unforced = ConcurrentHashMap.newKeySet();
     private final ExecutorService threads = Executors.newSingleThreadExecutor();
     private StoreLayout layout;
@@ -43,11 +43,11 @@ class GarbageCollectorTest {
         layout.prepare();
         capacity = new StoreCapacity(base, 0);
         capacity.counted();
-        files = new ChunkFiles(layout, capacity, gate, unforced);
+        files = new ChunkFiles(layout, capacity, sweepLock, unforced);
     }
 
     @AfterEach
-    void end() {
+    void tearDown() {
         threads.shutdown();
     }
 
@@ -63,12 +63,12 @@ class GarbageCollectorTest {
     }
 
     private GarbageCollector sweeper(GarbageCollector.Roots roots) {
-        ChunkVerifier checks = new ChunkVerifier(layout, capacity, gate, unforced);
-        return new GarbageCollector(layout, capacity, gate, unforced, checks, roots);
+        ChunkVerifier verifier = new ChunkVerifier(layout, capacity, sweepLock, unforced);
+        return new GarbageCollector(layout, capacity, sweepLock, unforced, verifier, roots);
     }
 
-    /** Nothing must stay; something happens right after that was found out. */
-    private record NothingThen(SweepLock.Work<Boolean> then) implements GarbageCollector.Roots {
+    /** An empty root set that runs an action right after it has been read. */
+    private record EmptyRoots(SweepLock.Work<Boolean> then) implements GarbageCollector.Roots {
         @Override
         public void chunks(Consumer<Chunk> visitor) {}
 
@@ -84,11 +84,11 @@ class GarbageCollectorTest {
     }
 
     @Test
-    void leavesWhatAFetchFoundAfterTheRootsWereRead() throws IOException {
+    void keepsAChunkThatAFetchClaimsAfterTheRootsWereRead() throws IOException {
         Chunk counted = stored(1, batch());
         Chunk other = stored(2, batch());
 
-        sweeper(new NothingThen(() -> files.hold(counted, batch()))).sweep();
+        sweeper(new EmptyRoots(() -> files.hold(counted, batch()))).sweep();
 
         assertThat(files.has(counted)).isTrue();
         assertThat(files.has(other)).isFalse();
@@ -96,10 +96,10 @@ class GarbageCollectorTest {
     }
 
     @Test
-    void takesNothingAwayOnceItIsStopped() throws IOException {
+    void deletesNothingAfterItIsStopped() throws IOException {
         Chunk chunk = stored(1, batch());
         GarbageCollector[] stopped = new GarbageCollector[1];
-        stopped[0] = sweeper(new NothingThen(() -> {
+        stopped[0] = sweeper(new EmptyRoots(() -> {
             stopped[0].stop();
             return true;
         }));
@@ -110,7 +110,7 @@ class GarbageCollectorTest {
         assertThat(stopped[0].isDone()).isFalse();
     }
 
-    /** That manifest must stay, with its chunks. */
+    /** A root set with one manifest and its chunks. */
     private record Needed(Digest manifest) implements GarbageCollector.Roots {
         @Override
         public void chunks(Consumer<Chunk> visitor) {}
@@ -123,12 +123,12 @@ class GarbageCollectorTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    void freesNothingWhileAPartOfAManifestIsGone(boolean zeroed) throws IOException {
+    void deletesNothingWhilePartOfAManifestIsMissing(boolean zeroed) throws IOException {
         Chunk named = stored(1, batch());
         Chunk lost = stored(2, batch());
         Digest manifest;
         try (ManifestFiles.Draft draft =
-                new ManifestFiles(layout, capacity, gate, new ParallelForce(threads)).draft()) {
+                new ManifestFiles(layout, capacity, sweepLock, new ParallelForce(threads)).draft()) {
             draft.head(new Manifest(named.digest(), 1 << 20, ChunkingParameters.PLAIN, 2));
             draft.chunk(named);
             draft.chunk(lost);
@@ -148,19 +148,19 @@ class GarbageCollectorTest {
     }
 
     @Test
-    void theNextSweepAsksTheRootsAgain() throws IOException {
+    void theNextSweepReadsTheRootsAgain() throws IOException {
         Chunk chunk = stored(1, batch());
-        GarbageCollector held = sweeper(new NothingThen(() -> files.hold(chunk, batch())));
+        GarbageCollector held = sweeper(new EmptyRoots(() -> files.hold(chunk, batch())));
         held.sweep();
 
-        sweeper(new NothingThen(() -> true)).sweep();
+        sweeper(new EmptyRoots(() -> true)).sweep();
 
         assertThat(files.has(chunk)).isFalse();
         assertThat(unforced).isEmpty();
     }
 
     @Test
-    void whoCountsOnAChunkThatAnotherHasNotMadeSafeTakesItOver() throws IOException {
+    void aFetchFlushesAChunkThatAnotherWriterHasNotFlushedYet() throws IOException {
         ChunkBatch writer = batch();
         Chunk chunk = stored(1, writer);
         ChunkBatch fetch = batch();

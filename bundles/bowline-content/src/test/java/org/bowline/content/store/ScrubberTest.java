@@ -24,7 +24,7 @@ class ScrubberTest {
     Path base;
 
     private DiskContentStore store;
-    private ChunkBatch batch; // keeps the chunks from the sweep after the start
+    private ChunkBatch batch; // protects the chunks from the initial sweep
     private Scrubber scrubber;
 
     @BeforeEach
@@ -40,49 +40,49 @@ class ScrubberTest {
     }
 
     @Test
-    void setsAsideWhatTheDiskHasChanged() throws Exception {
-        Chunk sound = put(1, LONG_AGO);
+    void movesCorruptChunksOutOfTheStore() throws Exception {
+        Chunk intact = put(1, LONG_AGO);
         Chunk damaged = put(2, Duration.ZERO);
         damage(damaged, LONG_AGO);
 
-        scrubber.look();
+        scrubber.scrub();
 
-        assertThat(store.chunks().has(sound)).isTrue();
+        assertThat(store.chunks().has(intact)).isTrue();
         assertThat(store.chunks().has(damaged)).isFalse();
         assertThat(store.layout().damaged(damaged.digest())).exists();
         assertThat(store.space().used()).isEqualTo(LENGTH);
     }
 
     @Test
-    void setsAsideWhatTheDiskCannotRead() throws Exception {
+    void movesUnreadableChunksOutOfTheStore() throws Exception {
         Chunk unreadable = put(1, Duration.ZERO);
         Path file = store.layout().chunk(unreadable.digest());
         Files.delete(file);
-        Files.createDirectory(file); // it opens, and reading fails
+        Files.createDirectory(file); // a directory can be opened, but not read
 
-        assertThat(store.checks().chunk(unreadable.digest())).isFalse();
+        assertThat(store.verifier().chunk(unreadable.digest())).isFalse();
 
         assertThat(file).doesNotExist();
-        assertThat(store.checks().alarms()).isOne();
+        assertThat(store.verifier().alarms()).isOne();
     }
 
     @Test
-    void setsAsideWhatTheDiskHasEmptied() throws Exception {
+    void movesEmptyChunksOutOfTheStore() throws Exception {
         Chunk empty = put(1, Duration.ZERO);
         Path file = store.layout().chunk(empty.digest());
         Files.write(file, new byte[0]);
         age(empty, LONG_AGO);
 
-        scrubber.look();
+        scrubber.scrub();
 
         assertThat(file).doesNotExist();
     }
 
     @Test
-    void givesTheAlarmAfterEachLookForWhatHasVanished() throws Exception {
-        scrubber.look();
+    void triggersACompletenessCheckAfterEachPass() throws Exception {
+        scrubber.scrub();
 
-        assertThat(store.checks().alarms()).isOne();
+        assertThat(store.verifier().alarms()).isOne();
     }
 
     @Test
@@ -91,32 +91,32 @@ class ScrubberTest {
         Chunk young = put(2, Duration.ZERO);
         damage(young, Duration.ofDays(29));
 
-        scrubber.look();
+        scrubber.scrub();
         damage(read, Duration.ZERO); // right after it was read
-        scrubber.look();
+        scrubber.scrub();
 
         assertThat(store.chunks().has(read)).isTrue();
         assertThat(store.chunks().has(young)).isTrue();
     }
 
     @Test
-    void aTimeInTheFutureIsThatOfAWrongClock() throws Exception {
+    void aFileWithAFutureTimestampIsVerified() throws Exception {
         Chunk damaged = put(1, Duration.ZERO);
         damage(damaged, LONG_AGO.negated());
 
-        scrubber.look();
+        scrubber.scrub();
 
         assertThat(store.chunks().has(damaged)).isFalse();
     }
 
     @Test
-    void whoSendsAChunkAgainBringsTheRightBytesBack() throws Exception {
+    void storingAChunkAgainRepairsIt() throws Exception {
         Chunk damaged = put(1, Duration.ZERO);
         damage(damaged, Duration.ZERO);
 
         put(1, Duration.ZERO);
 
-        assertThat(store.checks().chunk(damaged.digest())).isTrue();
+        assertThat(store.verifier().chunk(damaged.digest())).isTrue();
         assertThat(store.space().used()).isEqualTo(LENGTH);
     }
 

@@ -21,22 +21,22 @@ class BulkSchedulerTest {
     }
 
     @Test
-    void codeComesFirstThenSmallBeforeLargeThenWhatAFollowerBrought() throws InterruptedException {
-        Job brought = added(Urgency.BROUGHT, 1);
+    void ordersCodeFirstThenUploadsBySizeThenContentFromFollowers() throws InterruptedException {
+        Job joined = added(Urgency.FROM_FOLLOWER, 1);
         Job large = added(Urgency.UPLOADED, 100);
         Job small = added(Urgency.UPLOADED, 10);
         Job release = added(Urgency.CODE, 1000);
 
         for (Job job : new Job[] {release, small, large}) {
-            assertThat(runs(brought)).isFalse();
+            assertThat(runs(joined)).isFalse();
             assertThat(runs(job)).isTrue();
             scheduler.remove(job);
         }
-        assertThat(runs(brought)).isTrue();
+        assertThat(runs(joined)).isTrue();
     }
 
     @Test
-    void aMoreUrgentJobBeginsOnceTheRunningOneHasGivenWay() throws InterruptedException {
+    void aMoreUrgentJobStartsOnceTheRunningOneYields() throws InterruptedException {
         Job large = added(Urgency.UPLOADED, 100);
         assertThat(runs(large)).isTrue();
 

@@ -9,7 +9,7 @@ import java.util.stream.Collectors;
 import org.bowline.api.identity.HostId;
 import org.junit.jupiter.api.Test;
 
-/** Hosts are letters; {@code "b<a"} says that b fetches from a. */
+/** Hosts are represented by letters, and {@code "b<a"} means that b fetches from a. */
 class ChainTest {
     private static HostId id(int letter) {
         return new HostId(Character.toString(letter).repeat(HostId.LENGTH));
@@ -28,7 +28,7 @@ class ChainTest {
     }
 
     @Test
-    void eachHostAsksTheOneBeforeItRoundTheRing() {
+    void eachHostFetchesFromItsPredecessorInTheRing() {
         assertThat(chain('d', "abc", "c").source()).contains(id('c'));
         assertThat(chain('a', "bcd", "c").source()).contains(id('d'));
         assertThat(chain('b', "acd", "c").source()).contains(id('a'));
@@ -41,27 +41,27 @@ class ChainTest {
     }
 
     @Test
-    void thereIsNoChainWithoutAHolderThatMayBeAsked() {
+    void thereIsNoChainWithoutAnEligibleHolder() {
         assertThat(chain('b', "ad", "c").source()).isEmpty();
     }
 
     @Test
-    void aLateHostAsksTheEndOfTheChain() {
+    void aLateHostJoinsTheEndOfTheChain() {
         assertThat(chain('c', "abde", "a", "b<a", "d<b", "e<d").source()).contains(id('e'));
     }
 
     @Test
-    void theHostBehindADeadOneTakesItsPlace() {
+    void theSuccessorOfADeadHostTakesItsPlace() {
         assertThat(chain('d', "abe", "a", "b<a", "c<b", "e<d").source()).contains(id('b'));
     }
 
     @Test
-    void nobodyAsksAHostThatItFeedsItself() {
+    void aHostNeverFetchesFromADownstreamHost() {
         assertThat(chain('c', "abd", "a", "b<c", "d<b").source()).contains(id('a'));
     }
 
     @Test
-    void ofTwoWithOneSourceTheOneThatFeedsFewerMovesBehindTheOther() {
+    void ifTwoHostsShareASourceTheShorterChainMovesBehindTheLongerOne() {
         String[] fetching = {"b<a", "c<a", "d<c", "e<d"};
 
         assertThat(chain('b', "acde", "a", fetching).endOfOtherChain(id('a'))).contains(id('e'));
@@ -69,7 +69,7 @@ class ChainTest {
     }
 
     @Test
-    void manyWithOneSourceFormAChainInOneStep() {
+    void hostsThatShareASourceFormAChainInOneStep() {
         String[] fetching = {"b<a", "c<a", "d<a"};
 
         assertThat(chain('d', "abc", "a", fetching).endOfOtherChain(id('a'))).isEmpty();
@@ -78,7 +78,7 @@ class ChainTest {
     }
 
     @Test
-    void aHostThatThisOneAvoidsDoesNotKeepItFromJoiningTheChain() {
+    void anAvoidedHostDoesNotPreventJoiningTheChain() {
         String[] fetching = {"b<a", "c<a", "d<c", "e<d"};
 
         assertThat(chain('b', "ace", "a", fetching).endOfOtherChain(id('a'))).contains(id('e'));
@@ -91,7 +91,7 @@ class ChainTest {
     }
 
     @Test
-    void aSourceThatLiesAboutItsOwnIsComparedWithAHolder() {
+    void aSourceThatMisreportsItsOwnSourceIsComparedWithAHolder() {
         assertThat(chain('d', "abc", "a", "c<c").alternativeTo(id('c'))).contains(id('a'));
         assertThat(chain('d', "abc", "a", "c<b", "b<c").alternativeTo(id('c'))).contains(id('a'));
         assertThat(chain('d', "abce", "a", "c<e", "e<d").alternativeTo(id('c'))).contains(id('a'));

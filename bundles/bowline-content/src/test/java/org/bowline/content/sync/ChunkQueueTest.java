@@ -21,10 +21,10 @@ class ChunkQueueTest {
     @TempDir
     Path base;
 
-    /** Were all failures looked through for each question, this would take minutes. */
+    /** This would take minutes if every request scanned all failed chunks. */
     @Test
     @Timeout(30)
-    void hostsThatLackAllOfManyChunksAreSoonDoneWith() throws Exception {
+    void hostsThatAreMissingManyChunksAreProcessedQuickly() throws Exception {
         ByteBuffer entries = ByteBuffer.allocate(MANY * Chunk.ENCODED);
         for (int i = 0; i < MANY; i++) {
             entries.putInt(i).put(new byte[Digests.LENGTH - Integer.BYTES]).putInt(1);
@@ -34,21 +34,21 @@ class ChunkQueueTest {
 
         try (ChunkQueue queue = new ChunkQueue(store, new FetchProgress(MANY));
                 ChunkBatch batch = store.batch()) {
-            queue.add(ChunkList.bare(list));
+            queue.add(ChunkList.headerless(list));
             queue.complete();
-            assertThat(lacking(queue, batch)).isEqualTo(MANY);
-            assertThat(lacking(queue, batch)).isEqualTo(MANY);
+            assertThat(countRequests(queue, batch)).isEqualTo(MANY);
+            assertThat(countRequests(queue, batch)).isEqualTo(MANY);
             assertThat(queue.isDrained()).isFalse();
         }
         store.close();
     }
 
-    /** Asks a host that has nothing; answers how often. */
-    private static int lacking(ChunkQueue queue, ChunkBatch batch) throws IOException {
+    /** Simulates a host that has no chunks, and returns the number of requests. */
+    private static int countRequests(ChunkQueue queue, ChunkBatch batch) throws IOException {
         ChunkQueue.Visit visit = queue.visit();
         int asked = 0;
         for (var chunk = visit.next(batch); chunk.isPresent(); chunk = visit.next(batch)) {
-            visit.lacks(chunk.get());
+            visit.markMissing(chunk.get());
             asked++;
         }
         return asked;

@@ -32,23 +32,23 @@ class ContentReporterTest {
             new ContentReporter(presence, item -> read(), () -> free, () -> millis * 1_000_000);
 
     @Test
-    void progressAndFreeSpaceAreSaidOnceASecond() {
+    void progressAndFreeSpaceArePublishedOnceASecond() {
         changedAt(0);
-        Optional<String> freeBefore = said(HostContentReports.FREE);
+        Optional<String> freeBefore = published(HostContentReports.FREE);
         status = syncing(2);
         free /= 2;
 
         assertThat(changedAt(900)).isEqualTo(Duration.ofMillis(100));
-        assertThat(said().percent()).isEqualTo(1);
-        assertThat(said(HostContentReports.FREE)).isEqualTo(freeBefore);
+        assertThat(published().percent()).isEqualTo(1);
+        assertThat(published(HostContentReports.FREE)).isEqualTo(freeBefore);
 
         reportAt(1000);
-        assertThat(said().percent()).isEqualTo(2);
-        assertThat(said(HostContentReports.FREE)).isNotEqualTo(freeBefore);
+        assertThat(published().percent()).isEqualTo(2);
+        assertThat(published(HostContentReports.FREE)).isNotEqualTo(freeBefore);
     }
 
     @Test
-    void inALargeGroupProgressIsSaidEveryThreeSeconds() throws IOException {
+    void inALargeGroupProgressIsPublishedEveryThreeSeconds() throws IOException {
         for (int i = 0; i < 120; i++) {
             group.commit(Commit.of(Actor.SYSTEM, new Change.Admit(member("host-" + i))));
         }
@@ -56,22 +56,22 @@ class ContentReporterTest {
         status = syncing(2);
 
         reportAt(2999);
-        assertThat(said().percent()).isEqualTo(1);
+        assertThat(published().percent()).isEqualTo(1);
         reportAt(3000);
-        assertThat(said().percent()).isEqualTo(2);
+        assertThat(published().percent()).isEqualTo(2);
     }
 
     @Test
-    void aChangeOfStateIsSaidAtOnce() {
+    void aStateChangeIsPublishedImmediately() {
         changedAt(0);
 
-        status = new HostContentStatus(HostContentStatus.State.NOT_SYNCED, 1, 99, "", 0, "It is full", "Retire");
+        status = new HostContentStatus(HostContentStatus.State.NOT_SYNCED, 1, 99, "", 0, "The store is full", "Retire");
         changedAt(1);
-        assertThat(said().state()).isEqualTo(HostContentStatus.State.NOT_SYNCED);
+        assertThat(published().state()).isEqualTo(HostContentStatus.State.NOT_SYNCED);
 
         status = HostContentStatus.SYNCED;
         changedAt(2);
-        assertThat(said().state()).isEqualTo(HostContentStatus.State.SYNCED);
+        assertThat(published().state()).isEqualTo(HostContentStatus.State.SYNCED);
     }
 
     @Test
@@ -100,14 +100,14 @@ class ContentReporterTest {
         return status;
     }
 
-    private HostContentStatus said() {
-        return said(ContentReport.KEY)
+    private HostContentStatus published() {
+        return published(ContentReport.KEY)
                 .flatMap(text -> Json.parse(text, ContentReport.class))
                 .orElseThrow()
                 .status(Listed.entry(1).value(), Listed.entry(1).revision());
     }
 
-    private Optional<String> said(String key) {
+    private Optional<String> published(String key) {
         return presence.heard().get(self.id()).text(key);
     }
 

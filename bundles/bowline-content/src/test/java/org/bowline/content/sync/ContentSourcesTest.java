@@ -40,20 +40,20 @@ class ContentSourcesTest {
     private final TestIdentity self = new TestIdentity();
     private final HostId host = new TestIdentity().id();
     private final List<ScriptedChannel> opened = new ArrayList<>();
-    private final Silence silence = new Silence();
+    private final IdleInput idleTime = new IdleInput();
     private final MemoryGroup group =
             new MemoryGroup(new MemoryGroup.World(), new Member(self.id(), self.key(), TestHost.linkableFacts("a"), 0));
-    private final ContentSlice listing = new ContentSlice(group);
+    private final ContentSlice contentSlice = new ContentSlice(group);
     private final MemoryPresence.Board board = new MemoryPresence.Board();
     private final AtomicInteger reads = new AtomicInteger();
     private final ContentSources sources = new ContentSources(
             group,
-            new Opening(),
-            new HostContentReports(counting(new MemoryPresence(board, self.id(), "boot")), listing),
+            new RecordingPeers(),
+            new HostContentReports(counting(new MemoryPresence(board, self.id(), "boot")), contentSlice),
             new MemoryAudit(self.id()),
             TransferRateLimit.unlimited());
 
-    /** Counts how often all that was heard is copied. */
+    /** Counts how often the presence table is copied. */
     private Presence counting(Presence presence) {
         return (Presence) Proxy.newProxyInstance(
                 Presence.class.getClassLoader(), new Class<?>[] {Presence.class}, (proxy, method, args) -> {
@@ -62,7 +62,7 @@ class ContentSourcesTest {
                 });
     }
 
-    /** A member that says it has looked at the catalog up to that revision, and has all of it. */
+    /** Adds a member that reports having all content up to the given revision. */
     private HostId member(long revision) throws IOException {
         TestIdentity identity = new TestIdentity();
         Member member = new Member(identity.id(), identity.key(), TestHost.linkableFacts("b"), 0);
@@ -74,55 +74,55 @@ class ContentSourcesTest {
     }
 
     @Test
-    void whoSaysThatItHasTheContentIsAskedFirstAndAmongThoseWhoIsAskedLeast() throws IOException {
-        CatalogItem item = listing.add(Listed.entry(1).value(), Listed.ADMIN);
-        long listed = listing.get(item.digest()).orElseThrow().revision();
+    void holdersComeFirstStartingWithTheLeastUsed() throws IOException {
+        CatalogItem item = contentSlice.add(Listed.entry(1).value(), Listed.ADMIN);
+        long listed = contentSlice.get(item.digest()).orElseThrow().revision();
         HostId without = member(listed - 1);
         HostId busy = member(listed);
         HostId free = member(listed);
-        HostId gone = member(listed);
-        board.reachable(gone, false);
+        HostId unreachable = member(listed);
+        board.reachable(unreachable, false);
         sources.open(busy);
 
         assertThat(sources.candidates(sources.holders(item), Set.of())).containsExactly(free, busy, without);
     }
 
     @Test
-    void onlyWhoIsInReachAndSaysThatItHasTheContentCountsAsAHolder() throws IOException {
-        CatalogItem item = listing.add(Listed.entry(1).value(), Listed.ADMIN);
-        Entry<CatalogItem> listed = listing.get(item.digest()).orElseThrow();
+    void onlyReachableHostsThatReportTheItemCountAsHolders() throws IOException {
+        CatalogItem item = contentSlice.add(Listed.entry(1).value(), Listed.ADMIN);
+        Entry<CatalogItem> listed = contentSlice.get(item.digest()).orElseThrow();
         member(listed.revision() - 1);
-        HostId gone = member(listed.revision());
-        board.reachable(gone, false);
+        HostId unreachable = member(listed.revision());
+        board.reachable(unreachable, false);
         assertThat(sources.holders(item)).containsOnly(item.addedOn());
         assertThat(sources.held(List.of(listed))).isEmpty();
 
-        board.reachable(gone, true);
+        board.reachable(unreachable, true);
 
-        assertThat(sources.holders(item)).containsOnly(item.addedOn(), gone);
+        assertThat(sources.holders(item)).containsOnly(item.addedOn(), unreachable);
         assertThat(sources.held(List.of(listed))).containsExactly(item.digest());
     }
 
     @Test
-    void whoHasNoPlaceIsToldFromWhoDoesNotAnswerOrLies() throws IOException {
-        CatalogItem item = listing.add(Listed.entry(1).value(), Listed.ADMIN);
-        HostId holder = member(listing.get(item.digest()).orElseThrow().revision());
+    void aBusyHostIsDistinguishedFromAnUnreachableOrDishonestOne() throws IOException {
+        CatalogItem item = contentSlice.add(Listed.entry(1).value(), Listed.ADMIN);
+        HostId holder = member(contentSlice.get(item.digest()).orElseThrow().revision());
         IOException cause = new IOException("closed");
 
         sources.pause(holder, cause, true);
-        assertThat(sources.areBusy(item)).isTrue();
+        assertThat(sources.hasBusyHolder(item)).isTrue();
 
         sources.pause(holder, cause, false);
-        assertThat(sources.areBusy(item)).isFalse();
+        assertThat(sources.hasBusyHolder(item)).isFalse();
 
         sources.distrust(holder, "a wrong chunk");
         sources.pause(holder, cause, true);
-        assertThat(sources.areBusy(item)).isFalse();
+        assertThat(sources.hasBusyHolder(item)).isFalse();
     }
 
     @Test
-    void aChoiceAmongManyReadsPresenceAsOftenAsOneAmongFew() throws IOException {
-        CatalogItem item = listing.add(Listed.entry(1).value(), Listed.ADMIN);
+    void theNumberOfPresenceReadsDoesNotGrowWithTheGroup() throws IOException {
+        CatalogItem item = contentSlice.add(Listed.entry(1).value(), Listed.ADMIN);
         member(0);
         sources.candidates(sources.holders(item), Set.of());
         int few = reads.getAndSet(0);
@@ -136,7 +136,7 @@ class ContentSourcesTest {
     }
 
     @Test
-    void aChannelThatIsDoneWithServesTheNextContent() throws IOException {
+    void aReleasedChannelIsReused() throws IOException {
         ContentClient first = sources.open(host);
         sources.release(first, true);
         sources.closeIdle(true);
@@ -149,7 +149,7 @@ class ContentSourcesTest {
     void aChannelThatThePeerHasClosedIsReplaced() throws IOException {
         ContentClient first = sources.open(host);
         sources.release(first, true);
-        silence.ended = true;
+        idleTime.ended = true;
 
         assertThat(sources.open(host)).isNotSameAs(first);
         assertThat(opened).hasSize(2);
@@ -168,10 +168,10 @@ class ContentSourcesTest {
         assertThat(opened).extracting(ScriptedChannel::isClosed).containsExactly(true, false);
     }
 
-    private final class Opening implements Peers {
+    private final class RecordingPeers implements Peers {
         @Override
         public Channel open(HostId member, String protocol) {
-            ScriptedChannel channel = new ScriptedChannel(host, silence);
+            ScriptedChannel channel = new ScriptedChannel(host, idleTime);
             opened.add(channel);
             return channel;
         }
@@ -182,8 +182,8 @@ class ContentSourcesTest {
         }
     }
 
-    /** What a peer says that is silent until it ends. */
-    private static final class Silence extends InputStream {
+    /** The input from a peer that sends nothing until it closes the channel. */
+    private static final class IdleInput extends InputStream {
         private boolean ended;
 
         @Override
@@ -191,7 +191,7 @@ class ContentSourcesTest {
             if (ended) {
                 return -1;
             }
-            throw new SocketTimeoutException("nothing came");
+            throw new SocketTimeoutException("read timed out");
         }
     }
 }

@@ -24,19 +24,19 @@ class FetchFailureTest {
     }
 
     @Test
-    void whatNobodyHasIsSoughtLessAndLessOften() {
+    void retriesBackOffWhileNoHostHasTheItem() {
         assertThat(later(withoutSource(false, 1))).isLessThan(Duration.ofSeconds(1));
         assertThat(later(withoutSource(false, 9))).isGreaterThan(Duration.ofSeconds(50));
         assertThat(later(withoutSource(true, 9))).isZero();
     }
 
     @Test
-    void whatSomebodyHasAgainIsFetchedAtOnce() {
+    void anItemIsRetriedAsSoonAsAHostHasItAgain() {
         long now = System.nanoTime();
         FetchFailure failure =
                 new FetchFailure(NOTHING, 0, now, now + Duration.ofMinutes(1).toNanos(), 9);
 
-        assertThat(failure.isSearched()).isTrue();
+        assertThat(failure.isWaitingForHolder()).isTrue();
         assertThat(failure.isDue(() -> 0, false)).isFalse();
         assertThat(failure.isDue(() -> 0, true)).isTrue();
     }

@@ -57,7 +57,7 @@ class FetchQueueTest {
 
     private final TestIdentity self = Listed.IDENTITY;
     private final MemoryGroup group = new MemoryGroup(new MemoryGroup.World(), member(self));
-    private final Silent peers = new Silent();
+    private final UnresponsivePeers peers = new UnresponsivePeers();
     private final ExecutorService threads = Executors.newCachedThreadPool();
     private DiskContentStore store;
     private FetchQueue fetches;
@@ -66,7 +66,7 @@ class FetchQueueTest {
         return new Member(identity.id(), identity.key(), TestHost.linkableFacts("a"), 0);
     }
 
-    /** With another member, which never answers, and a store of 5 MiB. */
+    /** Sets up a 5 MiB store and a second member that never responds. */
     @BeforeEach
     void open() throws IOException {
         group.commit(Commit.of(Listed.ADMIN, new Change.Admit(member(new TestIdentity()))));
@@ -87,8 +87,8 @@ class FetchQueueTest {
         store.close();
     }
 
-    /** Whoever dials waits until the test ends. */
-    private static final class Silent implements Peers {
+    /** Blocks every connection attempt until the test ends. */
+    private static final class UnresponsivePeers implements Peers {
         private final AtomicInteger dialled = new AtomicInteger();
         private final CountDownLatch end = new CountDownLatch(1);
 
@@ -100,7 +100,7 @@ class FetchQueueTest {
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
             }
-            throw new IOException("nobody answered");
+            throw new IOException("no response");
         }
 
         @Override
@@ -109,8 +109,8 @@ class FetchQueueTest {
         }
     }
 
-    /** Content of which the list of chunks is here, and no chunk. */
-    private Entry<CatalogItem> begun(int number, int chunks) throws IOException {
+    /** Creates an item whose manifest is stored, but none of its chunks. */
+    private Entry<CatalogItem> started(int number, int chunks) throws IOException {
         long size = (long) chunks * MIB;
         try (ManifestFiles.Draft draft = store.manifests().draft()) {
             draft.head(new Manifest(Listed.digest(number), size, ChunkingParameters.COMPRESSED, chunks));
@@ -131,32 +131,32 @@ class FetchQueueTest {
     }
 
     @Test
-    void whatIsPromisedToAnotherFetchIsNotToldAsFree() throws IOException {
-        Entry<CatalogItem> first = begun(1, 3);
-        Entry<CatalogItem> second = begun(2, 4);
+    void spaceReservedForAnotherFetchIsNotReportedAsFree() throws IOException {
+        Entry<CatalogItem> first = started(1, 3);
+        Entry<CatalogItem> second = started(2, 4);
         run(List.of(first));
         await().until(() -> peers.dialled.get() == 1);
 
         run(List.of(first, second));
 
         await().until(() -> !fetches.status(second.value()).reason().isEmpty());
-        assertThat(fetches.status(second.value()).reason()).isEqualTo("The store is full: needs 4.0 MiB, has 2.0 MiB");
+        assertThat(fetches.status(second.value()).reason()).contains("4.0 MiB needed", "2.0 MiB free");
     }
 
     @Test
-    void noSpaceIsReservedForWhatNobodyMayHold() throws IOException {
+    void noSpaceIsReservedBeforeTheManifestIsFetched() throws IOException {
         Entry<CatalogItem> unknown = Listed.entry(1, 3 * MIB, Listed.digest(1));
-        Entry<CatalogItem> begun = begun(2, 4);
+        Entry<CatalogItem> started = started(2, 4);
         run(List.of(unknown));
         await().until(() -> peers.dialled.get() == 1);
 
-        run(List.of(unknown, begun));
+        run(List.of(unknown, started));
 
         await().until(() -> peers.dialled.get() == 2);
     }
 
     @Test
-    void whatHasNotFailedYetComesFirstThenWhatHasWaitedLongest() {
+    void newItemsComeFirstThenTheLongestWaitingRetries() {
         List<Entry<CatalogItem>> missing = new ArrayList<>();
         List.of(1, 2, 4, 3).forEach(number -> missing.add(Listed.entry(number)));
         long now = System.nanoTime();
@@ -172,7 +172,7 @@ class FetchQueueTest {
     }
 
     @Test
-    void whatARolloutWaitsForComesFirstThenWhatIsSmall() {
+    void releasesAndProvidersComeFirstThenSmallItems() {
         List<Entry<CatalogItem>> missing = new ArrayList<>();
         missing.add(bulk(1, Kind.IMAGE));
         missing.add(Listed.entry(2));
@@ -198,7 +198,7 @@ class FetchQueueTest {
     }
 
     @Test
-    void tinyContentsFollowEachOtherWithoutAnotherRunAndDoNotWaitForBulk() {
+    void tinyItemsAreFetchedBackToBackWithoutWaitingForBulkTransfers() {
         List<Entry<CatalogItem>> listed = new ArrayList<>(List.of(bulk(1, Kind.IMAGE), bulk(2, Kind.IMAGE)));
         IntStream.range(3, 1003).forEach(number -> listed.add(Listed.entry(number)));
 
@@ -211,7 +211,7 @@ class FetchQueueTest {
     }
 
     @Test
-    void tinyContentsShareAFetchAsLongAsTheyAreTinyTogether() {
+    void tinyItemsShareAFetchWhileTheirTotalSizeIsTiny() {
         run(IntStream.range(0, 4)
                 .mapToObj(number -> Listed.entry(number, MIB / 4, Listed.digest(number)))
                 .toList());
@@ -226,17 +226,17 @@ class FetchQueueTest {
     }
 
     @Test
-    void aFullStoreIsToldAsItIsNow() throws IOException {
-        Entry<CatalogItem> large = begun(1, 6);
+    void aFullStoreReportsItsCurrentFreeSpace() throws IOException {
+        Entry<CatalogItem> large = started(1, 6);
         run(List.of(large));
-        await().until(() -> fetches.status(large.value()).reason().endsWith("has 5.0 MiB"));
+        await().until(() -> fetches.status(large.value()).reason().endsWith("5.0 MiB free"));
 
         byte[] bytes = new byte[MIB];
         try (ChunkBatch batch = store.batch()) {
             store.chunks().put(new Chunk(Digests.digest(bytes, 0, MIB), MIB), bytes, batch);
         }
 
-        assertThat(fetches.status(large.value()).reason()).isEqualTo("The store is full: needs 6.0 MiB, has 4.0 MiB");
+        assertThat(fetches.status(large.value()).reason()).contains("6.0 MiB needed", "4.0 MiB free");
     }
 
     private static FetchFailure due(long since) {

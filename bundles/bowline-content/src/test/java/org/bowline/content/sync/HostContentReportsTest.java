@@ -34,7 +34,7 @@ class HostContentReportsTest {
     private final MemoryGroup group =
             new MemoryGroup(new MemoryGroup.World(), new Member(self.id(), self.key(), TestHost.linkableFacts("a"), 0));
 
-    private WantedContent wanted(int count) {
+    private WantedContent desired(int count) {
         Map<Digest, Entry<CatalogItem>> entries = new LinkedHashMap<>();
         for (int i = 1; i <= count; i++) {
             entries.put(Listed.digest(i), Listed.entry(i));
@@ -46,51 +46,51 @@ class HostContentReportsTest {
         return Json.parse(new String(report, StandardCharsets.UTF_8), ContentReport.class);
     }
 
-    private List<HostContentStatus> asRead(ContentReport report, WantedContent wanted) {
+    private List<HostContentStatus> asRead(ContentReport report, WantedContent desired) {
         ContentReport read = read(Json.bytes(report)).orElseThrow();
         List<HostContentStatus> holdings = new ArrayList<>();
-        wanted.entries().values().forEach(entry -> holdings.add(read.status(entry.value(), entry.revision())));
+        desired.entries().values().forEach(entry -> holdings.add(read.status(entry.value(), entry.revision())));
         return holdings;
     }
 
     @Test
-    void namesNothingWhenAllIsThere() {
-        ContentReport report = OwnContentReport.of(wanted(3), item -> HostContentStatus.SYNCED);
+    void listsNoMissingItemsWhenFullySynced() {
+        ContentReport report = OwnContentReport.of(desired(3), item -> HostContentStatus.SYNCED);
 
         assertThat(report.state()).isEqualTo(HostContentStatus.State.SYNCED);
         assertThat(report.percent()).isEqualTo(100);
         assertThat(report.missing()).isEmpty();
-        assertThat(report.revision()).isEqualTo(wanted(3).newest());
+        assertThat(report.revision()).isEqualTo(desired(3).newest());
     }
 
     @Test
-    void whatDoesNotFitIsNeverTakenForSynced() throws Exception {
-        WantedContent wanted = wanted(40);
+    void itemsThatDoNotFitIntoTheReportNeverCountAsSynced() throws Exception {
+        WantedContent desired = desired(40);
 
         ContentReport report =
-                OwnContentReport.of(wanted, item -> item.name().endsWith("1") ? HostContentStatus.SYNCED : STUCK);
+                OwnContentReport.of(desired, item -> item.name().endsWith("1") ? HostContentStatus.SYNCED : STUCK);
 
         assertThat(Json.bytes(report).length).isLessThanOrEqualTo(Presence.MAX_VALUE);
         assertThat(report.state()).isEqualTo(HostContentStatus.State.NOT_SYNCED);
         assertThat(report.reason()).isEqualTo("The store is full");
         assertThat(report.missing()).isNotEmpty();
-        List<HostContentStatus> seen = asRead(report, wanted);
+        List<HostContentStatus> seen = asRead(report, desired);
         assertThat(seen.get(0)).isEqualTo(HostContentStatus.SYNCED);
         assertThat(seen.get(1)).isEqualTo(STUCK);
         assertThat(seen.subList(11, 40)).doesNotContain(HostContentStatus.SYNCED);
     }
 
     @Test
-    void whatIsHeldIsSyncedAlsoBehindWhatDoesNotFit() throws Exception {
-        WantedContent wanted = wanted(30);
+    void storedItemsCountAsSyncedEvenIfEarlierItemsDoNotFitIntoTheReport() throws Exception {
+        WantedContent desired = desired(30);
         Set<String> stuck = Set.of("bundle 2", "bundle 3", "bundle 5", "bundle 8", "bundle 13");
 
         ContentReport report =
-                OwnContentReport.of(wanted, item -> stuck.contains(item.name()) ? STUCK : HostContentStatus.SYNCED);
+                OwnContentReport.of(desired, item -> stuck.contains(item.name()) ? STUCK : HostContentStatus.SYNCED);
 
         assertThat(Json.bytes(report).length).isLessThanOrEqualTo(Presence.MAX_VALUE);
         assertThat(report.missing()).hasSizeBetween(1, 4);
-        List<HostContentStatus> seen = asRead(report, wanted);
+        List<HostContentStatus> seen = asRead(report, desired);
         for (int i = 0; i < 30; i++) {
             boolean held = !stuck.contains("bundle " + (i + 1));
             assertThat(seen.get(i).equals(HostContentStatus.SYNCED)).isEqualTo(held);
@@ -98,8 +98,8 @@ class HostContentReportsTest {
     }
 
     @Test
-    void anOlderReleaseTakesNothingForSyncedThatIsNotNamed() throws Exception {
-        ContentReport report = OwnContentReport.of(wanted(9), item -> STUCK);
+    void anOlderReleaseDoesNotMistakeOmittedItemsForSynced() throws Exception {
+        ContentReport report = OwnContentReport.of(desired(9), item -> STUCK);
 
         ContentReport read = Json.MAPPER.readValue(Json.bytes(report), ContentReport.class);
 
@@ -111,29 +111,29 @@ class HostContentReportsTest {
     @ValueSource(
             strings = {"{}", "null", "{\"state\":\"synced\"}", "{\"state\":\"syncing\",\"missing\":{\"sha256:00\":{}}}"
             })
-    void wordsThatLackWhatEveryReportHasAreNone(String words) {
-        assertThat(read(words.getBytes(StandardCharsets.UTF_8))).isEmpty();
+    void aReportWithoutRequiredFieldsIsIgnored(String json) {
+        assertThat(read(json.getBytes(StandardCharsets.UTF_8))).isEmpty();
     }
 
     @Test
-    void whatCameLaterThanTheReportIsOnItsWay() throws Exception {
-        ContentReport told = new ContentReport(20, HostContentStatus.State.SYNCED, 100, "", "", Map.of(), 0, "");
-        ContentReport old = read(Json.bytes(told)).orElseThrow();
+    void itemsNewerThanTheReportCountAsSyncing() throws Exception {
+        ContentReport report = new ContentReport(20, HostContentStatus.State.SYNCED, 100, "", "", Map.of(), 0, "");
+        ContentReport old = read(Json.bytes(report)).orElseThrow();
         List<CatalogItem> items =
-                wanted(3).entries().values().stream().map(Entry::value).toList();
+                desired(3).entries().values().stream().map(Entry::value).toList();
 
         assertThat(old.status(items.get(1), 20)).isEqualTo(HostContentStatus.SYNCED);
         assertThat(old.status(items.get(2), 30).state()).isEqualTo(HostContentStatus.State.SYNCING);
     }
 
     @Test
-    void anyReportOfAnotherHost() {
-        ContentReport report = OwnContentReport.of(wanted(3), item -> STUCK);
+    void arbitraryReportsAreParsedOrIgnored() {
+        ContentReport report = OwnContentReport.of(desired(3), item -> STUCK);
 
         Fuzz.feed(
                 json -> {
                     Optional<ContentReport> read = read(json);
-                    read.ifPresent(told -> told.status(Listed.entry(1).value(), 1));
+                    read.ifPresent(parsed -> parsed.status(Listed.entry(1).value(), 1));
                     return read.orElse(null);
                 },
                 Json.bytes(report));

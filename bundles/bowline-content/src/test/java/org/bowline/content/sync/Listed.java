@@ -11,13 +11,12 @@ import org.bowline.api.identity.HostId;
 import org.bowline.testkit.TestIdentity;
 
 /**
- * Entries of a catalog, told apart by a number, with which their digests begin: each came ten revisions after the one
- * before.
+ * Creates numbered catalog entries. An entry's digest starts with its number, and its revision is ten times its number.
  */
 final class Listed {
     static final Actor ADMIN = new Actor("admin", "rest");
 
-    static final TestIdentity IDENTITY = new TestIdentity(); // of the leader
+    static final TestIdentity IDENTITY = new TestIdentity(); // the leader's identity
     static final HostId LEADER = IDENTITY.id();
 
     private Listed() {}

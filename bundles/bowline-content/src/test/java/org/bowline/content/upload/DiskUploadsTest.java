@@ -52,7 +52,7 @@ class DiskUploadsTest {
     private final TestIdentity identity = new TestIdentity();
     private final MemoryGroup group = new MemoryGroup(
             new MemoryGroup.World(), new Member(identity.id(), identity.key(), TestHost.linkableFacts("a"), 0));
-    private final ContentSlice listing = new ContentSlice(group);
+    private final ContentSlice contentSlice = new ContentSlice(group);
     private DiskContentStore store;
     private DiskUploads uploads;
 
@@ -67,7 +67,7 @@ class DiskUploadsTest {
     }
 
     private DiskUploads uploads() throws IOException {
-        return new DiskUploads(store, listing, group, new MemoryAudit(identity.id()));
+        return new DiskUploads(store, contentSlice, group, new MemoryAudit(identity.id()));
     }
 
     private void reopen(long quota) throws Exception {
@@ -94,7 +94,7 @@ class DiskUploadsTest {
         return new ByteArrayInputStream(bytes, from, to - from);
     }
 
-    private static InputStream breakingOff() {
+    private static InputStream failingStream() {
         return new InputStream() {
             @Override
             public int read() throws IOException {
@@ -103,14 +103,14 @@ class DiskUploadsTest {
         };
     }
 
-    private static void refused(Refusal refusal, ThrowingCallable act) {
+    private static void assertRefused(Refusal refusal, ThrowingCallable act) {
         assertThatThrownBy(act)
                 .isInstanceOfSatisfying(
                         RefusedException.class, e -> assertThat(e.refusal()).isEqualTo(refusal));
     }
 
-    /** That the rest of those bytes makes the upload whole. */
-    private void assertGoesOn(String id, byte[] bytes) throws IOException {
+    /** Asserts that sending the remaining bytes completes the upload. */
+    private void assertResumes(String id, byte[] bytes) throws IOException {
         int kept = (int) uploads.find(id).orElseThrow().offset();
         uploads.append(id, kept, part(bytes, kept, bytes.length));
         assertThat(bytes(uploads.finish(id, Optional.of(digest(bytes))).digest()))
@@ -124,7 +124,7 @@ class DiskUploadsTest {
     }
 
     @Test
-    void goesOnAfterARestartWithTheBytesItHad() throws Exception {
+    void resumesAtTheSameOffsetAfterARestart() throws Exception {
         byte[] bytes = random(7 * MIB, 1);
         String id =
                 uploads.create("bundle", OptionalLong.of(bytes.length), ADMIN).id();
@@ -142,7 +142,7 @@ class DiskUploadsTest {
     }
 
     @Test
-    void partsMakeTheSameContentAsTheWhole() throws Exception {
+    void uploadingInPartsProducesTheSameManifest() throws Exception {
         byte[] bytes = random(3 * MIB, 2);
         String whole = uploads.create("whole", OptionalLong.empty(), ADMIN).id();
         uploads.append(whole, 0, part(bytes, 0, bytes.length));
@@ -159,11 +159,11 @@ class DiskUploadsTest {
     }
 
     @Test
-    void aConnectionThatBreaksLosesNothingThatCame() throws Exception {
+    void aBrokenConnectionKeepsAllReceivedData() throws Exception {
         byte[] bytes = random(2 * MIB, 3);
         String id =
                 uploads.create("bundle", OptionalLong.of(bytes.length), ADMIN).id();
-        InputStream cut = new SequenceInputStream(part(bytes, 0, 1_500_000), breakingOff());
+        InputStream cut = new SequenceInputStream(part(bytes, 0, 1_500_000), failingStream());
 
         assertThatThrownBy(() -> uploads.append(id, 0, cut)).isInstanceOf(SocketException.class);
 
@@ -179,9 +179,9 @@ class DiskUploadsTest {
         String id = uploads.create("bundle", OptionalLong.of(1000), ADMIN).id();
         uploads.append(id, 0, part(bytes, 0, 999));
 
-        refused(Refusal.UPLOAD_TRUNCATED, () -> uploads.finish(id, Optional.empty()));
+        assertRefused(Refusal.UPLOAD_TRUNCATED, () -> uploads.finish(id, Optional.empty()));
 
-        assertThat(listing.all()).isEmpty();
+        assertThat(contentSlice.all()).isEmpty();
         uploads.append(id, 999, part(bytes, 999, 1000));
         assertThat(uploads.finish(id, Optional.empty()).digest()).isEqualTo(digest(bytes));
     }
@@ -191,32 +191,32 @@ class DiskUploadsTest {
         byte[] bytes = random(1001, 5);
         String id = uploads.create("bundle", OptionalLong.of(1000), ADMIN).id();
 
-        refused(Refusal.UPLOAD_TOO_LONG, () -> uploads.append(id, 0, part(bytes, 0, 1001)));
+        assertRefused(Refusal.UPLOAD_TOO_LONG, () -> uploads.append(id, 0, part(bytes, 0, 1001)));
 
-        assertThat(listing.all()).isEmpty();
-        assertThat(uploads.all()).isEmpty(); // else whoever asks how far it is would list a part
+        assertThat(contentSlice.all()).isEmpty();
+        assertThat(uploads.all()).isEmpty(); // otherwise a client could resume it and publish a partial file
     }
 
     @Test
-    void refusesAnotherOffset() throws Exception {
+    void refusesAWrongOffsetOrAnUnknownUpload() throws Exception {
         String id = uploads.create("bundle", OptionalLong.empty(), ADMIN).id();
 
-        refused(Refusal.UPLOAD_OFFSET, () -> uploads.append(id, 1, part(new byte[9], 0, 9)));
-        refused(Refusal.UPLOAD_UNKNOWN, () -> uploads.append("no", 0, part(new byte[9], 0, 9)));
-        refused(Refusal.UPLOAD_UNKNOWN, () -> uploads.finish("no", Optional.empty()));
-        refused(Refusal.UPLOAD_UNKNOWN, () -> uploads.cancel("no"));
+        assertRefused(Refusal.UPLOAD_OFFSET, () -> uploads.append(id, 1, part(new byte[9], 0, 9)));
+        assertRefused(Refusal.UPLOAD_UNKNOWN, () -> uploads.append("no", 0, part(new byte[9], 0, 9)));
+        assertRefused(Refusal.UPLOAD_UNKNOWN, () -> uploads.finish("no", Optional.empty()));
+        assertRefused(Refusal.UPLOAD_UNKNOWN, () -> uploads.cancel("no"));
     }
 
     @Test
-    void dropsWhatDoesNotHaveItsDigest() throws Exception {
+    void discardsAnUploadWithAWrongDigest() throws Exception {
         byte[] bytes = random(2 * MIB, 6);
         String id =
                 uploads.create("bundle", OptionalLong.of(bytes.length), ADMIN).id();
         uploads.append(id, 0, part(bytes, 0, bytes.length));
 
-        refused(Refusal.CHECKSUM_MISMATCH, () -> uploads.finish(id, Optional.of(digest(new byte[1]))));
+        assertRefused(Refusal.CHECKSUM_MISMATCH, () -> uploads.finish(id, Optional.of(digest(new byte[1]))));
 
-        assertThat(listing.all()).isEmpty();
+        assertThat(contentSlice.all()).isEmpty();
         assertThat(uploads.all()).isEmpty();
         await().until(() -> store.space().used() == 0);
     }
@@ -224,31 +224,31 @@ class DiskUploadsTest {
     @Test
     void aFullStoreStopsAnUploadAndACancelFreesIt() throws Exception {
         reopen(3 * MIB);
-        refused(Refusal.STORE_FULL, () -> uploads.create("bundle", OptionalLong.of(4 * MIB), ADMIN));
+        assertRefused(Refusal.STORE_FULL, () -> uploads.create("bundle", OptionalLong.of(4 * MIB), ADMIN));
         byte[] bytes = random(6 * MIB, 7);
         String id = uploads.create("bundle", OptionalLong.empty(), ADMIN).id();
 
-        refused(Refusal.STORE_FULL, () -> uploads.append(id, 0, part(bytes, 0, bytes.length)));
+        assertRefused(Refusal.STORE_FULL, () -> uploads.append(id, 0, part(bytes, 0, bytes.length)));
 
         long kept = uploads.find(id).orElseThrow().offset();
         assertThat(kept).isBetween(MIB * 1L, 3L * MIB);
         assertThat(store.held()).isEmpty();
-        assertThat(listing.all()).isEmpty();
+        assertThat(contentSlice.all()).isEmpty();
         uploads.cancel(id);
         await().until(() -> store.space().free() == 3 * MIB);
         assertThat(base.resolve("uploads")).isEmptyDirectory();
     }
 
     @Test
-    void goesOnWhenAFullStoreHasSpaceAgain() throws Exception {
+    void resumesWhenAFullStoreHasSpaceAgain() throws Exception {
         reopen(3 * MIB);
         byte[] bytes = random(6 * MIB, 8);
         String id = uploads.create("bundle", OptionalLong.empty(), ADMIN).id();
-        refused(Refusal.STORE_FULL, () -> uploads.append(id, 0, part(bytes, 0, bytes.length)));
+        assertRefused(Refusal.STORE_FULL, () -> uploads.append(id, 0, part(bytes, 0, bytes.length)));
 
         reopen(0);
 
-        assertGoesOn(id, bytes);
+        assertResumes(id, bytes);
     }
 
     @Test
@@ -268,7 +268,7 @@ class DiskUploadsTest {
     }
 
     @Test
-    void aHalfWrittenEntryOfTheListIsLeftOut() throws Exception {
+    void aPartiallyWrittenChunkListEntryIsIgnored() throws Exception {
         byte[] bytes = random(3 * MIB, 11);
         String id = uploads.create("bundle", OptionalLong.empty(), ADMIN).id();
         uploads.append(id, 0, part(bytes, 0, bytes.length));
@@ -280,11 +280,11 @@ class DiskUploadsTest {
 
         int kept = (int) uploads.find(id).orElseThrow().offset();
         assertThat(kept).isBetween(MIB, 3 * MIB - 1);
-        assertGoesOn(id, bytes);
+        assertResumes(id, bytes);
     }
 
     @Test
-    void anEntryThatAPowerCutLeftEmptyIsLeftOut() throws Exception {
+    void anEntryZeroedByAPowerFailureIsIgnored() throws Exception {
         byte[] bytes = random(3 * MIB, 12);
         String id = uploads.create("bundle", OptionalLong.empty(), ADMIN).id();
         uploads.append(id, 0, part(bytes, 0, MIB));
@@ -294,11 +294,11 @@ class DiskUploadsTest {
 
         reopen(0);
 
-        assertGoesOn(id, bytes);
+        assertResumes(id, bytes);
     }
 
     @Test
-    void whoTakesOverWhileBytesComeKnowsHowFarItIs() throws Exception {
+    void aNewInstanceResumesAnUploadThatWasStillReceivingData() throws Exception {
         byte[] bytes = random(12 * MIB, 13);
         String id = uploads.create("bundle", OptionalLong.empty(), ADMIN).id();
         uploads.append(id, 0, part(bytes, 0, 2 * MIB));
@@ -315,16 +315,16 @@ class DiskUploadsTest {
             }
         });
 
-        refused(Refusal.BEING_UPDATED, () -> before.append(id, 2 * MIB, taking));
+        assertRefused(Refusal.BEING_UPDATED, () -> before.append(id, 2 * MIB, taking));
 
-        assertGoesOn(id, bytes);
+        assertResumes(id, bytes);
     }
 
     @Test
-    void namesAreWhatPeopleCanRead() throws IOException {
+    void namesMustBePrintableAndPathSafe() throws IOException {
         for (String name :
                 new String[] {"", "  ", "/a", "a/", "a/../b", "a\nb", "a\u0000", "\u202eb", "x".repeat(201)}) {
-            refused(Refusal.CONTENT_NAME_INVALID, () -> uploads.create(name, OptionalLong.empty(), ADMIN));
+            assertRefused(Refusal.CONTENT_NAME_INVALID, () -> uploads.create(name, OptionalLong.empty(), ADMIN));
         }
         assertThat(uploads.create("Grüße v1.2 (final).tar.zst", OptionalLong.empty(), ADMIN)
                         .offset())
@@ -334,7 +334,7 @@ class DiskUploadsTest {
     }
 
     @Test
-    void aReleaseOfTheAgentIsKnownByItsFirstBytes() throws Exception {
+    void aReleaseIsRecognisedByItsFirstBytes() throws Exception {
         byte[] release = Arrays.copyOf(header("bowline-release.json"), 3 * MIB);
         byte[] longer = header("bowline-release.json.bak");
         byte[] below = header("x/bowline-release.json");
@@ -350,7 +350,7 @@ class DiskUploadsTest {
     }
 
     @Test
-    void aProviderIsKnownByItsFirstBytes() throws Exception {
+    void aProviderIsRecognisedByItsFirstBytes() throws Exception {
         byte[] provider = header("provider.yaml");
         byte[] pax = new TestTar()
                 .pax("mtime", "1.5")

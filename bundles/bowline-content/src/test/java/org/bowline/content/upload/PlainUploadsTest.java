@@ -33,7 +33,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Files that come in one request each, and what becomes of those that break off. */
+/** Tests single-request uploads, including interrupted ones. */
 class PlainUploadsTest {
     private static final Actor ADMIN = new Actor("admin", "rest");
     private static final int MIB = 1 << 20;
@@ -44,7 +44,7 @@ class PlainUploadsTest {
     private final TestIdentity identity = new TestIdentity();
     private final byte[] bytes = new byte[5 * MIB + 7];
     private MemoryGroup group;
-    private ContentSlice listing;
+    private ContentSlice contentSlice;
     private DiskContentStore store;
     private DiskUploads uploads;
 
@@ -53,13 +53,13 @@ class PlainUploadsTest {
         new Random(1).nextBytes(bytes);
         Member member = new Member(identity.id(), identity.key(), TestHost.linkableFacts("a"), 0);
         group = new MemoryGroup(new MemoryGroup.World(), member);
-        listing = new ContentSlice(group);
+        contentSlice = new ContentSlice(group);
         store = DiskContentStore.at(base, 0);
         uploads = uploads();
     }
 
     private DiskUploads uploads() throws IOException {
-        return new DiskUploads(store, listing, group, new MemoryAudit(identity.id()));
+        return new DiskUploads(store, contentSlice, group, new MemoryAudit(identity.id()));
     }
 
     @AfterEach
@@ -84,7 +84,7 @@ class PlainUploadsTest {
         return new ByteArrayInputStream(bytes, from, to - from);
     }
 
-    private void breakOffAt(int at) {
+    private void interruptAt(int at) {
         InputStream broken = new InputStream() {
             @Override
             public int read() throws IOException {
@@ -99,15 +99,15 @@ class PlainUploadsTest {
         return uploads.kept("bundle", ADMIN).orElseThrow().offset();
     }
 
-    private static void refused(Refusal refusal, ThrowingCallable act) {
+    private static void assertRefused(Refusal refusal, ThrowingCallable act) {
         assertThatThrownBy(act)
                 .isInstanceOfSatisfying(
                         RefusedException.class, e -> assertThat(e.refusal()).isEqualTo(refusal));
     }
 
     @Test
-    void whatBrokeOffGoesOnAtItsOffsetAlsoAfterARestart() throws Exception {
-        breakOffAt(3 * MIB);
+    void anInterruptedUploadResumesAtItsOffsetEvenAfterARestart() throws Exception {
+        interruptAt(3 * MIB);
         store.close();
         store = DiskContentStore.at(base, 0);
         uploads = uploads();
@@ -120,10 +120,10 @@ class PlainUploadsTest {
     }
 
     @Test
-    void whatBrokeOffIsSentAgainWhole() throws Exception {
-        breakOffAt(3 * MIB);
-        breakOffAt(MIB);
-        assertThat(kept()).isEqualTo(3 * MIB); // the longest beginning counts
+    void anInterruptedUploadCanBeSentAgainFromTheStart() throws Exception {
+        interruptAt(3 * MIB);
+        interruptAt(MIB);
+        assertThat(kept()).isEqualTo(3 * MIB); // the longest partial upload is kept
 
         assertThat(take("bundle", 0, part(0, bytes.length)).digest()).isEqualTo(digest(bytes));
 
@@ -131,32 +131,32 @@ class PlainUploadsTest {
     }
 
     @Test
-    void theEndOfAFileIsNotTakenWithoutItsBeginning() throws Exception {
-        refused(Refusal.UPLOAD_OFFSET, () -> take("bundle", 3, part(3, bytes.length)));
-        breakOffAt(MIB);
-        refused(Refusal.UPLOAD_OFFSET, () -> take("bundle", 3, part(3, bytes.length)));
-        refused(Refusal.UPLOAD_OFFSET, () -> take("other", MIB, part(MIB, bytes.length)));
+    void resumingRequiresAMatchingPartialUpload() throws Exception {
+        assertRefused(Refusal.UPLOAD_OFFSET, () -> take("bundle", 3, part(3, bytes.length)));
+        interruptAt(MIB);
+        assertRefused(Refusal.UPLOAD_OFFSET, () -> take("bundle", 3, part(3, bytes.length)));
+        assertRefused(Refusal.UPLOAD_OFFSET, () -> take("other", MIB, part(MIB, bytes.length)));
 
-        assertThat(listing.all()).isEmpty();
+        assertThat(contentSlice.all()).isEmpty();
         assertThat(kept()).isEqualTo(MIB);
     }
 
     @Test
-    void filesThatTheSenderTellsApartAreNotMixed() throws Exception {
-        breakOffAt(MIB);
+    void filesWithDifferentDigestsAreNotMixed() throws Exception {
+        interruptAt(MIB);
         byte[] other = Arrays.copyOf(bytes, bytes.length);
         other[0]++;
 
-        refused(
+        assertRefused(
                 Refusal.CHECKSUM_MISMATCH,
                 () -> take("bundle", MIB, part(MIB, bytes.length), Optional.of(digest(other))));
 
-        assertThat(listing.all()).isEmpty();
+        assertThat(contentSlice.all()).isEmpty();
         assertThat(uploads.all()).isEmpty();
     }
 
     @Test
-    void nothingIsKeptOfAFileWhoseLengthNobodyKnows() {
+    void anInterruptedUploadOfUnknownLengthIsDiscarded() {
         Announced file = new Announced("bundle", OptionalLong.empty(), Optional.empty());
         InputStream broken = new SequenceInputStream(part(0, MIB), new InputStream() {
             @Override
@@ -171,22 +171,22 @@ class PlainUploadsTest {
     }
 
     @Test
-    void theSameBytesAreListedUnderEachOfTheirNames() throws Exception {
+    void identicalContentAppearsUnderEachOfItsNames() throws Exception {
         CatalogItem first = take("one", 0, part(0, bytes.length));
 
         CatalogItem second = take("two", 0, part(0, bytes.length));
 
         assertThat(second.name()).isEqualTo("two");
         assertThat(take("two", 0, part(0, bytes.length))).isEqualTo(second);
-        assertThat(listing.get(first.digest()).orElseThrow().value().named())
+        assertThat(contentSlice.get(first.digest()).orElseThrow().value().named())
                 .extracting(CatalogItem::name)
                 .containsExactly("one", "two");
-        refused(
+        assertRefused(
                 Refusal.CONTENT_HAS_NAMES,
-                () -> listing.remove(first.digest(), Optional.empty(), new ContentUsers(), ADMIN));
-        listing.remove(first.digest(), Optional.of("one"), new ContentUsers(), ADMIN);
-        assertThat(listing.get(first.digest()).orElseThrow().value()).isEqualTo(second);
-        listing.remove(first.digest(), Optional.empty(), new ContentUsers(), ADMIN);
-        assertThat(listing.all()).isEmpty();
+                () -> contentSlice.remove(first.digest(), Optional.empty(), new ContentUsers(), ADMIN));
+        contentSlice.remove(first.digest(), Optional.of("one"), new ContentUsers(), ADMIN);
+        assertThat(contentSlice.get(first.digest()).orElseThrow().value()).isEqualTo(second);
+        contentSlice.remove(first.digest(), Optional.empty(), new ContentUsers(), ADMIN);
+        assertThat(contentSlice.all()).isEmpty();
     }
 }

@@ -54,7 +54,7 @@ class TarReaderFuzzTest {
     }
 
     @Test
-    void changedArchivesAreReadOrRefused() {
+    void mutatedArchivesAreReadOrRefused() {
         Fuzz.feed(tar -> unpack(TestTar.withValidChecksums(tar)), mixed());
         Fuzz.feed(tar -> ImageDetector.findLayout(reader(TestTar.withValidChecksums(tar))), mixed());
     }

@@ -40,9 +40,9 @@ class UploadLimitsTest {
     Path base;
 
     private final TestIdentity identity = new TestIdentity();
-    private final AtomicLong now = new AtomicLong(-5); // nano time begins anywhere
+    private final AtomicLong now = new AtomicLong(-5); // nano time has an arbitrary origin
     private MemoryGroup group;
-    private ContentSlice listing;
+    private ContentSlice contentSlice;
     private DiskContentStore store;
     private DiskUploads uploads;
 
@@ -50,13 +50,13 @@ class UploadLimitsTest {
     void open() throws IOException {
         Member member = new Member(identity.id(), identity.key(), TestHost.linkableFacts("a"), 0);
         group = new MemoryGroup(new MemoryGroup.World(), member);
-        listing = new ContentSlice(group);
+        contentSlice = new ContentSlice(group);
         store = DiskContentStore.at(base, 4 * MIB);
         uploads = uploads();
     }
 
     private DiskUploads uploads() throws IOException {
-        return new DiskUploads(store, listing, group, new MemoryAudit(identity.id()), now::get);
+        return new DiskUploads(store, contentSlice, group, new MemoryAudit(identity.id()), now::get);
     }
 
     @AfterEach
@@ -72,14 +72,14 @@ class UploadLimitsTest {
         return new ByteArrayInputStream(new byte[length]);
     }
 
-    private static void refused(Refusal refusal, ThrowingCallable act) {
+    private static void assertRefused(Refusal refusal, ThrowingCallable act) {
         assertThatThrownBy(act)
                 .isInstanceOfSatisfying(
                         RefusedException.class, e -> assertThat(e.refusal()).isEqualTo(refusal));
     }
 
     @Test
-    void beyondSixtyFourOpenUploadsOneMustEndFirst() throws IOException {
+    void atMostSixtyFourUploadsCanBeOpen() throws IOException {
         Actor ben = new Actor("ben", "rest");
         String first = begin("0");
         for (int i = 1; i < 32; i++) {
@@ -90,7 +90,7 @@ class UploadLimitsTest {
         }
 
         Actor eve = new Actor("eve", "rest");
-        refused(Refusal.UPLOADS_TOO_MANY, () -> uploads.create("too many", OptionalLong.empty(), eve));
+        assertRefused(Refusal.UPLOADS_TOO_MANY, () -> uploads.create("too many", OptionalLong.empty(), eve));
 
         assertThat(uploads.all()).hasSize(64);
         uploads.cancel(first);
@@ -99,7 +99,7 @@ class UploadLimitsTest {
     }
 
     @Test
-    void dropsWhatNobodyTouchedForSevenDays() throws IOException {
+    void deletesUploadsAfterSevenDaysOfInactivity() throws IOException {
         begin("forgotten");
         String used = begin("used");
         now.addAndGet(Duration.ofDays(4).toNanos());
@@ -116,10 +116,10 @@ class UploadLimitsTest {
     }
 
     @Test
-    void anUploadThatRestsForAnHourReservesNothing() throws IOException {
+    void anUploadLosesItsReservationAfterAnIdleHour() throws IOException {
         uploads.create("abandoned", OptionalLong.of(3 * MIB), ADMIN);
         now.addAndGet(Duration.ofHours(1).toNanos() - 1);
-        refused(Refusal.STORE_FULL, () -> uploads.create("other", OptionalLong.of(3 * MIB), ADMIN));
+        assertRefused(Refusal.STORE_FULL, () -> uploads.create("other", OptionalLong.of(3 * MIB), ADMIN));
 
         now.addAndGet(1);
 
@@ -128,7 +128,7 @@ class UploadLimitsTest {
     }
 
     @Test
-    void whatOneUserAnnouncesLeavesSpaceToOthers() throws IOException {
+    void oneUserCannotReserveAllFreeSpace() throws IOException {
         uploads.create("never sent", OptionalLong.of(4 * MIB), new Actor("ben", "rest"));
 
         assertThat(uploads.create("other", OptionalLong.of(2 * MIB), ADMIN).offset())
@@ -136,7 +136,7 @@ class UploadLimitsTest {
     }
 
     @Test
-    void theSameBytesUnderAnotherNameNeedNoSpace() throws IOException {
+    void identicalContentUnderAnotherNameNeedsNoSpace() throws IOException {
         byte[] bytes = new byte[3 * MIB];
         new Random(2).nextBytes(bytes);
         Announced one = new Announced("one", OptionalLong.of(bytes.length), Optional.empty());
@@ -151,38 +151,38 @@ class UploadLimitsTest {
     }
 
     @Test
-    void oneUserLeavesPlacesToOthers() throws IOException {
+    void oneUserCannotOpenAllUploads() throws IOException {
         for (int i = 0; i < 32; i++) {
             begin(String.valueOf(i));
         }
 
-        refused(Refusal.UPLOADS_TOO_MANY, () -> begin("too many"));
+        assertRefused(Refusal.UPLOADS_TOO_MANY, () -> begin("too many"));
 
         uploads.create("other", OptionalLong.empty(), new Actor("ben", "rest"));
     }
 
     @Test
-    void nothingFollowsTheLastChunk() throws IOException {
+    void noDataCanBeAppendedAfterTheLastChunk() throws IOException {
         UploadFiles files = new UploadFiles(store, store.layout().uploads().resolve("one"));
         UploadDescription description =
                 new UploadDescription("one", UploadDescription.UNKNOWN, ADMIN, Instant.EPOCH, false, null);
         files.create(description);
         OpenUpload upload = new OpenUpload("one", description, files, store);
         upload.append(0, bytes(100));
-        OpenUpload.Whole whole = upload.end();
+        OpenUpload.Completed whole = upload.end();
 
-        refused(Refusal.UPLOAD_TOO_LONG, () -> upload.append(100, bytes(1)));
+        assertRefused(Refusal.UPLOAD_TOO_LONG, () -> upload.append(100, bytes(1)));
 
         OpenUpload reopened = new OpenUpload("one", description, files, store);
         reopened.reopen();
-        refused(Refusal.UPLOAD_TOO_LONG, () -> reopened.append(100, bytes(1)));
+        assertRefused(Refusal.UPLOAD_TOO_LONG, () -> reopened.append(100, bytes(1)));
         reopened.append(100, bytes(0));
         assertThat(reopened.end()).isEqualTo(whole);
         assertThat(upload.end()).isEqualTo(whole);
     }
 
     @Test
-    void tinyFirstPartsAreCutLikeTheWhole() throws IOException {
+    void tinyFirstPartsDoNotChangeTheChunking() throws IOException {
         byte[] gzip = new byte[2 * MIB + 5];
         new Random(1).nextBytes(gzip);
         gzip[0] = 0x1f;

@@ -17,19 +17,19 @@ import org.junit.jupiter.api.Timeout;
 
 @Timeout(60)
 class UploadSlotsTest {
-    private final AtomicLong now = new AtomicLong(-5); // nano time begins anywhere
+    private final AtomicLong now = new AtomicLong(-5); // nano time has an arbitrary origin
     private final CountDownLatch reading = new CountDownLatch(1);
-    private final CountDownLatch silence = new CountDownLatch(1);
+    private final CountDownLatch never = new CountDownLatch(1);
 
-    /** Brings nothing, and never ends by itself. */
-    private SenderStream silent() {
+    /** Returns a stream that sends nothing and blocks until it is aborted. */
+    private SenderStream stalled() {
         return new SenderStream(
                 new InputStream() {
                     @Override
                     public int read() throws IOException {
                         try {
                             reading.countDown();
-                            silence.await();
+                            never.await();
                             return -1;
                         } catch (InterruptedException e) {
                             throw new IOException(e);
@@ -43,29 +43,29 @@ class UploadSlotsTest {
         return new SenderStream(InputStream.nullInputStream(), System::nanoTime);
     }
 
-    private static void requireEnded(SenderStream sender) {
+    private static void assertAborted(SenderStream sender) {
         assertThatThrownBy(sender::read)
                 .isInstanceOfSatisfying(
                         RefusedException.class, e -> assertThat(e.refusal()).isEqualTo(Refusal.UPLOADS_TOO_MANY));
     }
 
     @Test
-    void whoFindsNoTurnIsRefusedAndTheNextGetsOneThatIsGivenBack() throws IOException {
-        UploadSlots turns = new UploadSlots(1, Duration.ofMillis(1));
-        try (OpenUpload.Claim held = turns.next("ann", sender())) {
-            assertThatThrownBy(() -> turns.next("ann", sender())).isInstanceOf(RefusedException.class);
+    void anUploadIsRefusedUntilASlotIsReleased() throws IOException {
+        UploadSlots slots = new UploadSlots(1, Duration.ofMillis(1));
+        try (OpenUpload.Claim held = slots.next("ann", sender())) {
+            assertThatThrownBy(() -> slots.next("ann", sender())).isInstanceOf(RefusedException.class);
         }
 
-        turns.next("ann", sender()).close();
+        slots.next("ann", sender()).close();
     }
 
     @Test
-    void aSenderThatBringsNothingGivesItsPlaceToWhoWaits() throws Exception {
-        UploadSlots turns = new UploadSlots(1, Duration.ofSeconds(30));
-        SenderStream slow = silent();
+    void aStalledUploadLosesItsSlotToAWaitingOne() throws Exception {
+        UploadSlots slots = new UploadSlots(1, Duration.ofSeconds(30));
+        SenderStream slow = stalled();
         CompletableFuture<Void> sending = CompletableFuture.runAsync(() -> {
-            try (OpenUpload.Claim held = turns.next("eve", slow)) {
-                requireEnded(slow);
+            try (OpenUpload.Claim held = slots.next("eve", slow)) {
+                assertAborted(slow);
                 assertThat(Thread.currentThread().isInterrupted()).isFalse();
             } catch (IOException e) {
                 throw new IllegalStateException(e);
@@ -74,26 +74,26 @@ class UploadSlotsTest {
         reading.await();
         now.addAndGet(SenderStream.WINDOW.toNanos());
 
-        turns.next("ann", sender()).close();
+        slots.next("ann", sender()).close();
 
         sending.get();
     }
 
     @Test
-    void whoHasManyPlacesGivesOneToWhoHasNone() throws Exception {
-        UploadSlots turns = new UploadSlots(3, Duration.ofSeconds(2));
+    void aUserWithManySlotsLosesOneToAUserWithNone() throws Exception {
+        UploadSlots slots = new UploadSlots(3, Duration.ofSeconds(2));
         SenderStream last = sender();
-        OpenUpload.Claim first = turns.next("eve", sender());
-        OpenUpload.Claim second = turns.next("eve", sender());
-        OpenUpload.Claim third = turns.next("eve", last);
+        OpenUpload.Claim first = slots.next("eve", sender());
+        OpenUpload.Claim second = slots.next("eve", sender());
+        OpenUpload.Claim third = slots.next("eve", last);
         CompletableFuture<Void> ending = CompletableFuture.runAsync(() -> {
             await().until(last::isEnded);
             third.close();
         });
 
-        OpenUpload.Claim own = turns.next("ann", sender());
+        OpenUpload.Claim own = slots.next("ann", sender());
 
-        requireEnded(last);
+        assertAborted(last);
         ending.get();
         own.close();
         first.close();

@@ -38,7 +38,7 @@ class UploadValidatorTest implements UploadValidator {
     private static final byte[] INVALID = TestImages.tar(Map.of("provider.yaml", new byte[] {2}));
 
     private DiskContentStore store;
-    private ContentSlice listing;
+    private ContentSlice contentSlice;
     private DiskUploads uploads;
 
     @Override
@@ -54,13 +54,13 @@ class UploadValidatorTest implements UploadValidator {
     }
 
     @BeforeEach
-    void open(@TempDir Path folder) throws IOException {
+    void open(@TempDir Path directory) throws IOException {
         TestIdentity identity = new TestIdentity();
         Member member = new Member(identity.id(), identity.key(), TestHost.linkableFacts("a"), 0);
         MemoryGroup group = new MemoryGroup(new MemoryGroup.World(), member);
-        store = DiskContentStore.at(folder, 0);
-        listing = new ContentSlice(group);
-        uploads = new DiskUploads(store, listing, group, new MemoryAudit(identity.id()));
+        store = DiskContentStore.at(directory, 0);
+        contentSlice = new ContentSlice(group);
+        uploads = new DiskUploads(store, contentSlice, group, new MemoryAudit(identity.id()));
         uploads.validators = List.of(this);
     }
 
@@ -74,7 +74,7 @@ class UploadValidatorTest implements UploadValidator {
             assertThat(e.refusal()).isEqualTo(Refusal.PROVIDER_INVALID);
             assertThat(e.detail()).contains("bad.tar", "line 1");
         });
-        assertThat(listing.items()).isEmpty();
+        assertThat(contentSlice.items()).isEmpty();
         assertThat(store.held()).isEmpty();
         assertThat(uploads.all()).isEmpty();
     }

@@ -18,8 +18,8 @@ import org.junit.jupiter.api.Test;
 class ContentClientTest {
     private final AtomicLong now = new AtomicLong();
 
-    /** An answer of so many whole frames to the first question. */
-    private static byte[] answer(int frames) throws IOException {
+    /** Builds a response to the first request from the given number of full frames. */
+    private static byte[] response(int frames) throws IOException {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         byte[] frame = new byte[ContentFrame.HEAD + ContentFrame.MAX_PAYLOAD];
         for (int i = 1; i <= frames; i++) {
@@ -29,20 +29,22 @@ class ContentClientTest {
         return bytes.toByteArray();
     }
 
-    /** Takes an answer of which each read, of at most so many bytes, takes that long. */
-    private int take(byte[] answer, int most, Duration each) throws IOException {
-        InputStream slow = new FilterInputStream(new ByteArrayInputStream(answer)) {
+    /**
+     * Reads a response over a slow link, where each read returns at most {@code maxRead} bytes and takes the given
+     * time.
+     */
+    private int take(byte[] response, int maxRead, Duration each) throws IOException {
+        InputStream slow = new FilterInputStream(new ByteArrayInputStream(response)) {
             @Override
             public int read(byte[] into, int off, int len) throws IOException {
-                now.addAndGet(len == ContentFrame.HEAD && most > 1 ? 0 : each.toNanos());
-                return in.read(into, off, Math.min(len, most));
+                now.addAndGet(len == ContentFrame.HEAD && maxRead > 1 ? 0 : each.toNanos());
+                return in.read(into, off, Math.min(len, maxRead));
             }
         };
         int[] taken = new int[1];
-        ContentClient conversation =
-                new ContentClient(new ScriptedChannel(slow), TransferRateLimit.unlimited(), now::get);
-        conversation.askChunk(Digests.digest(new byte[0], 0, 0), ChunkEncoding.RAW, false);
-        conversation.take((in, n) -> {
+        ContentClient client = new ContentClient(new ScriptedChannel(slow), TransferRateLimit.unlimited(), now::get);
+        client.requestChunk(Digests.digest(new byte[0], 0, 0), ChunkEncoding.RAW, false);
+        client.take((in, n) -> {
             in.readFully(new byte[n]);
             taken[0] += n;
         });
@@ -50,30 +52,30 @@ class ContentClientTest {
     }
 
     @Test
-    void aTrickleIsGivenUpThoughEachByteComesInTime() throws IOException {
-        byte[] answer = answer(1);
+    void aTrickleIsAbortedEvenIfNoSingleReadTimesOut() throws IOException {
+        byte[] response = response(1);
 
-        assertThatThrownBy(() -> take(answer, 1, Duration.ofSeconds(9)))
+        assertThatThrownBy(() -> take(response, 1, Duration.ofSeconds(9)))
                 .isInstanceOf(ContentClient.SlowException.class);
 
         assertThat(Duration.ofNanos(now.get())).isLessThan(Duration.ofSeconds(40));
     }
 
     @Test
-    void aTrickleBehindAFullFrameIsGivenUpToo() throws IOException {
-        byte[] answer = answer(8);
+    void aTrickleAfterAFullFrameIsAlsoAborted() throws IOException {
+        byte[] response = response(8);
 
-        assertThatThrownBy(() -> take(answer, 64 << 10, Duration.ofSeconds(5)))
+        assertThatThrownBy(() -> take(response, 64 << 10, Duration.ofSeconds(5)))
                 .isInstanceOf(ContentClient.SlowException.class);
 
         assertThat(Duration.ofNanos(now.get())).isLessThan(Duration.ofSeconds(40));
     }
 
     @Test
-    void aLongAnswerMayTakeLongWhileItKeepsThePace() throws IOException {
+    void aLargeResponseMayTakeLongIfItMeetsTheMinimumRate() throws IOException {
         int frames = 50;
 
-        int taken = take(answer(frames), ContentFrame.MAX_PAYLOAD, Duration.ofSeconds(6));
+        int taken = take(response(frames), ContentFrame.MAX_PAYLOAD, Duration.ofSeconds(6));
 
         assertThat(taken).isEqualTo(frames * ContentFrame.MAX_PAYLOAD);
         assertThat(Duration.ofNanos(now.get())).isGreaterThan(Duration.ofMinutes(1));

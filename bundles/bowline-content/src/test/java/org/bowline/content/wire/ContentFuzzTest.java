@@ -16,7 +16,7 @@ import org.bowline.testkit.ScriptedChannel;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Whatever is asked or answered over {@code content/1}. */
+/** Fuzzes the requests and responses of {@code content/1}. */
 class ContentFuzzTest {
     private static final byte[] HASH = Digests.bytes(Digests.digest(new byte[0], 0, 0));
 
@@ -29,7 +29,7 @@ class ContentFuzzTest {
     }
 
     @Test
-    void anyQuestion(@TempDir Path data) throws Exception {
+    void theServerHandlesArbitraryRequests(@TempDir Path data) throws Exception {
         DiskContentStore store = DiskContentStore.at(data, 0);
         ContentServer server = new ContentServer(store, Duration.ZERO);
 
@@ -46,13 +46,13 @@ class ContentFuzzTest {
     }
 
     @Test
-    void anyAnswer() throws IOException {
+    void theClientHandlesArbitraryResponses() throws IOException {
         Fuzz.feed(
                 message -> {
                     ScriptedChannel channel = new ScriptedChannel(new ByteArrayInputStream(message));
-                    ContentClient asker = new ContentClient(channel, TransferRateLimit.unlimited());
-                    asker.askChunk(Digests.named(HASH), new ChunkEncoding(true, List.of(Digests.named(HASH))), true);
-                    return asker.take((in, length) -> in.skipNBytes(length));
+                    ContentClient client = new ContentClient(channel, TransferRateLimit.unlimited());
+                    client.requestChunk(Digests.from(HASH), new ChunkEncoding(true, List.of(Digests.from(HASH))), true);
+                    return client.take((in, length) -> in.skipNBytes(length));
                 },
                 frame(ContentFrame.DATA, ContentFrame.LAST, (byte) 'a', (byte) 'b'),
                 frame(ContentFrame.DATA, ContentFrame.LAST | ContentFrame.COMPRESSED | ContentFrame.DIFFERENCE, (byte)

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 class ServingSlotsTest {
     private static final HostId OTHER = new HostId("b".repeat(HostId.LENGTH));
 
-    private final AtomicLong now = new AtomicLong(-5); // nano time begins anywhere
+    private final AtomicLong now = new AtomicLong(-5); // nano time has an arbitrary origin
     private final ServingSlots slots = new ServingSlots(2, 3, now::get);
     private final ScriptedChannel first = channel();
     private final ScriptedChannel second = channel();
@@ -23,7 +23,7 @@ class ServingSlotsTest {
     }
 
     @Test
-    void whoComesWhileAllAreTakenIsServedOnceSomebodyLeft() {
+    void aChannelIsRefusedUntilASlotIsReleased() {
         slots.take(first);
         slots.take(second);
         assertThat(slots.take(third)).isFalse();
@@ -35,7 +35,7 @@ class ServingSlotsTest {
     }
 
     @Test
-    void whoWasServedTheLongestGivesWayAfterItsTurn() {
+    void theOldestChannelIsEvictedAfterAMinute() {
         slots.take(first);
         now.addAndGet(Duration.ofSeconds(50).toNanos());
         slots.take(second);
@@ -45,12 +45,12 @@ class ServingSlotsTest {
 
         assertThat(first.isClosed()).isTrue();
         assertThat(second.isClosed()).isFalse();
-        slots.release(first); // which now ends
+        slots.release(first); // the evicted channel's handler exits
         assertThat(slots.take(channel())).isFalse();
     }
 
     @Test
-    void aHostHasNoMoreThanItsShare() {
+    void slotsAreLimitedPerHost() {
         ServingSlots many = new ServingSlots(10, 2, now::get);
         many.take(first);
         many.take(second);

@@ -16,7 +16,7 @@ class TransferRateLimitTest {
     }
 
     @Test
-    void allThatTakeAtOnceSharesOneRate() {
+    void concurrentTransfersShareOneRate() {
         TransferRateLimit rate = new TransferRateLimit(4, now::get);
 
         assertThat(millis(rate.reserve(MIB))).isEqualTo(250);
@@ -26,7 +26,7 @@ class TransferRateLimitTest {
     }
 
     @Test
-    void aPauseIsNotMadeUpForByABurst() {
+    void idleTimeDoesNotAllowALaterBurst() {
         TransferRateLimit rate = new TransferRateLimit(1, now::get);
         now.addAndGet(Duration.ofHours(1).toNanos());
 
@@ -34,7 +34,7 @@ class TransferRateLimitTest {
     }
 
     @Test
-    void withoutALimitNobodyWaits() {
+    void thereIsNoDelayWithoutALimit() {
         assertThat(new TransferRateLimit(0, now::get).reserve(Integer.MAX_VALUE))
                 .isZero();
     }
