@@ -154,7 +154,9 @@ class RemoteShellSlowIT {
         laptop.on(3, "viewer", "content:registry", "podman", "--write");
         laptop.on(3, "viewer", "link:token");
         laptop.on(3, "viewer", "host:backup");
-        assertThat(laptop.on(0, "viewer", "help").output()).contains("link:hosts").doesNotContain("link:token");
+        assertThat(laptop.on(0, "viewer", "help").output())
+                .contains("link:hosts")
+                .doesNotContain("link:token");
     }
 
     @Test
@@ -285,8 +287,7 @@ class RemoteShellSlowIT {
     void anotherCertificateAndAStoppedAgentAreNamed() throws Exception {
         Files.writeString(saved("alpha"), Files.readString(saved("alpha")).replace(alpha.url(), beta.url()));
 
-        assertThat(laptop.on(3, "alpha", "link:hosts").errors())
-                .contains("has changed", "token was not sent");
+        assertThat(laptop.on(3, "alpha", "link:hosts").errors()).contains("has changed", "token was not sent");
         beta.stop();
         laptop.on(7, "beta", "link:hosts");
     }
