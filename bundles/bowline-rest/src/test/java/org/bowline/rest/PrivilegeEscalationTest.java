@@ -111,6 +111,7 @@ class PrivilegeEscalationTest {
                         "PATCH /hosts/{id}",
                         "DELETE /hosts/{id}",
                         "POST /hosts/{id}/check",
+                        "POST /shell", // each command checks its own role; see RemoteRolesTest in bowline-shell
                         "POST /cluster",
                         "DELETE /cluster",
                         "POST /cluster/nodes",
