@@ -88,7 +88,7 @@
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
           <properties>
-            <!-- Only classes with @Execution(CONCURRENT) run in parallel: the tests of pages, which wait for timers. -->
+            <!-- Only classes with @Execution(CONCURRENT) run in parallel: the page tests, which wait for timers. -->
             <configurationParameters>
               junit.jupiter.execution.parallel.enabled = true
               junit.jupiter.execution.parallel.config.strategy = fixed

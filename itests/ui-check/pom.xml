@@ -10,11 +10,11 @@
     <relativePath>../..</relativePath>
   </parent>
   <artifactId>bowline-ui-check</artifactId>
-  <name>Bowline :: checks of the UI</name>
-  <description>Checks the TypeScript of all modules in one run of the compiler; never part of the product.</description>
+  <name>Bowline :: UI checks</name>
+  <description>Type-checks the TypeScript of all modules in one compiler run. Not shipped.</description>
 
   <dependencies>
-    <!-- So that all modules are built first. -->
+    <!-- Ensures that all modules are built first. -->
     <dependency>
       <groupId>org.bowline</groupId>
       <artifactId>bowline-features</artifactId>

@@ -21,9 +21,9 @@ import {
 } from 'bowline';
 import type { RestorePlan } from 'rest';
 
-const HEAD = 1 << 20; // bytes of a backup that its plan needs
+const HEAD = 1 << 20; // the dry run needs only this many bytes of a backup
 
-/** Downloads a backup of this host, or restores that of another one here. */
+/** Downloads a backup of this host, or restores another host's backup on it. */
 function Backup() {
   const input = useRef<HTMLInputElement>(null);
   const [making, make] = useState(false);
@@ -43,7 +43,7 @@ function Backup() {
   return (
     <Card
       title="Backup and restore"
-      hint="With a backup, a new machine takes the place of a lost host."
+      hint="Use a backup to replace a lost host with a new machine."
       actions={buttons}
     >
       <input
@@ -57,8 +57,8 @@ function Backup() {
       />
       {restored && (
         <Notice kind="warn">
-          The agent restarts as {restored.name}. Reload this page in half a minute, and sign in as
-          a user of that host. The page then has that host’s certificate, or a new one.
+          The agent is restarting as {restored.name}. Reload this page in 30 seconds and sign in as
+          a user of that host. The page will use that host’s certificate, or a new one.
         </Notice>
       )}
       {making && <BackupDialog onClose={() => make(false)} />}
@@ -90,18 +90,18 @@ function BackupDialog({ onClose }: { onClose: () => void }) {
       }
     >
       <p>
-        The backup has this host’s users, settings and audit log, and all that its group has agreed
-        on. It has no data of what a cluster runs.
+        The backup contains this host’s users, settings and audit log, and the shared state of its
+        group. It does not contain a cluster’s application data.
       </p>
       <Choice
         label="Content"
         value={noContent}
-        options={{ false: 'Include it', true: 'Leave it out; other hosts have it too' }}
+        options={{ false: 'Include content', true: 'Exclude content (other hosts have a copy)' }}
         onPick={pick}
       />
       <Notice kind="warn">
-        The file is not encrypted, and has this host’s private key and the group’s secrets. Whoever
-        has it can act as this host.
+        The file is not encrypted and contains this host’s private key and the group’s secrets.
+        Anyone who has the file can impersonate this host.
       </Notice>
     </Dialog>
   );
@@ -120,7 +120,7 @@ function RestoreDialog({ file, onRestored, onClose }: RestoreProps) {
   const plan = planned && 'host' in planned ? planned : null;
   return (
     <Confirm
-      title={`Restore ${plan?.name ?? file.name} here?`}
+      title={`Restore ${plan?.name ?? file.name} on this host?`}
       danger
       wide
       reason={whyNot(planned)}
@@ -132,7 +132,7 @@ function RestoreDialog({ file, onRestored, onClose }: RestoreProps) {
       {plan && (
         <>
           <p>
-            A backup of <strong>{plan.name}</strong>, made at {dateTime(plan.time)}.
+            Backup of <strong>{plan.name}</strong>, created on {dateTime(plan.time)}.
           </p>
           {plan.effects.map((effect) => (
             <p>{effect}</p>
@@ -143,12 +143,12 @@ function RestoreDialog({ file, onRestored, onClose }: RestoreProps) {
   );
 }
 
-const HELP = { doc: 'backup', commands: { 'host:backup -o FILE': 'writes a backup of this host' } };
+const HELP = { doc: 'backup', commands: { 'host:backup -o FILE': 'Back up this host' } };
 
 export default {
   cards: [{ page: '/diagnostics', order: 30, component: Backup, help: HELP }],
   auditTitles: {
-    'host.backup': 'Backup made',
+    'host.backup': 'Backup created',
     'host.restore': 'Restored from a backup',
   },
 } satisfies Extension;

@@ -28,10 +28,10 @@ const STATES: Record<JoinToken['state'], [Tone, string]> = {
   valid: ['good', 'Valid'],
   'used-up': ['calm', 'Used up'],
   expired: ['calm', 'Expired'],
-  'not-yet-valid': ['warn', 'Not valid yet by this clock'],
+  'not-yet-valid': ['warn', 'Not yet valid on this host’s clock'],
 };
 
-/** Opens the tokens by which new hosts link themselves. */
+/** Opens the list of join tokens, which link new hosts automatically. */
 function JoinTokensButton() {
   const reason = useRole('admin');
   if (useAgent().groupRole !== 'leader') return null;
@@ -59,8 +59,8 @@ function JoinTokensDialog({ onClose }: { onClose: () => void }) {
     <>
       <Dialog wide title="Join tokens" onClose={onClose}>
         <p>
-          A new host with a join token in its <code>bowline.yaml</code> links itself when it starts.
-          Whoever has the token can add a host to this group.
+          A new host with a join token in its <code>bowline.yaml</code> is linked automatically when
+          it starts. Anyone who has the token can add a host to this group.
         </p>
         <ProblemNotice problem={failed} />
         {found && <TokenTable tokens={found.items} onRevoke={setRevoking} />}
@@ -73,7 +73,7 @@ function JoinTokensDialog({ onClose }: { onClose: () => void }) {
           action={revoke}
           onClose={() => setRevoking(null)}
         >
-          <p>No further host can link with this token. The hosts that it has linked stay linked.</p>
+          <p>The token can no longer be used. Hosts that were linked with it stay linked.</p>
         </Confirm>
       )}
     </>
@@ -113,8 +113,8 @@ function CreateForm({ onCreated }: { onCreated: (token: NewJoinToken) => void })
   const [name, setName] = useState('');
   const [hours, setHours] = useState('24');
   const [uses, setUses] = useState('1');
-  const wanted = { name, hours: Number(hours), uses: Number(uses) };
-  const [busy, failed, create] = useAction(() => post<NewJoinToken>('/join-tokens', wanted).then(onCreated));
+  const request = { name, hours: Number(hours), uses: Number(uses) };
+  const [busy, failed, create] = useAction(() => post<NewJoinToken>('/join-tokens', request).then(onCreated));
   const filled = name !== '' && [hours, uses].every((text) => /^\d{1,6}$/.test(text));
   return (
     <form
@@ -125,7 +125,7 @@ function CreateForm({ onCreated }: { onCreated: (token: NewJoinToken) => void })
       }}
     >
       <h3>New join token</h3>
-      <Field label="Name" value={name} onInput={setName} hint="Such as rack-7." />
+      <Field label="Name" value={name} onInput={setName} hint="For example, rack-7." />
       <Field label="Valid for (hours)" value={hours} onInput={setHours} />
       <Field label="Number of hosts" value={uses} onInput={setUses} />
       <ProblemNotice problem={failed} />
@@ -151,8 +151,8 @@ function Created({ token }: { token: NewJoinToken }) {
           {token.name} can link {many(token.uses, 'host')}
         </strong>
         <p>
-          Add these lines to <code>bowline.yaml</code> on each new host. The secret is shown only
-          this once.
+          Add these lines to <code>bowline.yaml</code> on each new host. The secret will not be
+          shown again.
         </p>
       </Notice>
       <pre class="output">{token.yaml}</pre>
@@ -163,7 +163,7 @@ function Created({ token }: { token: NewJoinToken }) {
 
 const HELP = {
   doc: 'join-tokens',
-  commands: { 'link:join-token-create NAME': 'creates a token with which new hosts link themselves' },
+  commands: { 'link:join-token-create NAME': 'Create a token that links new hosts automatically' },
 };
 
 export default {

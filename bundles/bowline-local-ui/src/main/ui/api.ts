@@ -1,6 +1,4 @@
-/**
- * What the REST API answers. The types are made from the agent's records when tests run; `ApiTypes` lists the records.
- */
+/** The REST API's response types. `ApiTypes` generates them from the agent's Java records when the tests run. */
 import type {
   ActionPlan,
   AuditEvent,
@@ -55,8 +53,8 @@ export type {
 export type OperationStatus = AnyOperation['status'];
 export type Outcome = AuditEvent['outcome'];
 
-/** What an action would do, before Confirm. Only plans of the cluster have warnings, and all that is missing. */
+/** The result of a dry run. Only cluster plans have warnings and a list of unmet requirements. */
 export type Plan = Omit<ActionPlan, 'action'> & Partial<Pick<ClusterPlan, 'warnings' | 'missing'>>;
 
-/** The matrix of content; with `brief`, each of those hosts holds all digests without a row. */
+/** The sync status of each content item on each host. With `brief`, synced entries have no row. */
 export type Sync = ItemList<SyncRow> & Partial<Unsynced>;

@@ -1,5 +1,5 @@
 /**
- * What the UI of a module can import from `bowline`. Plug-ins depend on these names; docs/ui-extensions.md describes
+ * The names that a module's UI can import from `bowline`. Plug-ins depend on them; docs/ui-extensions.md describes
  * each of them.
  */
 import type { UserRole } from './extension';
@@ -7,7 +7,7 @@ import { groupRole, needsRole, self, useStore } from './store';
 
 export { Fragment, h } from 'preact';
 export { useEffect, useRef, useState } from 'preact/hooks';
-export { jsx, jsxs } from 'preact/jsx-runtime'; // what TSX is compiled to
+export { jsx, jsxs } from 'preact/jsx-runtime'; // the compiled form of TSX calls these
 export type { Items } from './api';
 export type { Extension } from './extension';
 export { bytes, dateTime, many, sentence } from './format';
@@ -27,7 +27,7 @@ export { Loading, Notice, ProblemNotice } from './parts/Notice';
 export { PageHead } from './parts/PageHead';
 export { Pick } from './parts/Pick';
 export { PlanConfirm } from './parts/PlanConfirm';
-export { useLook as useDryRun, whyNot } from './parts/Planned';
+export { useDryRun, whyNot } from './parts/Planned';
 export { Table } from './parts/Table';
 
 /** The current state of this host and its group. */
@@ -36,5 +36,5 @@ export function useAgent() {
   return { host: self(state), hosts: state.hosts, groupRole: groupRole(state), connected: state.connected };
 }
 
-/** Why the user cannot do what needs this role, for the `reason` of a button; null if they can. */
+/** Returns null if the user has the role, and otherwise a message for the `reason` of a button. */
 export const useRole = (needed: UserRole) => needsRole(useStore(), needed);

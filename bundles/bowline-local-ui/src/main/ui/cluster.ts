@@ -12,7 +12,7 @@ export type NodeRole = ClusterNode['role'];
 export type NodeState = ClusterNode['state'];
 export type ClusterState = ClusterRunning['state'];
 
-/** A host that is to take part. */
+/** A host to add to the cluster, and its role. */
 export interface NodeRequest {
   host: string;
   role: NodeRole;
@@ -39,6 +39,6 @@ export const STATE_WORDS: Record<ClusterState, string> = {
   deleting: 'Deleting',
 };
 
-/** Whether it acts as leader of the group: a control-plane node that stays one. */
+/** Whether the node acts as a leader: it is a control-plane node and is not being removed. */
 export const leads = (node: ClusterNode) =>
   node.role === 'control-plane' && node.state !== 'leaving';

@@ -13,10 +13,10 @@ export type {
 export type Scope = Setting['scope'];
 export type HostState = SettingOnHost['state'];
 
-/** Texts by field; a secret that is set is masked. */
+/** Values by field. Secrets are masked. */
 export type Values = Record<string, string[] | undefined>;
 
-/** The values of a field of a setting; none while the module is away. */
+/** Returns the values of a setting's field, or an empty list while the settings module is unavailable. */
 export function valuesOf(all: Setting[] | null, pid: string, field: string): string[] {
   const found = (all ?? []).find((setting) => setting.pid === pid);
   return found ? (found.values[field] ?? []) : [];

@@ -1,4 +1,4 @@
-/** What a module adds to the Local UI: the default export of its `index.js`. See docs/ui-extensions.md. */
+/** A module's additions to the Local UI: the default export of its `index.js`. See docs/ui-extensions.md. */
 import type { ComponentType } from 'preact';
 import type { IconName } from './parts/Icon';
 
@@ -17,9 +17,9 @@ export interface Extension {
 
 export interface Contribution {
   component: ComponentType;
-  /** The least role that sees it. REST routes check roles themselves. */
+  /** The lowest role that can see this contribution. REST routes check roles separately. */
   role?: UserRole;
-  /** Lower numbers come first; 100 if left out. */
+  /** The sort order, lowest first. Defaults to 100. */
   order?: number;
   help?: Help;
 }
@@ -33,7 +33,7 @@ export interface Page extends Contribution {
 
 /** A card or a button on any module's page. */
 export interface Addition extends Contribution {
-  /** The path of that page. */
+  /** The path of the page to add to. */
   page: string;
 }
 
@@ -42,6 +42,6 @@ export interface Help {
   about?: string;
   /** The name of a documentation page, without `.md`. */
   doc?: string;
-  /** Shell commands that do the same, each with a description. */
+  /** The equivalent shell commands, each with a description. */
   commands?: Record<string, string>;
 }

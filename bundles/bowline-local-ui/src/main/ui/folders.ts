@@ -1,4 +1,4 @@
-/** Folders that are chosen or dropped, and the tar archive in which many files go to the agent. */
+/** Reads selected or dropped folders, and packs many files into one tar archive for upload. */
 
 /** A file with its path, which becomes the name of the content. */
 export interface Picked {
@@ -10,7 +10,7 @@ const BLOCK = 512; // bytes
 
 export const picked = (file: File): Picked => ({ path: file.webkitRelativePath || file.name, file });
 
-/** All files that were dropped, also those in folders. Call it before the event ends. */
+/** Returns all dropped files, including those in folders. Call this before the drop handler returns. */
 export async function dropped(transfer: DataTransfer): Promise<Picked[]> {
   const entries = Array.from(transfer.items).flatMap((item) => item.webkitGetAsEntry() ?? []);
   return entries.length > 0 ? below(entries) : Array.from(transfer.files).map(picked);
@@ -25,7 +25,7 @@ function below(entries: FileSystemEntry[]): Promise<Picked[]> {
   return Promise.all(found).then((lists) => lists.flat());
 }
 
-/** A browser hands them out in parts, and the last one is empty. */
+/** Lists a folder. Browsers return the entries in batches, and an empty batch marks the end. */
 async function children(folder: FileSystemDirectoryEntry): Promise<FileSystemEntry[]> {
   const reader = folder.createReader();
   let all: FileSystemEntry[] = [];
@@ -36,10 +36,10 @@ async function children(folder: FileSystemDirectoryEntry): Promise<FileSystemEnt
   }
 }
 
-/** The browser reads the files only while it sends the archive. */
+/** Builds a tar archive. The browser does not read the files until it sends the archive. */
 export function tar(files: Picked[], name: string): File {
   const parts = files.flatMap(({ path, file }) => {
-    const long = new TextEncoder().encode(path); // GNU's long name takes any length and any script
+    const long = new TextEncoder().encode(path); // GNU long names have no length or character set limit
     return [
       header('L', long.length),
       long,
@@ -60,7 +60,7 @@ function header(kind: string, size: number) {
   put(0, 'file');
   put(100, '0000644'); // mode
   put(124, size.toString(8).padStart(11, '0'));
-  put(148, ' '.repeat(8)); // the checksum counts its own field as blanks
+  put(148, ' '.repeat(8)); // the checksum is computed with its own field set to spaces
   put(156, kind);
   put(257, 'ustar  ');
   put(148, block.reduce((sum, byte) => sum + byte, 0).toString(8));

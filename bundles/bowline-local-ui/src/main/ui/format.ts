@@ -20,7 +20,7 @@ export function seconds(count: number): string {
   return `${Math.floor(whole / 3600)} h ${Math.floor((whole % 3600) / 60)} min`;
 }
 
-/** Minutes and seconds: 83 is 1:23. */
+/** Formats seconds as minutes and seconds, such as 1:23. */
 export function countdown(count: number): string {
   const whole = Math.max(0, Math.ceil(count));
   return `${Math.floor(whole / 60)}:${String(whole % 60).padStart(2, '0')}`;
@@ -36,7 +36,7 @@ export function ago(time: string | null): string {
   return `${Math.floor(passed / 86400)} d ago`;
 }
 
-/** The time of day; with the day where it is not today's. */
+/** Formats the time of day, and includes the date unless it is today. */
 export function since(time: string): string {
   const then = new Date(time);
   const now = new Date(hostNow());
@@ -64,7 +64,7 @@ export function dateTime(time: string): string {
   });
 }
 
-/** The day as people say it. */
+/** Formats a date in full, or as "Today". */
 export function day(time: string): string {
   const then = new Date(time);
   const now = new Date(hostNow());
@@ -79,13 +79,13 @@ export function day(time: string): string {
 
 export const shortDigest = (digest: string) => digest.replace('sha256:', '').slice(0, 12);
 
-/** With its full stop, whoever wrote it. */
+/** Adds a full stop unless the text already ends with punctuation. */
 export const sentence = (text: string) => (text === '' || /[.!?…]$/.test(text) ? text : `${text}.`);
 
 export const many = (count: number, word: string, words = `${word}s`) =>
   `${count} ${count === 1 ? word : words}`;
 
-/** A key's fingerprint in groups that two people can read to each other. */
+/** Splits a key fingerprint into groups that are easy to read aloud. */
 export const fingerprint = (id: string) => (id.match(/.{1,5}/g) ?? []).join(' ');
 
 export const at = (address: string, port: number) =>

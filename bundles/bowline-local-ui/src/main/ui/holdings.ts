@@ -1,6 +1,6 @@
 import type { Holding, HostRow, Sync, SyncRow } from './api';
 
-export const WHOLE: Holding = {
+export const SYNCED: Holding = {
   state: 'synced',
   percent: 100,
   bytesLeft: 0,
@@ -10,45 +10,45 @@ export const WHOLE: Holding = {
   fix: '',
 };
 
-/** How far all content is on all hosts. */
+/** The sync status of every content item on every host. */
 export interface Holdings {
-  /** Undefined if nothing was heard of it yet. */
+  /** Returns undefined if the host has not reported on the item yet. */
   of(digest: string, host: string): Holding | undefined;
-  /** What that host does not hold whole. */
+  /** Returns the items that are not fully synced on the host. */
   missingOn(host: string): SyncRow[];
 }
 
-/** The agent tells only what is not synced: otherwise each percent would send thousands of rows. */
+/** The agent sends rows only for unsynced items. Otherwise every progress update would have thousands of rows. */
 export function holdings({ items, hosts = [], digests = [] }: Sync): Holdings {
   const key = (digest: string, host: string) => `${digest} ${host}`;
   const rows = new Map(items.map((row) => [key(row.digest, row.host), row]));
-  const whole = [new Set(digests), new Set(hosts)] as const;
+  const synced = [new Set(digests), new Set(hosts)] as const;
   return {
     of: (digest, host) =>
       rows.get(key(digest, host)) ??
-      (whole[0].has(digest) && whole[1].has(host) ? WHOLE : undefined),
+      (synced[0].has(digest) && synced[1].has(host) ? SYNCED : undefined),
     missingOn: (host) => items.filter((row) => row.host === host && row.state !== 'synced'),
   };
 }
 
-/** Neighbours that all hold a bundle whole, or one host that does not. */
+/** Either adjacent hosts on which an item is synced, or a single host on which it is not. */
 export interface Run {
-  /** The place of the first. */
+  /** The index of the first host. */
   at: number;
   hosts: HostRow[];
   holding: Holding | undefined;
 }
 
-/** Hundreds of hosts with hundreds of bundles are too many to draw one by one. */
+/** Merges adjacent synced hosts, because drawing hundreds of items on hundreds of hosts cell by cell is too slow. */
 export function runs(holdings: Holdings, digest: string, hosts: HostRow[]): Run[] {
   const found: Run[] = [];
   hosts.forEach((host, at) => {
     const holding = holdings.of(digest, host.id);
     const last = found.at(-1);
-    if (isWhole(holding) && last && isWhole(last.holding)) last.hosts.push(host);
+    if (isSynced(holding) && last && isSynced(last.holding)) last.hosts.push(host);
     else found.push({ at, hosts: [host], holding });
   });
   return found;
 }
 
-export const isWhole = (holding: Holding | undefined) => holding?.state === 'synced';
+export const isSynced = (holding: Holding | undefined) => holding?.state === 'synced';

@@ -1,41 +1,41 @@
 import { useEffect, useRef, useState } from 'preact/hooks';
 import type { Problem } from './api';
-import { get, look, problem } from './http';
+import { get, poll, problem } from './http';
 
 /**
- * Reads a REST path when the component appears or the path changes. Returns the answer (null until
- * it arrives), the problem of the last request, and a function that reads the path again.
+ * Fetches a REST path when the component mounts or the path changes. Returns the response (null until it arrives), the
+ * error of the last request, and a function that fetches the path again.
  *
- * @param everyMs also read it at this interval; these requests do not keep the session alive
+ * @param everyMs the polling interval, if any; polling does not keep the session alive
  */
 export function useGet<T>(path: string, everyMs?: number): [T | null, Problem | null, () => Promise<void>] {
   const [value, show] = useState<T | null>(null);
   const [failed, fail] = useState<Problem | null>(null);
-  const newest = useRef(0); // answers may overtake each other
-  const taken = useRef(0);
+  const newest = useRef(0); // responses may arrive out of order
+  const applied = useRef(0);
   const read = async (request = get<T>) => {
     const number = ++newest.current;
-    const answer = await request(path).then(
+    const response = await request(path).then(
       (body) => ({ body }),
       (error) => ({ failed: problem(error) }),
     );
-    if (number < taken.current) return;
-    taken.current = number;
-    if ('body' in answer) show(answer.body);
-    fail('failed' in answer ? answer.failed : null);
+    if (number < applied.current) return;
+    applied.current = number;
+    if ('body' in response) show(response.body);
+    fail('failed' in response ? response.failed : null);
   };
   useEffect(() => {
-    taken.current = newest.current + 1; // drops answers for the previous path
+    applied.current = newest.current + 1; // ignore responses for the previous path
     show(null);
     fail(null);
     void read();
-    const timer = everyMs ? setInterval(() => void read(look<T>), everyMs) : undefined;
+    const timer = everyMs ? setInterval(() => void read(poll<T>), everyMs) : undefined;
     return () => clearInterval(timer);
   }, [path]);
   return [value, failed, () => read()];
 }
 
-/** {@link useGet} every five seconds, for data that has no event topic. */
+/** Calls {@link useGet} every five seconds, for data that has no event topic. */
 export const usePolled = <T>(path: string) => useGet<T>(path, 5000);
 
 type RunningAction = [busy: boolean, failed: Problem | null, begin: () => void];

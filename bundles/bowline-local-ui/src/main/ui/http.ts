@@ -2,23 +2,23 @@ import type { Problem } from './api';
 
 const BASE = '/api/v1';
 
-/** An answer that is not a success, told as the agent told it. */
+/** Wraps an error response from the agent in an Error. */
 export function refused(problem: Problem): Error {
   return Object.assign(new Error(problem.title), { problem });
 }
 
-/** What the agent told with it; null for an error of another kind. */
-export function told(error: unknown): Problem | null {
+/** Returns the agent's error response that an error carries, or null for any other kind of error. */
+export function problemIn(error: unknown): Problem | null {
   return error instanceof Error && 'problem' in error ? (error.problem as Problem) : null;
 }
 
-/** What every caller needs to know of the host's wall clock, which may be years off. */
+/** The difference in milliseconds between the host's clock, which may be years off, and the browser's. */
 let clockOffset = 0;
 let csrf = '';
 let signedOut = () => {};
 let readSession = async () => {};
 
-/** Marks requests that no user asked for: they do not keep a session from idling out. */
+/** Marks a background request, which does not reset the session's idle timeout. */
 export const UNATTENDED = { 'X-Bowline-Unattended': 'yes' };
 
 export const hostNow = () => Date.now() + clockOffset;
@@ -35,23 +35,23 @@ export function onSignedOut(callback: () => void) {
   signedOut = callback;
 }
 
-/** Called when a request was refused as cross-site; reads the session that the browser has now. */
+/** Sets the callback that reloads the browser's current session after a request has failed the CSRF check. */
 export function onCsrfRefused(callback: () => Promise<void>) {
   readSession = callback;
 }
 
 /**
- * Does what changes something, and once more if another tab has signed in since: the browser then
- * sends that tab's session, for which this page has another proof to show.
+ * Runs a modifying request, and retries it once if the CSRF token has changed. That happens after a sign-in in another
+ * tab, because all tabs share the session cookie.
  */
-export async function proven<T>(action: () => Promise<T>): Promise<T> {
-  const shown = csrf;
+export async function withCsrfRetry<T>(action: () => Promise<T>): Promise<T> {
+  const sentToken = csrf;
   try {
     return await action();
   } catch (error) {
-    if (told(error)?.status !== 403) throw error;
-    await readSession().catch(() => {}); // what was refused first says more
-    if (csrf === shown) throw error;
+    if (problemIn(error)?.status !== 403) throw error;
+    await readSession().catch(() => {}); // the original error is more useful
+    if (csrf === sentToken) throw error;
   }
   return action();
 }
@@ -63,7 +63,7 @@ export function call<T>(
   more: Record<string, string> = {},
 ): Promise<T> {
   const action = () => send<T>(method, path, body, more);
-  return method === 'GET' ? action() : proven(action);
+  return method === 'GET' ? action() : withCsrfRetry(action);
 }
 
 async function send<T>(
@@ -88,7 +88,7 @@ async function send<T>(
       signal,
     });
   } catch {
-    throw refused(away());
+    throw refused(unreachable());
   }
   readClock(response.headers.get('Date'));
   if (!response.ok) {
@@ -101,10 +101,10 @@ async function send<T>(
 }
 
 export const get = <T>(path: string) => call<T>('GET', path);
-/** Reads what a page asks for without its user. */
-export const look = <T>(path: string) => call<T>('GET', path, undefined, UNATTENDED);
-/** The same with a time limit: a host that lost its power does not answer at all. */
-export async function lookBriefly<T>(path: string, milliseconds: number): Promise<T> {
+/** Sends a background GET request. */
+export const poll = <T>(path: string) => call<T>('GET', path, undefined, UNATTENDED);
+/** Sends a background GET request with a timeout, because a host that has lost power never responds. */
+export async function pollWithTimeout<T>(path: string, milliseconds: number): Promise<T> {
   const stop = new AbortController();
   const timer = setTimeout(() => stop.abort(), milliseconds);
   try {
@@ -117,10 +117,10 @@ export const post = <T>(path: string, body: unknown = {}) => call<T>('POST', pat
 export const remove = <T>(path: string) => call<T>('DELETE', path);
 export const url = (path: string) => BASE + path;
 
-/** Takes the time of the host from the header `Date` of an answer. */
+/** Updates the clock offset from the `Date` header of a response. */
 export function readClock(date: string | null) {
   const time = date ? Date.parse(date) : NaN;
-  // The header has whole seconds, so smaller differences mean nothing.
+  // The header has a resolution of one second, so ignore small differences.
   if (!Number.isNaN(time) && Math.abs(time - Date.now() - clockOffset) > 2000) {
     clockOffset = time - Date.now();
   }
@@ -131,32 +131,32 @@ export function problemOf(text: string, status: number): Problem {
     const problem = JSON.parse(text) as Problem;
     if (problem.title) return problem;
   } catch {
-    // Not a problem document: answered by something in between.
+    // The body is not a problem document, so the response probably came from a proxy.
   }
   return {
     type: 'about:blank',
-    title: 'The agent gave an unexpected answer',
+    title: 'Unexpected response from the agent',
     status,
     detail: `HTTP status ${status}`,
-    fix: 'Try again; if it stays, look at the agent’s log.',
+    fix: 'Try again. If the problem persists, check the agent’s log.',
   };
 }
 
-export function away(): Problem {
+export function unreachable(): Problem {
   return {
     type: 'about:blank',
-    title: 'This host does not answer',
+    title: 'This host is unreachable',
     status: 0,
     detail: 'The request did not reach the agent.',
-    fix: 'Check that the agent runs, and the network in between.',
+    fix: 'Check that the agent is running and that the network is up.',
   };
 }
 
 export function problem(error: unknown): Problem {
   return (
-    told(error) ?? {
+    problemIn(error) ?? {
       type: 'about:blank',
-      title: 'The Local UI failed',
+      title: 'Unexpected error in the Local UI',
       status: 0,
       detail: error instanceof Error ? error.message : String(error),
       fix: 'Reload the page.',

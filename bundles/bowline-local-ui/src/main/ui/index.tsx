@@ -2,7 +2,7 @@ import { render } from 'preact';
 import { useEffect } from 'preact/hooks';
 import { Frame } from './frame/Frame';
 import { begin } from './live';
-import { Away } from './pages/Away';
+import { WaitingForHost } from './pages/WaitingForHost';
 import { CORE } from './pages/core';
 import { Docs } from './pages/Docs';
 import { NotFound } from './pages/NotFound';
@@ -17,7 +17,7 @@ import './index.css';
 
 export * from './bowline'; // index.html maps the name `bowline` to this script
 
-const LOADING = <Loading text="Reading the state of this host" />;
+const LOADING = <Loading text="Loading" />;
 
 function App() {
   const state = useStore();
@@ -30,7 +30,7 @@ function App() {
   }, [phase, title, host]);
   if (phase === 'setup') return <Setup />;
   if (phase === 'sign-in') return <SignIn />;
-  if (phase === 'away') return <Away />;
+  if (phase === 'unavailable') return <WaitingForHost />;
   if (phase === 'loading') return null;
   return <Frame>{loaded ? content : LOADING}</Frame>;
 }

@@ -16,13 +16,13 @@ import { valuesOf, type Setting } from './config';
 import { holdings } from './holdings';
 import {
   get,
-  look,
-  lookBriefly,
+  poll,
+  pollWithTimeout,
   onCsrfRefused,
   onSignedOut,
   problem,
   readClock,
-  told,
+  problemIn,
   url,
   useCsrf,
 } from './http';
@@ -31,28 +31,28 @@ import type { Updates } from './updates';
 
 /** Stores the value of each core topic. The route of the same name returns the same value. */
 const SUBJECTS = {
-  hosts: (value: Items<HostRow>) => takeHosts(value.items),
-  leader: takeLeader,
-  link: takeLink,
+  hosts: (value: Items<HostRow>) => storeHosts(value.items),
+  leader: storeLeader,
+  link: storeLink,
   content: (value: Items<ContentItem>) => write({ content: value.items }),
   sync: (value: Sync) => write({ holdings: holdings(value) }),
   updates: (updates: Updates) => write({ updates }),
   cluster: (cluster: Clusters) => write({ cluster }),
-  config: (value: Items<Setting>) => takeConfig(value.items),
+  config: (value: Items<Setting>) => storeConfig(value.items),
 };
 
 export type Subject = keyof typeof SUBJECTS;
 
-/** Of the matrix of content only what is not synced. */
+/** Requests only the unsynced entries of the sync status. */
 const BRIEF = '?brief=true';
 const route = (subject: Subject) => `/${subject}${subject === 'sync' ? BRIEF : ''}`;
 
-const ASIDE = 'aside'; // told by the stream alone, as its route is for admins
-const SILENCE_MS = 40_000; // the agent pings every 15 s
-const LOOK_AWAY_MS = 5000; // a short look at another tab costs nothing
-const ANSWER_MS = 10_000; // for a host to say who is signed in
-const ATTEND_MS = 60_000; // the agent signs out whom it did not hear of for minutes
-const SETTLE_MS = 1000; // from a word of updates to the next page, at most
+const ASIDE = 'aside'; // available only as an event, because its route requires the admin role
+const STREAM_TIMEOUT_MS = 40_000; // the agent pings every 15 s
+const HIDDEN_TAB_MS = 5000; // keep the stream open during a brief switch to another tab
+const SESSION_TIMEOUT_MS = 10_000; // the timeout for reading the session
+const KEEP_ALIVE_MS = 60_000; // well below the session's idle timeout
+const SETTLE_MS = 1000; // the delay before checking for a new Local UI
 
 /** The number of events received, by topic. */
 const events: Record<string, number> = {};
@@ -63,16 +63,16 @@ const followed = new Set(Object.keys(SUBJECTS).concat(ASIDE, 'ui'));
 let stream: EventSource | null = null;
 let retry: ReturnType<typeof setTimeout> | undefined;
 let watchdog: ReturnType<typeof setInterval> | undefined;
-let resting: ReturnType<typeof setTimeout> | undefined;
-let patience = 1000;
-let looking: ReturnType<typeof setTimeout> | undefined;
-let attended = -ATTEND_MS; // by the browser's monotonic clock
+let hiddenTimer: ReturnType<typeof setTimeout> | undefined;
+let backoffMs = 1000;
+let updateCheck: ReturnType<typeof setTimeout> | undefined;
+let lastKeepAlive = -KEEP_ALIVE_MS; // on the browser's monotonic clock
 
 /** Finds out whether this is the first run, and whether this browser is signed in. */
 export async function begin() {
-  document.addEventListener('visibilitychange', rest);
-  document.addEventListener('keydown', attend);
-  document.addEventListener('pointerdown', attend);
+  document.addEventListener('visibilitychange', onVisibilityChange);
+  document.addEventListener('keydown', keepSessionAlive);
+  document.addEventListener('pointerdown', keepSessionAlive);
   onSignedOut(() => void leave());
   onCsrfRefused(async () => {
     const session = await get<Session>('/session');
@@ -84,7 +84,7 @@ export async function begin() {
     write({ host: setup.host, banner: setup.banner ?? '' });
     if (setup.needed) return write({ phase: 'setup' });
   } catch (error) {
-    if (silent(problem(error))) return later(problem(error));
+    if (isUnavailable(problem(error))) return retryLater(problem(error));
   }
   await resume();
 }
@@ -94,23 +94,23 @@ async function resume() {
     const session = await get<Session>('/session');
     enter(session);
   } catch (error) {
-    if (silent(problem(error))) later(problem(error));
+    if (isUnavailable(problem(error))) retryLater(problem(error));
     else write({ phase: 'sign-in', session: null });
   }
 }
 
-/** Keeps the session of a user who works on a page that sends no requests meanwhile. */
-function attend() {
-  if (read().phase !== 'ready' || performance.now() - attended < ATTEND_MS) return;
-  attended = performance.now();
-  get('/session').catch(() => {}); // the stream tells of a host or a session that is gone
+/** Keeps the session alive while the user is active on a page that sends no requests. */
+function keepSessionAlive() {
+  if (read().phase !== 'ready' || performance.now() - lastKeepAlive < KEEP_ALIVE_MS) return;
+  lastKeepAlive = performance.now();
+  get('/session').catch(() => {}); // the event stream detects a lost host or session
 }
 
-/** The agent does not answer now, or a module of it is being replaced. */
-export const silent = ({ status }: Problem) => status === 0 || status >= 500;
+/** Whether the agent is unreachable or one of its modules is unavailable. */
+export const isUnavailable = ({ status }: Problem) => status === 0 || status >= 500;
 
-function later(away: Problem) {
-  write({ phase: 'away', away });
+function retryLater(startupError: Problem) {
+  write({ phase: 'unavailable', startupError });
   retry = setTimeout(() => void begin(), 2000);
 }
 
@@ -127,14 +127,14 @@ export async function leave() {
 }
 
 /**
- * Reads again what an action has changed, without waiting for its event. An answer that an event has
- * overtaken is dropped: it may be older.
+ * Reloads the topics that an action has changed, without waiting for their events. A response is ignored if an event
+ * arrived in the meantime, because the response may be older.
  */
 export async function refresh(subjects: Subject[]) {
   const before = subjects.map((subject) => events[subject]);
-  const values = await Promise.all(subjects.map((subject) => look(route(subject))));
+  const values = await Promise.all(subjects.map((subject) => poll(route(subject))));
   subjects.forEach((subject, index) => {
-    if (events[subject] === before[index]) take(subject, values[index]);
+    if (events[subject] === before[index]) storeTopic(subject, values[index]);
   });
 }
 
@@ -152,43 +152,43 @@ function open() {
   close();
   stream = new EventSource(url(`/events${BRIEF}`));
   stream.onopen = () => {
-    patience = 1000;
-    write({ connected: true, lastHeard: Date.now() });
-    void lookForUpdate();
+    backoffMs = 1000;
+    write({ connected: true, lastEventAt: Date.now() });
+    void checkForUpdate();
     if (!read().loaded) void loadAll();
   };
   stream.onerror = () => {
     write({ connected: false });
-    if (stream?.readyState === EventSource.CLOSED) again();
+    if (stream?.readyState === EventSource.CLOSED) reconnect();
   };
   stream.addEventListener('snapshot', (event) => {
     const values = JSON.parse((event as MessageEvent<string>).data) as Record<string, unknown>;
-    followed.forEach((name) => values[name] != null && hear(name, values[name]));
-    heard();
+    followed.forEach((name) => values[name] != null && onEvent(name, values[name]));
+    markAlive();
   });
   followed.forEach((name) => {
     stream?.addEventListener(name, (event) => {
-      hear(name, JSON.parse((event as MessageEvent<string>).data));
-      heard();
+      onEvent(name, JSON.parse((event as MessageEvent<string>).data));
+      markAlive();
     });
   });
   stream.addEventListener('ping', () => {
-    heard();
-    lookSoon();
+    markAlive();
+    scheduleUpdateCheck();
   });
-  watchdog = setInterval(checkSilence, 5000);
-  rest();
+  watchdog = setInterval(checkStreamTimeout, 5000);
+  onVisibilityChange();
 }
 
 /**
- * Browsers keep six connections to a host, and a stream is one: a tab that nobody sees gives its
- * own back, and takes one again once it is seen.
+ * Closes the event stream while the tab is hidden, and reopens it when the tab is shown. Browsers allow only six
+ * connections per host, and each stream uses one.
  */
-function rest() {
-  clearTimeout(resting);
+function onVisibilityChange() {
+  clearTimeout(hiddenTimer);
   if (read().phase !== 'ready') return;
-  if (document.hidden) resting = setTimeout(close, LOOK_AWAY_MS);
-  else if (!stream) again(0); // another tab may have signed out, and somebody else in
+  if (document.hidden) hiddenTimer = setTimeout(close, HIDDEN_TAB_MS);
+  else if (!stream) reconnect(0); // the user may have changed in another tab
 }
 
 function close() {
@@ -198,46 +198,46 @@ function close() {
   clearInterval(watchdog);
 }
 
-function heard() {
-  write({ connected: true, lastHeard: Date.now() });
+function markAlive() {
+  write({ connected: true, lastEventAt: Date.now() });
 }
 
-/** A stream that the agent ended does not come back by itself. */
-function again(wait = patience) {
+/** Reconnects after a delay. The browser does not reopen a stream that the agent has closed. */
+function reconnect(wait = backoffMs) {
   close();
   write({ connected: false });
   retry = setTimeout(async () => {
-    patience = Math.min(patience * 2, 10_000);
+    backoffMs = Math.min(backoffMs * 2, 10_000);
     try {
-      const session = await lookBriefly<Session>('/session', ANSWER_MS);
+      const session = await pollWithTimeout<Session>('/session', SESSION_TIMEOUT_MS);
       enter(session);
       await loadAll();
     } catch (error) {
-      if (told(error)?.status === 401) await leave();
-      else again();
+      if (problemIn(error)?.status === 401) await leave();
+      else reconnect();
     }
   }, wait);
 }
 
-/** A host that lost its power closes no connection, so silence is asked about. */
-function checkSilence() {
-  if (Date.now() - read().lastHeard < SILENCE_MS) return;
-  again();
+/** Reconnects if the stream is idle for too long, because a host that loses power does not close its connections. */
+function checkStreamTimeout() {
+  if (Date.now() - read().lastEventAt < STREAM_TIMEOUT_MS) return;
+  reconnect();
 }
 
 async function loadAll() {
-  // Each alone, as a module may be away; the stream or its next start brings the rest.
+  // Load each topic separately, because a module may be unavailable. The stream delivers the rest later.
   const subjects = Object.keys(SUBJECTS) as Subject[];
   await Promise.all(subjects.map((subject) => refresh([subject]).catch(() => {})));
 }
 
-function hear(name: string, value: unknown) {
+function onEvent(name: string, value: unknown) {
   events[name] = (events[name] ?? 0) + 1;
-  take(name, value);
-  if (name === 'updates') lookSoon();
+  storeTopic(name, value);
+  if (name === 'updates') scheduleUpdateCheck();
 }
 
-function take(name: string, value: unknown) {
+function storeTopic(name: string, value: unknown) {
   write({ topics: { ...read().topics, [name]: value } });
   if (name in SUBJECTS) SUBJECTS[name as Subject](value as never);
   if (name === ASIDE) write({ aside: (value as Items<AsideRow>).items });
@@ -245,44 +245,44 @@ function take(name: string, value: unknown) {
   if (!state.loaded && state.leader && state.link && state.hosts.length) write({ loaded: true });
 }
 
-function takeLeader(leader: Leader) {
+function storeLeader(leader: Leader) {
   const ends = leader.token ? performance.now() + leader.token.leftSeconds * 1000 : 0;
   write({ leader, tokenEnds: ends });
 }
 
-/** Its name may be changed while it runs. */
-function takeHosts(hosts: HostRow[]) {
+/** Also updates this host's name, which can change at run time. */
+function storeHosts(hosts: HostRow[]) {
   const own = hosts.find((host) => host.self);
   write(own ? { hosts, host: { id: own.id, name: own.name } } : { hosts });
 }
 
-function takeConfig(config: Setting[]) {
+function storeConfig(config: Setting[]) {
   write({ config, banner: valuesOf(config, 'bowline.banner', 'text').join('') });
 }
 
-function takeLink(link: Link) {
+function storeLink(link: Link) {
   const lost = link.leaderLostSeconds;
   write({ link, leaderLostAt: lost === null ? null : performance.now() - lost * 1000 });
 }
 
-/** The stream outlives an exchange of the Local UI, which is therefore looked for every so often. */
-function lookSoon() {
-  looking ??= setTimeout(() => {
-    looking = undefined;
-    void lookForUpdate();
+/** Schedules a check for a new Local UI. The stream stays open during an update, so it does not reveal one. */
+function scheduleUpdateCheck() {
+  updateCheck ??= setTimeout(() => {
+    updateCheck = undefined;
+    void checkForUpdate();
   }, SETTLE_MS);
 }
 
-/** The page names its script by hash: another name is another Local UI. */
-async function lookForUpdate() {
+/** Detects a new Local UI by the content hash in the file name of its script. */
+async function checkForUpdate() {
   try {
-    const answer = await fetch('/', { cache: 'no-store' });
-    readClock(answer.headers.get('Date')); // pages may ask for nothing else for hours
-    const page = await answer.text();
+    const response = await fetch('/', { cache: 'no-store' });
+    readClock(response.headers.get('Date')); // this may be the only request for hours
+    const page = await response.text();
     const newest = /assets\/app-[^"]+\.js/.exec(page)?.[0];
     const mine = document.querySelector('script[src]')?.getAttribute('src') ?? '';
     if (newest && !mine.endsWith(newest)) write({ updated: true });
   } catch {
-    // The next connection looks again.
+    // The check is repeated on the next connection.
   }
 }

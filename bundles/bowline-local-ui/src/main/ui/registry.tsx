@@ -9,10 +9,10 @@ const DEFAULT_ORDER = 100;
 const PATH = /^\/(?!(api|v2|assets|docs)(\/|$))([a-z0-9-]+(\/[a-z0-9-]+)*)?$/;
 
 /**
- * Adds what a module contributes. Throws, and adds nothing, if that is invalid.
+ * Registers a module's contributions. Throws without registering anything if they are invalid.
  *
  * @param key identifies this version of the module
- * @param module its name in error messages
+ * @param module the module name, for error messages
  */
 export function register(key: string, module: string, extension: Extension | undefined) {
   if (typeof extension !== 'object' || !extension) throw new Error('The default export must be an object.');
@@ -48,7 +48,7 @@ function guarded<T extends Contribution>(module: string, one: T): T {
 }
 
 export function ModuleError({ module, error }: { module: string; error: unknown }) {
-  const fix = 'Reload the page. If the error remains, update or remove that module.';
+  const fix = 'Reload the page. If the error persists, update or remove that module.';
   return <ProblemNotice problem={{ title: `The UI of ${module} failed`, detail: String(error), fix }} />;
 }
 
@@ -59,7 +59,7 @@ function collect<T extends Contribution>(state: State, select: (extension: Exten
     .sort((a, b) => (a.order ?? DEFAULT_ORDER) - (b.order ?? DEFAULT_ORDER));
 }
 
-/** Why the user may not see it; null if they may. */
+/** Returns why the user may not see the contribution, or null if they may. */
 export const hidden = (state: State, { role }: Contribution) => (role ? needsRole(state, role) : null);
 
 /** All pages in the order of the menu, including those that are {@link hidden}. */
@@ -80,7 +80,7 @@ export function Additions({ page, kind }: { page: string; kind: Kind }) {
   );
 }
 
-/** The title of an audited action; its code if no module has one. */
+/** Returns the title of an audited action, or its code if no module provides a title. */
 export const auditTitle = (action: string) =>
   Object.values(read().extensions)
     .map((extension) => extension.auditTitles?.[action])

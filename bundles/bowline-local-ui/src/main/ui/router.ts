@@ -10,7 +10,7 @@ export function go(path: string) {
 
 export const usePath = () => useStore().path;
 
-/** Lets a plain click move inside the page; every other click does what links do. */
+/** Navigates without a reload on a plain click. Modified clicks keep the browser's default behaviour. */
 export function follow(event: MouseEvent, path: string) {
   if (event.button !== 0 || event.metaKey || event.ctrlKey || event.shiftKey) return;
   event.preventDefault();

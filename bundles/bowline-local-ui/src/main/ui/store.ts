@@ -18,52 +18,52 @@ import { sentence } from './format';
 import { holdings, type Holdings } from './holdings';
 import type { Updates } from './updates';
 
-export type Phase = 'loading' | 'away' | 'setup' | 'sign-in' | 'ready';
+export type Phase = 'loading' | 'unavailable' | 'setup' | 'sign-in' | 'ready';
 
-/** What the pages show. Written by `live.ts`, the router, the registry and the sign-in pages. */
+/** The application state. Written by `live.ts`, the router, the registry and the sign-in pages. */
 export interface State {
   phase: Phase;
   /** The path of the page that is shown. */
   path: string;
-  /** Why nobody can sign in now. */
-  away: Problem | null;
+  /** The error that currently prevents signing in. */
+  startupError: Problem | null;
   host: HostName | null;
   session: Session | null;
   hosts: HostRow[];
   leader: Leader | null;
-  /** When that token dies, by the browser's monotonic clock. */
+  /** When the pairing token expires, on the browser's monotonic clock. */
   tokenEnds: number;
   link: Link | null;
-  /** When the leader fell silent, by the browser's monotonic clock; null while it answers. */
+  /** When the leader stopped responding, on the browser's monotonic clock. Null while the leader is reachable. */
   leaderLostAt: number | null;
   content: ContentItem[];
   holdings: Holdings;
   aside: AsideRow[];
-  /** Null while the module of updates is away. */
+  /** Null while the update module is unavailable. */
   updates: Updates | null;
-  /** Null while the module of clusters is away. */
+  /** Null while the cluster module is unavailable. */
   cluster: Clusters | null;
-  /** Null while the module of settings is away. */
+  /** Null while the settings module is unavailable. */
   config: Setting[] | null;
   /** The latest value of each event topic, by name. */
   topics: Record<string, unknown>;
-  /** What the loaded modules contribute, by the URL of their script. */
+  /** The contributions of the loaded modules, by script URL. */
   extensions: Record<string, Extension>;
-  /** What everybody is to read before signing in. */
+  /** The banner that is shown before sign-in. */
   banner: string;
-  /** What has changed since this browser was here last, a line each. */
+  /** The changes since this browser's last visit, one per line. */
   news: string[];
-  /** Whether everything above was read at least once. */
+  /** Whether the state has been loaded at least once. */
   loaded: boolean;
   connected: boolean;
-  lastHeard: number;
+  lastEventAt: number;
   updated: boolean;
 }
 
 export const EMPTY: State = {
   phase: 'loading',
   path: location.pathname,
-  away: null,
+  startupError: null,
   host: null,
   session: null,
   hosts: [],
@@ -83,7 +83,7 @@ export const EMPTY: State = {
   news: [],
   loaded: false,
   connected: false,
-  lastHeard: 0,
+  lastEventAt: 0,
   updated: false,
 };
 
@@ -97,7 +97,7 @@ export function write(patch: Partial<State>) {
   listeners.forEach((listener) => listener());
 }
 
-/** Shows a component again whenever the state changes. */
+/** Returns the state, and re-renders the component whenever it changes. */
 export function useStore(): State {
   const [seen, show] = useState(state);
   useEffect(() => {
@@ -109,7 +109,7 @@ export function useStore(): State {
   return seen;
 }
 
-/** The time, again every so often. */
+/** Returns the current time, and re-renders the component at the given interval. */
 export function useNow(milliseconds = 1000): number {
   const [now, tick] = useState(Date.now());
   useEffect(() => {
@@ -121,13 +121,13 @@ export function useNow(milliseconds = 1000): number {
 
 export const self = (state: State) => state.hosts.find((host) => host.self) ?? null;
 
-/** The leader that this host follows; of those who lead beside each other, the first. */
+/** The leader that this host follows, or the first one if there are several. */
 export const leaderOf = (state: State) =>
   state.hosts.find((host) => host.id === state.link?.leader) ??
   state.hosts.find((host) => host.leader) ??
   null;
 
-/** What people call the host of that id; the start of the id if this group does not know it. */
+/** Returns a host's name, or the start of its ID if the host is not in this group. */
 export const nameOf = (state: State, id: string) =>
   state.hosts.find((host) => host.id === id)?.name ?? `${id.slice(0, 10)} …`;
 
@@ -141,29 +141,29 @@ export const documents = (state: State) =>
 /** Why the signed-in user cannot do what needs that role; null if they can. */
 export function needsRole(state: State, needed: UserRole): string | null {
   const own = ROLES.findIndex((role) => role === state.session?.role);
-  return own >= ROLES.indexOf(needed) ? null : `This needs the role ${needed}. Ask an admin.`;
+  return own >= ROLES.indexOf(needed) ? null : `This requires the ${needed} role. Ask an admin.`;
 }
 
-/** Whether this user may bring code to the hosts, and take it back. */
+/** Whether the user may deploy code to the hosts and roll it back. */
 export const mayDeploy = (state: State) => needsRole(state, 'deployer') === null;
 
-/** Hosts action on each other under their ids. */
+/** Returns an actor's display name. When the actor is a host, the audit log contains its ID. */
 export const actorName = (state: State, name: string) =>
   state.hosts.find((host) => host.id === name)?.name ?? name;
 
-const UNREACHABLE = 5; // seconds without a word, as the agents count
+const UNREACHABLE = 5; // seconds without a heartbeat, the same threshold that the agents use
 
-/** For how many seconds the leader has not answered; 0 before that means anything. */
+/** Returns how many seconds the leader has been unreachable, or 0 below the threshold. */
 export function leaderLost(state: State): number {
   if (state.leaderLostAt === null) return 0;
   const lost = (performance.now() - state.leaderLostAt) / 1000;
   return lost < UNREACHABLE ? 0 : lost;
 }
 
-/** Which control-plane nodes this one misses, and since when; empty until the agent tells it. */
+/** Describes which control-plane nodes are unreachable and since when. Empty until the agent reports it. */
 export function majorityLost({ leader }: State): string {
-  const why = leader?.cannotStart;
-  return why?.code === 'majority-lost' ? sentence(why.detail) : '';
+  const refusal = leader?.cannotStart;
+  return refusal?.code === 'majority-lost' ? sentence(refusal.detail) : '';
 }
 
 export type GroupRole = 'standalone' | 'leader' | 'follower';

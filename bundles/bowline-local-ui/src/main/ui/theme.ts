@@ -6,8 +6,8 @@ const KEY = 'bowline.theme';
 const night = matchMedia('(prefers-color-scheme: dark)');
 
 export function chosen(): Theme {
-  const kept = localStorage.getItem(KEY);
-  return kept === 'light' || kept === 'dark' ? kept : 'auto';
+  const stored = localStorage.getItem(KEY);
+  return stored === 'light' || stored === 'dark' ? stored : 'auto';
 }
 
 function apply(theme: Theme = chosen()) {
@@ -15,7 +15,7 @@ function apply(theme: Theme = chosen()) {
   document.documentElement.dataset.theme = dark ? 'dark' : 'light';
 }
 
-/** Puts the theme on, and goes along with the system's where that is wanted. */
+/** Applies the theme, and follows the system preference if the theme is `auto`. */
 export function follow() {
   apply();
   night.addEventListener('change', () => apply());

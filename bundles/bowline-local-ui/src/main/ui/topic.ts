@@ -3,17 +3,17 @@ import type { Problem } from './api';
 import { problem } from './http';
 import { refresh, type Subject } from './live';
 
-const AGAIN_MS = 3000;
+const POLL_MS = 3000;
 
-/** Reads a topic that no event has brought yet; returns why it cannot be read. */
-export function useSubject(subject: Subject, there: boolean): Problem | null {
+/** Polls a topic until its first value arrives. Returns the last error, if any. */
+export function useSubject(subject: Subject, loaded: boolean): Problem | null {
   const [failed, fail] = useState<Problem | null>(null);
   useEffect(() => {
-    if (there) return;
-    const ask = () => refresh([subject]).then(() => fail(null), (error) => fail(problem(error)));
-    void ask();
-    const timer = setInterval(() => void ask(), AGAIN_MS);
+    if (loaded) return;
+    const load = () => refresh([subject]).then(() => fail(null), (error) => fail(problem(error)));
+    void load();
+    const timer = setInterval(() => void load(), POLL_MS);
     return () => clearInterval(timer);
-  }, [subject, there]);
+  }, [subject, loaded]);
   return failed;
 }

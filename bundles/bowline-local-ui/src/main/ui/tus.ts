@@ -1,39 +1,39 @@
 import type { Shortage, Unpacked } from './api';
-import { away, csrfToken, problemOf, proven, refused, told, url } from './http';
+import { unreachable, csrfToken, problemOf, withCsrfRetry, refused, problemIn, url } from './http';
 
-/** A client for tus 1.0: an upload goes on at the offset that the agent answers. */
+/** A tus 1.0 client. An upload resumes at the offset that the agent reports. */
 const TUS = '1.0.0';
-export const SLICE = 8 << 20; // bytes; what one interruption may cost
+export const SLICE = 8 << 20; // bytes; the most that an interruption can lose
 
-interface Answer {
+interface TusResponse {
   status: number;
   header: (name: string) => string | null;
   text: string;
 }
 
-/** Begins an upload; answers its address, and on which hosts it will not fit. */
+/** Creates an upload. Returns its URL and the hosts that lack the space for it. */
 export async function create(file: File): Promise<[address: string, noSpaceOn: Shortage[]]> {
-  const answer = await send('POST', url('/uploads'), {
+  const response = await send('POST', url('/uploads'), {
     'Upload-Length': String(file.size),
     'Upload-Metadata': `filename ${base64(new TextEncoder().encode(file.name))}`,
   });
-  const address = answer.header('Location');
-  if (!address) throw refused(problemOf('', answer.status));
-  const { noSpaceOn = [] } = JSON.parse(answer.text || '{}') as { noSpaceOn?: Shortage[] };
+  const address = response.header('Location');
+  if (!address) throw refused(problemOf('', response.status));
+  const { noSpaceOn = [] } = JSON.parse(response.text || '{}') as { noSpaceOn?: Shortage[] };
   return [new URL(address, location.href).pathname, noSpaceOn];
 }
 
-/** Bytes that the agent has safe on disk; null if it does not know the upload any more. */
+/** Returns the number of bytes that the agent has stored, or null if the upload no longer exists. */
 export async function offset(address: string): Promise<number | null> {
   try {
     return Number((await send('HEAD', address, {})).header('Upload-Offset') ?? 0);
   } catch (error) {
-    if (gone(error)) return null;
+    if (isNotFound(error)) return null;
     throw error;
   }
 }
 
-/** Sends the next slice and answers the new offset. */
+/** Sends the next slice and returns the new offset. */
 export async function append(
   address: string,
   file: File,
@@ -47,31 +47,31 @@ export async function append(
     'Content-Type': 'application/offset+octet-stream',
     ...(await checksum(slice)),
   };
-  const answer = await send('PATCH', address, headers, slice, (sent) => progress(from + sent), stop);
-  return Number(answer.header('Upload-Offset') ?? from + slice.size);
+  const response = await send('PATCH', address, headers, slice, (sent) => progress(from + sent), stop);
+  return Number(response.header('Upload-Offset') ?? from + slice.size);
 }
 
-/** Sends a tar archive, of which each file becomes an item. This is no part of tus: it cannot go on. */
+/** Uploads a tar archive whose files each become a content item. This does not use tus and cannot be resumed. */
 export async function unpack(
   archive: File,
   progress: (bytes: number) => void,
   stop: AbortSignal,
 ): Promise<Unpacked> {
   const headers = { 'Content-Type': 'application/x-tar' };
-  const answer = await send('PUT', url('/uploads?unpack=true'), headers, archive, progress, stop);
-  return JSON.parse(answer.text) as Unpacked;
+  const response = await send('PUT', url('/uploads?unpack=true'), headers, archive, progress, stop);
+  return JSON.parse(response.text) as Unpacked;
 }
 
-/** Drops what the agent has of it, if it still has any. */
+/** Deletes the partial upload from the agent, if it still exists. */
 export async function cancel(address: string) {
   try {
     await send('DELETE', address, {});
   } catch (error) {
-    if (!gone(error)) throw error;
+    if (!isNotFound(error)) throw error;
   }
 }
 
-const gone = (error: unknown) => [404, 410].includes(told(error)?.status ?? 0);
+const isNotFound = (error: unknown) => [404, 410].includes(problemIn(error)?.status ?? 0);
 
 async function checksum(slice: Blob): Promise<Record<string, string>> {
   if (!globalThis.crypto?.subtle) return {};
@@ -93,10 +93,10 @@ type Request = [
   stop?: AbortSignal,
 ];
 
-const send = (...request: Request) => proven(() => sendOnce(request));
+const send = (...request: Request) => withCsrfRetry(() => sendOnce(request));
 
-/** XMLHttpRequest, because fetch tells no progress of what it sends. */
-function sendOnce([method, address, headers, body, progress, stop]: Request): Promise<Answer> {
+/** Uses XMLHttpRequest, because fetch does not report upload progress. */
+function sendOnce([method, address, headers, body, progress, stop]: Request): Promise<TusResponse> {
   return new Promise((resolve, reject) => {
     const request = new XMLHttpRequest();
     request.open(method, address);
@@ -110,7 +110,7 @@ function sendOnce([method, address, headers, body, progress, stop]: Request): Pr
         resolve({ status: request.status, header, text: request.responseText });
       }
     };
-    request.onerror = () => reject(refused(away()));
+    request.onerror = () => reject(refused(unreachable()));
     request.onabort = () => reject(new DOMException('paused', 'AbortError'));
     stop?.addEventListener('abort', () => request.abort());
     request.send(body ?? null);

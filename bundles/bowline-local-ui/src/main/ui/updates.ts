@@ -15,21 +15,21 @@ export type {
   UpdatesView as Updates,
 } from 'rest';
 
-/** How much of an agent stops while a part of it is replaced. */
+/** How much of the agent restarts when a part is replaced. */
 export type Grade = ReleasePart['grade'];
 export type LaneState = HostRollout['state'];
 export type RolloutState = RolloutView['state'];
 
-/** Whether that host tried and has what it had before. */
+/** Whether the host refused the release or rolled it back. */
 export const hasFailed = ({ state }: HostRollout) => state === 'returned' || state === 'refused';
 
-/** On how many hosts it is done. */
+/** The number of hosts that have completed the rollout. */
 export const hostsDone = (rollout: RolloutView) =>
   rollout.lanes.filter((lane) => lane.state === 'done').length;
 
-/** What the whole agent is called among the features that the group wants. */
+/** The feature name that represents the whole agent in the desired state. */
 export const AGENT = 'bowline-agent';
 
-/** The features that the group wants beyond the product of the whole agent. */
-export const featuresWanted = ({ wanted }: UpdatesView) =>
+/** The features in the desired state, other than the agent itself. */
+export const desiredFeatures = ({ wanted }: UpdatesView) =>
   Object.keys(wanted).filter((feature) => feature !== AGENT);

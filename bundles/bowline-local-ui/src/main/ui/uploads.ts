@@ -1,7 +1,7 @@
 import { useEffect, useState } from 'preact/hooks';
 import type { Problem, Shortage } from './api';
 import { tar, type Picked } from './folders';
-import { problem, told } from './http';
+import { problem, problemIn } from './http';
 import { refresh } from './live';
 import * as tus from './tus';
 
@@ -16,8 +16,8 @@ export type UploadState =
   | 'done';
 
 /**
- * A file on its way from this browser to the agent. Lives as long as the page, its offset longer:
- * what a former page left is known by name and size until its file is chosen again.
+ * An upload from this browser. Its URL is kept in local storage, so it survives a reload. After a reload, only the name
+ * and size are known until the user selects the file again.
  */
 export interface Upload {
   key: string;
@@ -28,12 +28,12 @@ export interface Upload {
   resumed: boolean;
   noSpaceOn: Shortage[];
   problem: Problem | null;
-  /** Only if the file is an archive of small files: their digests, once the agent has them. */
+  /** For an archive of small files: their digests, once the agent has stored them. */
   digests?: string[];
 }
 
 const FRESH = { offset: 0, bytesPerSecond: 0, resumed: false, noSpaceOn: [], problem: null };
-const TRIES = 5; // of one request, before a person must decide
+const MAX_ATTEMPTS = 5; // attempts per request before the upload is shown as failed
 const uploads = new Map<string, Upload>();
 const stops = new Map<string, AbortController>();
 /** Files that were chosen again while they were being cancelled. */
@@ -45,7 +45,7 @@ let archives = 0;
 addEventListener('beforeunload', (event) => {
   if ([...uploads.values()].some(({ state }) => state === 'waiting' || state === 'sending')) {
     event.preventDefault();
-    event.returnValue = true; // for browsers from before 2024
+    event.returnValue = true; // required by browsers older than 2024
   }
 });
 
@@ -54,51 +54,51 @@ export function useUploads(): Upload[] {
   useEffect(() => {
     const listener = () => show([...uploads.values()]);
     listeners.add(listener);
-    void recall();
+    void restoreInterrupted();
     return () => void listeners.delete(listener);
   }, []);
   return seen;
 }
 
-/** Lists what a former page left, unless the agent has all of it by now, or nothing any more. */
-async function recall() {
-  const elsewhere = await onTheirWay();
+/** Restores the uploads that a reload interrupted, except those that have since completed or expired. */
+async function restoreInterrupted() {
+  const elsewhere = await activeUploadKeys();
   const keys = Array.from({ length: localStorage.length }, (_, i) => localStorage.key(i) ?? '');
   keys.forEach((key) => {
     const [, name, size] = /^bowline\.upload (.+) (\d+) -?\d+$/.exec(key) ?? [];
     if (!name || uploads.has(key) || elsewhere.includes(key)) return;
     uploads.set(key, { ...FRESH, key, file: { name, size: Number(size) }, state: 'left' });
-    void lookAt(key, Number(size));
+    void checkInterrupted(key, Number(size));
   });
-  tell();
+  notify();
 }
 
-async function lookAt(key: string, size: number) {
+async function checkInterrupted(key: string, size: number) {
   const address = localStorage.getItem(key) ?? '';
-  const ask = () => tus.offset(address); // it does not tell while it verifies
-  const offset = await patiently(ask, new AbortController().signal).catch(() => 0);
+  const readOffset = () => tus.offset(address); // retried, because the agent refuses this while verifying
+  const offset = await withRetries(readOffset, new AbortController().signal).catch(() => 0);
   if (uploads.get(key)?.state !== 'left') return;
   if (offset === null || (offset === size && size > 0)) forget(key);
   else change(key, { offset });
 }
 
-/** Whether this browser sends or sent the upload whose id begins so. */
+/** Whether this browser started the upload whose ID has the given prefix. */
 export const isOwn = (id: string) =>
   Object.keys(localStorage).some(
     (key) => key.startsWith('bowline.upload ') && localStorage[key].includes(`/uploads/${id}`),
   );
 
-/** Other pages of this browser know by a lock of that name what is being sent. */
+/** Holds a Web Lock during the upload, so that other tabs can see that it is in progress. */
 function locked(key: string, sending: () => Promise<void>): Promise<void> {
   return 'locks' in navigator ? navigator.locks.request(key, sending).then(() => {}) : sending();
 }
 
-async function onTheirWay(): Promise<string[]> {
+async function activeUploadKeys(): Promise<string[]> {
   const locks = 'locks' in navigator ? await navigator.locks.query() : {};
   return (locks.held ?? []).map((lock) => lock.name ?? '');
 }
 
-/** Takes files in. Small ones go together in one request; others alone, so that they can go on. */
+/** Queues files. Small files share one request; large files are sent separately so that they can be resumed. */
 export function add(files: Picked[]) {
   const small = files.filter(({ file }) => file.size < tus.SLICE);
   if (small.length > 1) {
@@ -106,21 +106,21 @@ export function add(files: Picked[]) {
     const file = tar(small, title(small));
     uploads.set(key, { ...FRESH, key, file, state: 'waiting', digests: [] });
   }
-  addAlone(files.filter(({ file }) => small.length === 1 || file.size >= tus.SLICE).map(renamed));
+  addSeparately(files.filter(({ file }) => small.length === 1 || file.size >= tus.SLICE).map(renamed));
 }
 
-/** Such as "12 files of maps". */
+/** Returns a title such as "12 files in maps". */
 function title(files: Picked[]): string {
   const folder = files[0].path.split('/')[0];
   const shared = files.every(({ path }) => path.startsWith(`${folder}/`));
-  return shared ? `${files.length} files of ${folder}` : `${files.length} files`;
+  return shared ? `${files.length} files in ${folder}` : `${files.length} files`;
 }
 
 const renamed = ({ path, file }: Picked) =>
   path === file.name ? file : new File([file], path, { lastModified: file.lastModified });
 
-/** A file that was begun before goes on where it stopped. */
-function addAlone(files: File[]) {
+/** Queues each file as its own upload. A partially uploaded file is resumed. */
+function addSeparately(files: File[]) {
   for (const file of files) {
     const key = `bowline.upload ${file.name} ${file.size} ${file.lastModified}`;
     const known = uploads.get(key);
@@ -128,7 +128,7 @@ function addAlone(files: File[]) {
     if (known && !['left', 'paused', 'failed', 'done'].includes(known.state)) continue;
     uploads.set(key, { ...FRESH, key, file, state: 'waiting' });
   }
-  tell();
+  notify();
   void work();
 }
 
@@ -142,7 +142,7 @@ export function resume(key: string) {
   void work();
 }
 
-/** Takes it off the list once what the agent had of it is dropped. */
+/** Cancels an upload, and removes it from the list once the agent has deleted its data. */
 export function drop(key: string) {
   if (uploads.get(key)?.state === 'done') return forget(key);
   change(key, { state: 'cancelling', bytesPerSecond: 0, problem: null });
@@ -151,11 +151,11 @@ export function drop(key: string) {
   else void cancel(key);
 }
 
-/** The agent refuses it while it still stores a slice whose sender has gone. */
+/** Retries, because the agent refuses to cancel while it is still storing a slice from an aborted request. */
 async function cancel(key: string) {
   const address = localStorage.getItem(key);
   try {
-    if (address) await patiently(() => tus.cancel(address), new AbortController().signal);
+    if (address) await withRetries(() => tus.cancel(address), new AbortController().signal);
     forget(key);
   } catch (error) {
     chosen.delete(key);
@@ -167,27 +167,27 @@ async function cancel(key: string) {
 function forget(key: string) {
   uploads.delete(key);
   localStorage.removeItem(key);
-  const again = chosen.get(key);
+  const retry = chosen.get(key);
   chosen.delete(key);
-  if (again) addAlone([again]);
-  else tell();
+  if (retry) addSeparately([retry]);
+  else notify();
 }
 
-/** One file after the other: the network to the agent is the limit. */
+/** Uploads one file at a time, because the network to the agent is the bottleneck. */
 async function work() {
   if (running) return;
   running = true;
-  for (let next = waiting(); next; next = waiting()) await sendAlone(next);
+  for (let next = waiting(); next; next = waiting()) await sendLocked(next);
   running = false;
 }
 
-const sendAlone = (upload: Upload) => locked(upload.key, () => send(upload));
+const sendLocked = (upload: Upload) => locked(upload.key, () => send(upload));
 
 const waiting = () => [...uploads.values()].find((upload) => upload.state === 'waiting');
 
 async function send(upload: Upload) {
   const { key } = upload;
-  const file = upload.file as File; // nothing waits before it was chosen
+  const file = upload.file as File; // a queued upload always has its File
   const stop = new AbortController();
   stops.set(key, stop);
   change(key, { state: 'sending' });
@@ -213,14 +213,14 @@ async function sendFile(key: string, file: File, stop: AbortSignal) {
 
 async function sendArchive(key: string, file: File, stop: AbortSignal) {
   const unpack = () => tus.unpack(file, progressOf(key, file, 0), stop);
-  const { items, noSpaceOn } = await patiently(unpack, stop);
+  const { items, noSpaceOn } = await withRetries(unpack, stop);
   change(key, { digests: items.map((item) => item.digest), noSpaceOn });
 }
 
-/** Only the question is asked again: each order to create one may leave an upload behind. */
+/** Resumes or creates an upload. Creation is not retried, because each attempt could leave an orphaned upload. */
 async function begin(key: string, file: File, stop: AbortSignal): Promise<[string, number]> {
   const known = localStorage.getItem(key);
-  const at = known ? await patiently(() => tus.offset(known), stop) : null;
+  const at = known ? await withRetries(() => tus.offset(known), stop) : null;
   if (known && at !== null) return [known, at];
   const [address, noSpaceOn] = await tus.create(file);
   localStorage.setItem(key, address);
@@ -242,38 +242,38 @@ async function sendSlices(key: string, file: File, to: string, from: number, sto
   const progress = progressOf(key, file, from);
   let offset = from;
   while (offset < file.size) {
-    offset = await patiently(async (again) => {
-      const at = again ? ((await tus.offset(to)) ?? offset) : offset;
+    offset = await withRetries(async (retry) => {
+      const at = retry ? ((await tus.offset(to)) ?? offset) : offset;
       return at < file.size ? tus.append(to, file, at, progress, stop) : at;
     }, stop);
   }
 }
 
 /**
- * Tries once more, a little later each time, where that can help: the agent refuses to tell how an
- * upload stands while it verifies it, and then tells that it has all once the group has the content.
+ * Retries transient failures with exponential backoff. For example, the agent refuses to report an upload's offset
+ * while verifying it, and reports the full size once the content is in the catalog.
  */
-async function patiently<T>(action: (again: boolean) => Promise<T>, stop: AbortSignal): Promise<T> {
+async function withRetries<T>(action: (retry: boolean) => Promise<T>, stop: AbortSignal): Promise<T> {
   for (let tries = 1; ; tries++) {
-    // A signal calls only those back who listened before it.
+    // A signal that is already aborted does not notify new listeners.
     if (stop.aborted) throw new DOMException('paused', 'AbortError');
     try {
       return await action(tries > 1);
     } catch (error) {
-      if (!passing(error) || tries === TRIES) throw error;
-      await rest(500 * 2 ** tries, stop);
+      if (!isTransient(error) || tries === MAX_ATTEMPTS) throw error;
+      await sleep(500 * 2 ** tries, stop);
     }
   }
 }
 
-/** What heals by itself: a broken connection, a module being exchanged, a place given to others. */
-function passing(error: unknown): boolean {
-  const problem = told(error);
+/** Whether an error is transient: a broken connection, a module being replaced, or a busy agent. */
+function isTransient(error: unknown): boolean {
+  const problem = problemIn(error);
   if (!problem || problem.type.endsWith('use-the-leader')) return false;
   return [0, 409, 429, 460, 502, 503].includes(problem.status);
 }
 
-function rest(milliseconds: number, stop: AbortSignal): Promise<void> {
+function sleep(milliseconds: number, stop: AbortSignal): Promise<void> {
   return new Promise((resolve, reject) => {
     const timer = setTimeout(resolve, milliseconds);
     stop.addEventListener('abort', () => {
@@ -286,14 +286,14 @@ function rest(milliseconds: number, stop: AbortSignal): Promise<void> {
 function change(key: string, patch: Partial<Upload>) {
   const upload = uploads.get(key);
   if (!upload) return;
-  // A stopped upload may still hear of its last bytes.
+  // Progress events may still arrive after an upload has been stopped.
   const stopped = upload.state === 'paused' || upload.state === 'cancelling';
   const late = stopped && (patch.state === 'sending' || patch.state === 'verifying');
   const state = late ? upload.state : (patch.state ?? upload.state);
   uploads.set(key, { ...upload, ...patch, state });
-  tell();
+  notify();
 }
 
-function tell() {
+function notify() {
   listeners.forEach((listener) => listener());
 }

@@ -3,19 +3,19 @@ import { many } from './format';
 import { EMPTY, read, useStore, write, type State } from './store';
 
 const KEY = 'bowline.seen.';
-const NAMED = 3; // more are counted
-const DIGEST_END = -10; // enough of a digest to tell contents apart
+const NAMED = 3; // with more changes, only the count is shown
+const DIGEST_END = -10; // enough digits to distinguish content items
 
 /** Names by id. */
 type Things = Record<string, string>;
 
-/** One kind of thing that comes and goes. */
+/** A kind of object whose additions and removals are reported. */
 interface Subject {
   noun: string;
   added: string;
-  /** Left out if it is no news that one has gone. */
-  gone?: string;
-  /** The part of the state that has them; empty while its module has not answered. */
+  /** The label for removals, or undefined if removals are not reported. */
+  removed?: string;
+  /** The part of the state that contains the objects. Falsy until its module has responded. */
   source: (state: State) => unknown;
   things: (state: State) => [id: string, name: string][];
 }
@@ -24,21 +24,21 @@ const SUBJECTS: Subject[] = [
   {
     noun: 'host',
     added: 'Linked',
-    gone: 'No longer linked',
+    removed: 'No longer linked',
     source: ({ hosts }) => hosts.length > 0 && hosts,
     things: ({ hosts }) => hosts.map((host) => [host.id, host.name]),
   },
   {
-    noun: 'bundle',
+    noun: 'item',
     added: 'New content',
-    gone: 'Removed content',
+    removed: 'Removed content',
     source: ({ content }) => content !== EMPTY.content && content,
     things: ({ content }) => content.map((item) => [item.digest.slice(DIGEST_END), item.name]),
   },
   {
     noun: 'cluster',
     added: 'New cluster',
-    gone: 'Deleted cluster',
+    removed: 'Deleted cluster',
     source: ({ cluster }) => cluster,
     things: ({ cluster }) => (cluster?.cluster ? [[cluster.cluster.name, cluster.cluster.name]] : []),
   },
@@ -52,7 +52,7 @@ const SUBJECTS: Subject[] = [
 
 const compared = new Set<Subject>();
 
-/** Lets the browser remember what it has seen. What differs when the Local UI is opened is news. */
+/** Records the current state in local storage, and reports what has changed since the last visit. */
 export function useLastVisit() {
   const state = useStore();
   SUBJECTS.forEach((subject) => {
@@ -68,18 +68,18 @@ function remember(subject: Subject, state: State) {
     const stored = localStorage.getItem(KEY + subject.noun);
     const text = JSON.stringify(now);
     if (stored !== text) localStorage.setItem(KEY + subject.noun, text);
-    if (stored !== null && !compared.has(subject)) tell(subject, JSON.parse(stored) as Things, now);
+    if (stored !== null && !compared.has(subject)) reportChanges(subject, JSON.parse(stored) as Things, now);
   } catch (error) {
-    console.warn('This browser does not remember the last visit', error);
+    console.warn('Cannot record this visit in local storage', error);
   }
   compared.add(subject);
 }
 
-function tell({ noun, added, gone }: Subject, before: Things, now: Things) {
+function reportChanges({ noun, added, removed }: Subject, before: Things, now: Things) {
   const line = (title: string | undefined, these: Things, others: Things) => {
     const ids = Object.keys(these).filter((id) => !(id in others));
     const names = ids.length > NAMED ? many(ids.length, noun) : ids.map((id) => these[id]).join(', ');
     return title && ids.length > 0 ? [`${title}: ${names}.`] : [];
   };
-  write({ news: read().news.concat(line(added, now, before), line(gone, before, now)) });
+  write({ news: read().news.concat(line(added, now, before), line(removed, before, now)) });
 }

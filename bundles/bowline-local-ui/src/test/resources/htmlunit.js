@@ -1,11 +1,11 @@
-// What HtmlUnit lacks of a browser, as far as the Local UI needs it.
+// Polyfills for the browser features that the Local UI needs and HtmlUnit lacks.
 
 // Files in tests are smaller than one slice.
 File.prototype.slice = function () {
   return this;
 };
 
-// Whoever looks finds there what was copied.
+// Stores the copied text in an attribute, where tests can read it.
 navigator.clipboard = {
   writeText: function (text) {
     document.documentElement.setAttribute('data-copied', text);
@@ -23,7 +23,7 @@ window.importModule = function (url) {
   });
 };
 
-// Asks the fake agent for what it missed, four times a second.
+// Emulates EventSource by polling the fake agent four times a second.
 window.EventSource = function (url) {
   var self = this;
   var listeners = {};

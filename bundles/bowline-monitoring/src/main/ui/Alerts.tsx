@@ -12,7 +12,7 @@ import {
 } from 'bowline';
 import type { AlertsDelivery } from 'rest';
 
-/** Sends a test to the receivers of alerts, and shows which of them took it. */
+/** Sends a test alert to each receiver and shows the results. */
 export function Alerts() {
   const [deliveries, show] = useState<AlertsDelivery[]>([]);
   const [busy, failed, send] = useAction(() => {
@@ -21,20 +21,20 @@ export function Alerts() {
   });
   const button = (
     <Button icon="flag" busy={busy} reason={useRole('admin')} onClick={send}>
-      Send a test
+      Send test alert
     </Button>
   );
   return (
     <Card
       title="Alerts"
-      hint="A webhook or a command is told when something needs a person. Set them on the page Configuration."
+      hint="Alerts notify a webhook or a command when a problem needs attention. Set them up under Configuration."
       actions={button}
     >
       <ProblemNotice problem={failed} />
       {deliveries.map((delivery) => (
         <Notice key={delivery.receiver} kind={delivery.delivered ? 'good' : 'bad'}>
           <strong>
-            The {delivery.receiver} {delivery.delivered ? 'took' : 'did not take'} the test
+            The test alert {delivery.delivered ? 'was' : 'could not be'} delivered to the {delivery.receiver}
           </strong>
           {delivery.problem && <p>{sentence(delivery.problem)}</p>}
         </Notice>

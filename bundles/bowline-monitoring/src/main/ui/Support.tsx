@@ -18,7 +18,7 @@ import type { SupportPlan } from 'rest';
 
 const ALL = 'all';
 
-/** The log of any host, and the support bundle of one host or all. */
+/** Shows the log of any host, and downloads a support bundle for one host or all hosts. */
 export function Support() {
   const { host: here, hosts } = useAgent();
   const notOperator = useRole('operator');
@@ -29,7 +29,7 @@ export function Support() {
   const host = hosts.find((row) => row.id === id);
   const options = hosts.map((row): [string, string] => [row.id, row.name]);
   const follower =
-    host?.self || here?.leader ? null : 'A follower may read only itself. Use the leader.';
+    host?.self || here?.leader ? null : 'A follower can read only its own logs. Use the leader.';
   const close = () => show(null);
   return (
     <Card title="Logs and support bundle">
@@ -42,7 +42,7 @@ export function Support() {
         />
         <Button
           icon="list"
-          reason={notOperator ?? follower ?? (host ? null : 'Choose one host.')}
+          reason={notOperator ?? follower ?? (host ? null : 'Select a single host.')}
           onClick={() => show('logs')}
         >
           Logs
@@ -52,13 +52,13 @@ export function Support() {
         </Button>
       </div>
       {open === 'logs' && host && <LogDialog name={host.name} path={`/logs/${id}`} onClose={close} />}
-      {open === 'bundle' && <BundleDialog host={id} onClose={close} />}
+      {open === 'bundle' && <SupportBundleDialog host={id} onClose={close} />}
     </Card>
   );
 }
 
-/** Lists what the bundle will contain, before it is downloaded. */
-function BundleDialog({ host, onClose }: { host: string; onClose: () => void }) {
+/** Lists the contents of the support bundle before it is downloaded. */
+function SupportBundleDialog({ host, onClose }: { host: string; onClose: () => void }) {
   const [plan, failed] = useGet<SupportPlan>(`/support-bundle/plan?host=${host}`);
   return (
     <Dialog
@@ -80,14 +80,14 @@ function BundleDialog({ host, onClose }: { host: string; onClose: () => void }) 
       <ProblemNotice problem={failed} />
       {plan && plan.missing.length > 0 && (
         <Notice kind="warn">
-          <strong>Some hosts are left out</strong>
+          <strong>Some hosts are not included</strong>
           <p>{plan.missing.map(sentence).join(' ')}</p>
         </Notice>
       )}
       {plan && plan.hosts.length > 0 && (
         <>
           <p>
-            A zip archive with these files of <strong>{plan.hosts.join(', ')}</strong>:
+            The zip archive contains these files from <strong>{plan.hosts.join(', ')}</strong>:
           </p>
           <dl class="facts">
             {plan.parts.map((part) => (

@@ -4,7 +4,7 @@ import { Support } from './Support';
 
 const HELP = {
   doc: 'monitoring',
-  commands: { 'diag:logs HOST': 'the log of its agent', 'diag:support --all -o FILE': 'writes a support bundle' },
+  commands: { 'diag:logs HOST': 'Show an agent’s log', 'diag:support --all -o FILE': 'Create a support bundle' },
 };
 
 export default {
@@ -14,7 +14,7 @@ export default {
   ],
   auditTitles: {
     'alert.send': 'Alert sent',
-    'alert.test': 'Test of alerts',
-    'support.bundle': 'Support bundle made',
+    'alert.test': 'Test alert sent',
+    'support.bundle': 'Support bundle created',
   },
 } satisfies Extension;

@@ -17,12 +17,12 @@ import {
 import type { PowerPlan } from 'rest';
 
 const ACTIONS = [
-  { path: '/host/reboot', verb: 'Reboot', icon: 'sync', after: 'They start again with the machine.' },
+  { path: '/host/reboot', verb: 'Reboot', icon: 'sync', after: 'They restart after the reboot.' },
   {
     path: '/host/poweroff',
     verb: 'Shut down',
     icon: 'power',
-    after: 'The machine stays off until somebody switches it on; Bowline cannot do that.',
+    after: 'Bowline cannot power the machine back on.',
   },
 ] as const;
 
@@ -32,37 +32,37 @@ type Action = (typeof ACTIONS)[number];
 function Power() {
   const { connected } = useAgent();
   const reason = useRole('admin');
-  const [asked, ask] = useState<Action | null>(null);
-  const [begun, begin] = useState<PowerPlan | null>(null);
-  if (begun && !connected) begin(null); // it is down, and the top bar says so
+  const [selected, select] = useState<Action | null>(null);
+  const [scheduled, setScheduled] = useState<PowerPlan | null>(null);
+  if (scheduled && !connected) setScheduled(null); // the host is down, and the top bar already shows that
   const buttons = ACTIONS.map((action) => (
-    <Button key={action.path} icon={action.icon} reason={reason} onClick={() => ask(action)}>
+    <Button key={action.path} icon={action.icon} reason={reason} onClick={() => select(action)}>
       {action.verb}
     </Button>
   ));
   return (
     <Card
       title="Reboot and shutdown"
-      hint="For this host only. Another host has them in its own Local UI."
+      hint="Applies only to this host. For another host, open its Local UI."
       actions={buttons}
     >
-      {begun && (
+      {scheduled && (
         <Notice kind="warn">
-          {begun.host} goes down in {begun.delaySeconds} seconds.
+          {scheduled.host} will go down in {scheduled.delaySeconds} seconds.
         </Notice>
       )}
-      {asked && <PowerDialog action={asked} onBegun={begin} onClose={() => ask(null)} />}
+      {selected && <PowerDialog action={selected} onScheduled={setScheduled} onClose={() => select(null)} />}
     </Card>
   );
 }
 
 interface Props {
   action: Action;
-  onBegun: (plan: PowerPlan) => void;
+  onScheduled: (plan: PowerPlan) => void;
   onClose: () => void;
 }
 
-function PowerDialog({ action: { path, verb, after }, onBegun, onClose }: Props) {
+function PowerDialog({ action: { path, verb, after }, onScheduled, onClose }: Props) {
   const [name, setName] = useState('');
   const planned = useDryRun(path, (more) => call<PowerPlan>('POST', `${path}?dryRun=true`, undefined, more));
   const plan = planned && 'host' in planned ? planned : null;
@@ -71,10 +71,10 @@ function PowerDialog({ action: { path, verb, after }, onBegun, onClose }: Props)
       title={`${verb} ${plan?.host ?? 'this host'}?`}
       danger
       reason={whyNot(planned) ?? (name.trim() === plan?.host ? null : 'Type the name of this host.')}
-      action={() => post<PowerPlan>(path, { name: name.trim() }).then(onBegun)}
+      action={() => post<PowerPlan>(path, { name: name.trim() }).then(onScheduled)}
       onClose={onClose}
     >
-      <p>All programs on the machine end, also those of a cluster. {after}</p>
+      <p>All programs on this machine will stop, including cluster workloads. {after}</p>
       {planned && <ProblemNotice problem={'failed' in planned ? planned.failed : planned.refused} />}
       {plan?.warnings.map((warning) => (
         <Notice kind="warn">{warning}</Notice>
@@ -86,7 +86,7 @@ function PowerDialog({ action: { path, verb, after }, onBegun, onClose }: Props)
   );
 }
 
-const HELP = { doc: 'power', commands: { 'host:reboot': 'reboots this machine; host:poweroff shuts it down' } };
+const HELP = { doc: 'power', commands: { 'host:reboot': 'Reboot this host', 'host:poweroff': 'Shut down this host' } };
 
 export default {
   cards: [{ page: '/diagnostics', order: 60, component: Power, help: HELP }],

@@ -21,13 +21,13 @@ function RegistryButton() {
 function RegistryDialog({ onClose }: { onClose: () => void }) {
   const [view, failed] = useGet<RegistryView>('/registry');
   return (
-    <Dialog wide title="Registry of this host" onClose={onClose}>
+    <Dialog wide title="Image registry" onClose={onClose}>
       <ProblemNotice problem={failed} />
-      {view?.problem && <Notice kind="warn">There is no registry. {view.problem}</Notice>}
+      {view?.problem && <Notice kind="warn">The registry is unavailable. {view.problem}</Notice>}
       {view && (
         <p>
-          Container engines on this host pull the group's images from <code>{view.address}</code>.
-          Each needs one file for that.
+          Container engines on this host can pull the group’s images from <code>{view.address}</code>.
+          Each engine needs the configuration file shown below.
         </p>
       )}
       {view?.mirrors.map((mirror) => (
@@ -41,7 +41,7 @@ function MirrorFile({ mirror, writable }: { mirror: Mirror; writable: boolean })
   const notAdmin = useRole('admin');
   const [written, setWritten] = useState(false);
   const [busy, failed, write] = useAction(() => post(`/registry/mirrors/${mirror.engine}`), () => setWritten(true));
-  const closed = writable ? null : 'system.apply is off in etc/bowline.yaml.';
+  const closed = writable ? null : 'Bowline cannot write this file because system.apply is off in etc/bowline.yaml.';
   return (
     <details class="file">
       <summary>
@@ -55,12 +55,12 @@ function MirrorFile({ mirror, writable }: { mirror: Mirror; writable: boolean })
         <Button reason={notAdmin ?? closed} reasonAs="note" busy={busy} onClick={write}>
           Write the file
         </Button>
-        <span role="status">{written && 'Written.'}</span>
+        <span role="status">{written && 'File written.'}</span>
       </div>
     </details>
   );
 }
 
-const HELP = { doc: 'registry', commands: { 'content:registry': 'how container engines pull the images' } };
+const HELP = { doc: 'registry', commands: { 'content:registry': 'Show the registry configuration' } };
 
 export default { buttons: [{ page: '/content', order: 10, component: RegistryButton, help: HELP }] } satisfies Extension;

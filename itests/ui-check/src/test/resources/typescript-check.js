@@ -1,4 +1,4 @@
-// Checks the types of the UI of all modules. Evaluated after typescript.js; `files` holds the text of every file by its path.
+// Type-checks the UI of all modules. Evaluated after typescript.js; `files` maps each path to its content.
 (function () {
   const texts = JSON.parse(files);
   const host = {

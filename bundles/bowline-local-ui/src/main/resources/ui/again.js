@@ -1,2 +1,2 @@
-// What a page of another generation of the Local UI gets for its script.
+// Served in place of an outdated script, so that the browser loads the current Local UI.
 location.reload();

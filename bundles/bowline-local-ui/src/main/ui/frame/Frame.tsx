@@ -8,13 +8,13 @@ import { useLastVisit } from '../visit';
 import { Modules } from './Modules';
 import { TopBar } from './TopBar';
 
-/** Main Menu on the left, top bar, and the page. */
+/** The page layout: the Main Menu on the left, the top bar, and the current page. */
 export function Frame({ children }: { children: ComponentChildren }) {
   useLastVisit();
   return (
     <div class="frame">
       <a class="skip" href="#page">
-        Skip to the page
+        Skip to main content
       </a>
       <MainMenu />
       <div class="beside">

@@ -7,7 +7,7 @@ import { additionsTo, pagesOf } from '../registry';
 import { usePath } from '../router';
 import { documents, useStore } from '../store';
 
-/** What the page is for, and the commands that do the same. */
+/** The Help button, which describes the current page and lists the equivalent commands. */
 export function Help() {
   const [open, setOpen] = useState(false);
   return (
@@ -31,18 +31,18 @@ function HelpDialog({ onClose }: { onClose: () => void }) {
   const mainDoc = own.doc ?? 'operating';
   const otherDocs = documents(state).filter(({ name }) => name !== mainDoc && parts.some(({ doc }) => doc === name));
   return (
-    <Dialog title="What this page is for" onClose={onClose}>
+    <Dialog title="About this page" onClose={onClose}>
       {parts.map(({ about }) => about && <p>{about}</p>)}
       {commands.length > 0 && (
         <p>
-          The same on this host’s machine, in the shell that <code>bin/bowline</code> opens:
+          You can also run these commands in the <code>bin/bowline</code> shell on this host:
         </p>
       )}
       <dl class="facts">
-        {commands.map(([command, does]) => <Fact name={<code>{command}</code>}>{does}</Fact>)}
+        {commands.map(([command, description]) => <Fact name={<code>{command}</code>}>{description}</Fact>)}
       </dl>
       <p class="hint">
-        Each command explains itself with <code>--help</code>. Scripts use the{' '}
+        Add <code>--help</code> to a command for details. For scripts, use the{' '}
         <a href="/api/v1/openapi.json">REST API</a>.
       </p>
       {[{ name: mainDoc, title: 'Read the documentation' }].concat(otherDocs).map(({ name, title }) => (

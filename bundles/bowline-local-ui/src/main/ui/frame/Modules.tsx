@@ -14,7 +14,7 @@ export function Modules() {
   );
 }
 
-/** The URL of the script changes with any file of the module, so an update replaces this component. */
+/** Loads one module. Its script URL changes with every update, which replaces this component. */
 function Module({ name, script, style }: Pick<UiModuleView, 'name' | 'style'> & { script: string }) {
   const [error, setError] = useState<unknown>(null);
   useEffect(() => {
@@ -22,7 +22,7 @@ function Module({ name, script, style }: Pick<UiModuleView, 'name' | 'style'> & 
     import(script)
       .then((loaded) => installed && register(script, name, loaded.default))
       .catch((failure) => {
-        if (installed) register(script, name, {}); // it is no longer loading
+        if (installed) register(script, name, {}); // mark the module as no longer loading
         setError(failure);
       });
     return () => {

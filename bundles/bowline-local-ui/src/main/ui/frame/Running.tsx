@@ -8,7 +8,7 @@ interface Work {
   text: string;
 }
 
-/** What is in progress now, wherever it was begun; each is a link to its page. */
+/** Shows the operations in progress anywhere in the group, each as a link to its page. */
 export function Running() {
   return (
     <span class="running">

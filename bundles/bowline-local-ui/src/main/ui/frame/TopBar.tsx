@@ -1,7 +1,7 @@
 import { useState } from 'preact/hooks';
 import type { Problem } from '../api';
 import { clock, seconds } from '../format';
-import { hostNow, problem, remove, told } from '../http';
+import { hostNow, problem, remove, problemIn } from '../http';
 import { leave } from '../live';
 import { ChangePassword } from '../pages/access/Password';
 import { Chip } from '../parts/Chip';
@@ -47,11 +47,11 @@ export function RoleChip() {
 
 function Live() {
   const now = useNow();
-  const { connected, lastHeard } = useStore();
-  const age = lastHeard ? seconds((now - lastHeard) / 1000) : '';
+  const { connected, lastEventAt } = useStore();
+  const age = lastEventAt ? seconds((now - lastEventAt) / 1000) : '';
   if (connected) {
     return (
-      <span class="live" title={`Last news ${age} ago`}>
+      <span class="live" title={`Last update ${age} ago`}>
         <i class="dot" /> Live
       </span>
     );
@@ -61,7 +61,7 @@ function Live() {
       <Icon name="sync" spin /> Reconnecting
       {age && (
         <span class="age" role="timer">
-          · data {age} old
+          · updated {age} ago
         </span>
       )}
     </span>
@@ -71,7 +71,7 @@ function Live() {
 function Clock() {
   useNow();
   const [utc, setUtc] = useState(localStorage.getItem('bowline.utc') === 'yes');
-  const turn = () => {
+  const toggle = () => {
     localStorage.setItem('bowline.utc', utc ? 'no' : 'yes');
     setUtc(!utc);
   };
@@ -79,8 +79,8 @@ function Clock() {
     <button
       type="button"
       class="clock"
-      title="The clock of this host. Click for local time or UTC."
-      onClick={turn}
+      title="This host’s clock. Click to switch between local time and UTC."
+      onClick={toggle}
     >
       {clock(hostNow(), utc)} <small>{utc ? 'UTC' : 'local'}</small>
     </button>
@@ -117,7 +117,7 @@ function UserMenu() {
     try {
       await remove('/session');
     } catch (error) {
-      if (told(error)?.status !== 401) return fail(problem(error));
+      if (problemIn(error)?.status !== 401) return fail(problem(error));
     }
     await leave();
   };
@@ -139,13 +139,13 @@ function UserMenu() {
         <Icon name="user" />
       </Menu>
       {changing && <ChangePassword onClose={() => setChanging(false)} />}
-      {failed && <StillIn failed={failed} onClose={() => fail(null)} />}
+      {failed && <SignOutFailed failed={failed} onClose={() => fail(null)} />}
     </>
   );
 }
 
-/** Who believes to be signed out leaves the browser to others. */
-function StillIn({ failed, onClose }: { failed: Problem; onClose: () => void }) {
+/** Reports a failed sign-out, so that the user does not leave an open session behind. */
+function SignOutFailed({ failed, onClose }: { failed: Problem; onClose: () => void }) {
   return (
     <Dialog title="You are still signed in" onClose={onClose}>
       <ProblemNotice problem={failed} />

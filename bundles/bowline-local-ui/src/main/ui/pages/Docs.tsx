@@ -1,12 +1,12 @@
 import { useEffect, useState } from 'preact/hooks';
 import type { Problem } from '../api';
-import { away, problem, problemOf, refused } from '../http';
+import { unreachable, problem, problemOf, refused } from '../http';
 import { Link } from '../parts/Link';
 import { ProblemNotice } from '../parts/Notice';
 import { follow } from '../router';
 import { documents, useStore } from '../store';
 
-/** One documentation page, as the agent has rendered it. Links between documents do not reload the page. */
+/** A documentation page, rendered by the agent. Links between documents do not reload the page. */
 export function Docs({ url }: { url: string }) {
   const [html, show] = useState('');
   const [failed, fail] = useState<Problem | null>(null);
@@ -37,9 +37,9 @@ export function Docs({ url }: { url: string }) {
 }
 
 async function read(url: string): Promise<string> {
-  const answer = await fetch(url).catch(() => {
-    throw refused(away());
+  const response = await fetch(url).catch(() => {
+    throw refused(unreachable());
   });
-  if (!answer.ok) throw refused(problemOf('', answer.status));
-  return answer.text();
+  if (!response.ok) throw refused(problemOf('', response.status));
+  return response.text();
 }

@@ -4,7 +4,7 @@ import { Fact } from '../parts/Fact';
 import { Logo } from '../parts/Icon';
 import { useStore } from '../store';
 
-/** The frame of the pages before sign-in: which host this is, and the fingerprint of its key. */
+/** The layout of the pages before sign-in. Shows the host's name and key fingerprint. */
 export function EntryPage({ title, children }: { title: string; children: ComponentChildren }) {
   const { host, banner } = useStore();
   return (

@@ -67,19 +67,19 @@ function NextStep({ state }: { state: State }) {
 }
 
 function GroupTile({ state }: { state: State }) {
-  const away = state.hosts.filter((host) => host.health.state === 'unreachable').length;
-  const alone = groupRole(state) === 'standalone';
-  const closed = alone && state.link?.cannotLink;
+  const unreachable = state.hosts.filter((host) => host.health.state === 'unreachable').length;
+  const standalone = groupRole(state) === 'standalone';
+  const blocked = standalone && state.link?.cannotLink;
   return (
     <Tile title="Group">
-      <p class="figure">{alone ? 'Standalone' : many(state.hosts.length, 'host')}</p>
-      <p class="hint">{alone ? 'not linked to any host' : `led by ${ledBy(state)}`}</p>
-      {away > 0 ? (
-        <Chip tone="bad" icon="off" text={`${away} unreachable`} />
-      ) : closed ? (
-        <Chip tone="calm" text={closed.title} />
+      <p class="figure">{standalone ? 'Standalone' : many(state.hosts.length, 'host')}</p>
+      <p class="hint">{standalone ? 'not linked to any host' : `led by ${ledBy(state)}`}</p>
+      {unreachable > 0 ? (
+        <Chip tone="bad" icon="off" text={`${unreachable} unreachable`} />
+      ) : blocked ? (
+        <Chip tone="calm" text={blocked.title} />
       ) : (
-        <Chip tone="good" icon="check" text={alone ? 'Ready to be linked' : 'All reachable'} />
+        <Chip tone="good" icon="check" text={standalone ? 'Ready to be linked' : 'All reachable'} />
       )}
       <Tags tags={valuesOf(state.config, 'bowline.tags', 'tags')} />
     </Tile>
@@ -93,7 +93,7 @@ function ledBy(state: State): string {
   return names.length > 3 ? `any of ${names.length} control-plane nodes` : names.join(', ');
 }
 
-/** What tells this group from others. */
+/** The tags that distinguish this group from others. */
 function Tags({ tags }: { tags: string[] }) {
   if (tags.length === 0) return null;
   return (
@@ -110,8 +110,8 @@ function ContentTile({ state }: { state: State }) {
   const all = synced(state) === state.hosts.length;
   return (
     <Tile title="Content">
-      <p class="figure">{many(state.content.length, 'bundle')}</p>
-      <p class="hint">{bytes(size)} in all</p>
+      <p class="figure">{many(state.content.length, 'item')}</p>
+      <p class="hint">{bytes(size)} in total</p>
       <Chip
         tone={all ? 'good' : 'busy'}
         icon={all ? 'check' : 'sync'}
@@ -134,7 +134,7 @@ function ClockTile({ state }: { state: State }) {
       ) : wrong.length === 1 ? (
         <Chip tone="warn" icon="warn" text={`${wrong[0].name} is ${wrong[0].clock?.text}`} />
       ) : (
-        <Chip tone="warn" icon="warn" text={`Other on ${wrong.length} hosts`} />
+        <Chip tone="warn" icon="warn" text={`Differs on ${wrong.length} hosts`} />
       )}
     </Tile>
   );
@@ -147,11 +147,11 @@ function VersionTile({ state }: { state: State }) {
   return (
     <Tile title="Version">
       <p class="figure number">{mine}</p>
-      <p class="hint">agent of this host</p>
+      <p class="hint">on this host</p>
       {state.hosts.length < 2 ? null : others.length === 0 ? (
         <Chip tone="good" icon="check" text="Same on all hosts" />
       ) : (
-        <Chip tone="warn" icon="warn" text={`Other on ${where}`} />
+        <Chip tone="warn" icon="warn" text={`Differs on ${where}`} />
       )}
     </Tile>
   );

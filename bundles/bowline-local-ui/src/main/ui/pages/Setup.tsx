@@ -9,28 +9,28 @@ import { ProblemNotice } from '../parts/Notice';
 import { write } from '../store';
 import { EntryPage } from './EntryPage';
 
-/** First run: who holds the setup code becomes the first admin. */
+/** First-run setup: the user who enters the setup code becomes the first admin. */
 export function Setup() {
   const [code, setCode] = useState('');
   const [name, setName] = useState('admin');
   const [password, setPassword] = useState('');
-  const [again, setAgain] = useState('');
+  const [confirmation, setConfirmation] = useState('');
   const [touched, setTouched] = useState(false);
-  const differs = (touched || again !== '') && again !== password;
+  const differs = (touched || confirmation !== '') && confirmation !== password;
   const [busy, failed, create] = useAction(async () => {
     await post('/setup', { code: code.trim(), name: name.trim(), password });
     await post<Session>('/session', { name: name.trim(), password }).then(enter);
   });
-  // Somebody else was faster, or the answer to this page was lost.
+  // Someone else has completed the setup, or the response to an earlier attempt was lost.
   useEffect(() => void (failed?.type.endsWith('setup-done') && write({ phase: 'sign-in' })), [failed]);
   const submit = (event: Event) => {
     event.preventDefault();
-    if (again !== password) setTouched(true);
+    if (confirmation !== password) setTouched(true);
     else if (!busy) create();
   };
   return (
     <EntryPage title="Set up this host">
-      <p class="hint">Nobody can sign in yet. Make the first admin of this host.</p>
+      <p class="hint">This host has no users yet. Create its first admin.</p>
       <form onSubmit={submit}>
         <Field
           label="Setup code"
@@ -40,7 +40,7 @@ export function Setup() {
           autofocus
           hint={
             <>
-              It stands on the host’s console, in the agent’s log and in{' '}
+              You can find the code on the host’s console, in the agent’s log and in{' '}
               <code>data/ui/setup-code</code>.
             </>
           }
@@ -52,13 +52,13 @@ export function Setup() {
           value={password}
           onInput={setPassword}
           autocomplete="new-password"
-          hint="Four unrelated words, or at least 12 random characters."
+          hint="Use four unrelated words, or at least 12 random characters."
         />
         <Field
-          label="Password again"
+          label="Confirm password"
           type="password"
-          value={again}
-          onInput={setAgain}
+          value={confirmation}
+          onInput={setConfirmation}
           autocomplete="new-password"
         />
         <ProblemNotice problem={failed} />
@@ -66,7 +66,7 @@ export function Setup() {
           kind="primary"
           submit
           busy={busy}
-          reason={differs ? 'The two passwords differ.' : null}
+          reason={differs ? 'The passwords do not match.' : null}
           reasonAs="note"
           onClick={() => {}}
         >

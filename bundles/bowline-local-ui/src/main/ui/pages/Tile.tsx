@@ -1,6 +1,6 @@
 import type { ComponentChildren } from 'preact';
 
-/** One figure of the overview, with what it means. */
+/** A tile on the Overview page, with one figure and its caption. */
 export function Tile({ title, children }: { title: string; children: ComponentChildren }) {
   return (
     <section class="card tile" aria-label={title}>

@@ -3,14 +3,14 @@ import { ROLE_WORDS, type NodeRole } from '../cluster';
 import type { Tone } from '../parts/Chip';
 import { Icon, type IconName } from '../parts/Icon';
 
-/** Followers that are drawn; of more, those that need attention come first. */
-const MOST = 24;
+/** The maximum number of followers to draw. If there are more, those that need attention come first. */
+const MAX_FOLLOWERS = 24;
 
-/** The group as a picture: its leaders, and below them the hosts that follow. */
+/** A diagram of the group, with the leaders above the followers. */
 export function Topology({ hosts }: { hosts: HostRow[] }) {
   if (hosts.length < 2) return null;
   const followers = hosts.filter((host) => !host.leader);
-  if (followers.length > MOST) followers.sort((a, b) => Number(isWell(a)) - Number(isWell(b)));
+  if (followers.length > MAX_FOLLOWERS) followers.sort((a, b) => Number(isHealthy(a)) - Number(isHealthy(b)));
   return (
     <section class="card topology" aria-labelledby="topology-title">
       <h2 id="topology-title">Topology</h2>
@@ -23,10 +23,10 @@ export function Topology({ hosts }: { hosts: HostRow[] }) {
       </ul>
       {followers.length > 0 && (
         <ul class="followers" aria-label="Followers">
-          {followers.slice(0, MOST).map((host) => (
+          {followers.slice(0, MAX_FOLLOWERS).map((host) => (
             <Box key={host.id} host={host} />
           ))}
-          {followers.length > MOST && <li>and {followers.length - MOST} more</li>}
+          {followers.length > MAX_FOLLOWERS && <li>and {followers.length - MAX_FOLLOWERS} more</li>}
         </ul>
       )}
     </section>
@@ -58,4 +58,4 @@ function stateOf({ health, content }: HostRow): [Tone, IconName, string] {
   return ['good', 'check', 'Healthy'];
 }
 
-const isWell = (host: HostRow) => stateOf(host)[0] === 'good';
+const isHealthy = (host: HostRow) => stateOf(host)[0] === 'good';

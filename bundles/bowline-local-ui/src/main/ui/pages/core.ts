@@ -15,102 +15,102 @@ import { Updates } from './updates/Updates';
 const HELP = {
   overview: {
     doc: 'operating',
-    about: 'Shows how this host and its group are, and what to do next.',
-    commands: { 'link:status': 'who leads', 'cluster:status': 'the cluster and its nodes' },
+    about: 'Shows the status of this host and its group, and suggests the next step.',
+    commands: { 'link:status': 'Show the leader', 'cluster:status': 'Show the cluster and its nodes' },
   },
   hosts: {
     doc: 'operating',
     about:
-      'One host generates a token, which is valid for two minutes and works once; it is pasted on ' +
-      'the host that is to follow. From then on they share content, settings and updates.',
+      'To link two hosts, generate a token on one and paste it on the other, which becomes a follower. ' +
+      'A token is valid for two minutes and works once. Linked hosts share content, settings and updates.',
     commands: {
-      'link:token': 'leads, and shows the token',
-      'link:join TOKEN': 'follows the host that shows it',
-      'link:hosts': 'who is linked',
-      'link:unlink HOST': 'takes a host out',
+      'link:token': 'Become the leader and show a token',
+      'link:join TOKEN': 'Link this host to the leader that generated the token',
+      'link:hosts': 'List the linked hosts',
+      'link:unlink HOST': 'Unlink a host',
     },
   },
   content: {
     doc: 'operating',
     about:
-      'A file that is dropped here on a leader reaches every linked host, also one that is away ' +
-      'now. Each host checks the digest of what it got.',
+      'Files uploaded on a leader are synced to every linked host. Unreachable hosts catch up when ' +
+      'they reconnect. Each host verifies the digest of every file it receives.',
     commands: {
-      'content:add FILE': 'a file of the agent’s machine',
-      'content:add FOLDER': 'all files in it, in one act',
-      'content:get NAME -o FILE': 'a copy on the agent’s machine',
-      'content:list': 'what there is',
-      'content:sync': 'which host has what',
-      'content:uploads': 'what has not ended yet',
+      'content:add FILE': 'Add a file from this host’s disk',
+      'content:add DIRECTORY': 'Add all files in a directory',
+      'content:get NAME -o FILE': 'Save a content item to this host’s disk',
+      'content:list': 'List the content items',
+      'content:sync': 'Show the sync status of each host',
+      'content:uploads': 'List unfinished uploads',
     },
   },
   cluster: {
     doc: 'workloads',
     about:
-      'Gives linked hosts a role. Every control-plane node leads the group as much as the others; ' +
-      'workers only run what their role runs.',
+      'A cluster runs a workload on linked hosts. Every control-plane node acts as a leader of the ' +
+      'group; workers only run the workload.',
     commands: {
-      'cluster:plan NAME --provider roles-only': 'what would be created, and what is missing',
-      'cluster:create NAME --provider roles-only': 'creates it',
-      'cluster:status': 'the cluster and its nodes',
-      'cluster:upgrade CONTENT': 'brings it to another version',
-      'cluster:logs HOST --follow': 'what a node writes',
+      'cluster:plan NAME --provider roles-only': 'Preview a cluster and check its requirements',
+      'cluster:create NAME --provider roles-only': 'Create a cluster',
+      'cluster:status': 'Show the cluster and its nodes',
+      'cluster:upgrade CONTENT': 'Upgrade the cluster',
+      'cluster:logs HOST --follow': 'Follow a node’s logs',
     },
   },
   updates: {
     doc: 'updates',
     about:
-      'Rolls a signed release out, one host first and leaders last. A host on which it does not ' +
-      'hold goes back by itself; more of them than you allow stop the rollout.',
+      'A rollout installs a signed release on a canary host first and on the leaders last. If the release ' +
+      'fails on a host, that host rolls back automatically. The rollout stops if more hosts fail than you allow.',
     commands: {
-      'update:list': 'the releases that are here',
-      'update:apply RELEASE': 'rolls one out',
-      'update:status': 'how far each host is',
-      'update:rollback': 'brings all back',
+      'update:list': 'List the available releases',
+      'update:apply RELEASE': 'Roll out a release',
+      'update:status': 'Show the progress of each host',
+      'update:rollback': 'Roll back all hosts',
     },
   },
   config: {
     doc: 'configuration',
     about:
-      'Settings of the whole group or of this host alone. Each change stands in the journal and ' +
-      'can be taken back there.',
+      'A setting applies either to the whole group or only to this host. Every change is recorded in ' +
+      'the journal, where you can revert it.',
     commands: {
-      'site:config-get': 'all settings',
-      'site:config-set SETTING KEY=VALUE': 'changes one',
-      'site:history': 'who changed what',
+      'site:config-get': 'Show all settings',
+      'site:config-set SETTING KEY=VALUE': 'Change a setting',
+      'site:history': 'Show the journal of changes',
     },
   },
   access: {
     doc: 'users',
-    about: 'Shows who may use this host: users, their sessions, and API tokens for scripts.',
+    about: 'Controls access to this host: users, their sessions, and API tokens for scripts.',
     commands: {
-      'user:list': 'who can sign in',
-      'user:add NAME --role ROLE': 'adds a user',
-      'user:reset NAME': 'sets a new password, also when nobody can sign in',
-      'user:token-add NAME': 'makes an API token',
-      'site:certificate FILES': 'installs the site’s certificate',
+      'user:list': 'List the users',
+      'user:add NAME --role ROLE': 'Add a user',
+      'user:reset NAME': 'Reset a password, even if nobody can sign in',
+      'user:token-add NAME': 'Create an API token',
+      'site:certificate FILES': 'Install your site’s certificate',
     },
   },
   activity: {
     doc: 'operating',
-    about: 'Lists what was done and refused, by whom, and how it ended.',
+    about: 'Lists each action, the user who requested it, and its outcome.',
     commands: {
-      'diag:audit --all': 'the same list',
-      'diag:audit-verify': 'whether it is whole',
-      'op:list': 'what goes on now',
+      'diag:audit --all': 'Show the audit log of all hosts',
+      'diag:audit-verify': 'Verify the integrity of the audit log',
+      'op:list': 'List the operations',
     },
   },
   diagnostics: {
     doc: 'operating',
-    about: 'Shows whether the hosts reach each other, and over which transport.',
+    about: 'Shows whether the hosts can reach each other, and which transport they use.',
     commands: {
-      'diag:ping HOST': 'tries each of its addresses',
-      'diag:modules': 'the OSGi bundles that run here',
+      'diag:ping HOST': 'Test each address of a host',
+      'diag:modules': 'List the OSGi bundles on this host',
     },
   },
 } satisfies Record<string, Help>;
 
-/** The pages of the core features, which stay while the modules behind them are replaced. */
+/** The pages of the core features. They remain available while the modules behind them are replaced. */
 export const CORE: Extension = {
   pages: [
     { order: 10, path: '/', title: 'Overview', icon: 'overview', component: Overview, help: HELP.overview },

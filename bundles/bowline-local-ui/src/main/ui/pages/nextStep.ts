@@ -16,7 +16,7 @@ const CONTENT = { path: '/content', action: 'Content' };
 const UPDATES = { path: '/updates', action: 'Updates' };
 const CLUSTER = { path: '/cluster', action: 'Cluster' };
 
-/** What a person would do next: first what is amiss, then the way from one host to a cluster. */
+/** Suggests the next step. Problems come first, followed by the setup steps from a single host to a cluster. */
 export const nextStep = (state: State): Step =>
   leaderTrouble(state) ??
   stoppedRollout(state) ??
@@ -27,17 +27,17 @@ export const nextStep = (state: State): Step =>
   toUpload(state) ??
   toCluster(state) ?? {
     icon: 'check',
-    title: 'The group is in order',
+    title: 'The group is healthy',
     text: summary(state),
     ...CONTENT,
   };
 
 function summary(state: State): string {
-  const bundles = many(state.content.length, 'bundle');
-  return `${bundles} Synced on ${synced(state)} of ${many(state.hosts.length, 'host')}.`;
+  const items = many(state.content.length, 'content item');
+  return `${items}, synced on ${synced(state)} of ${many(state.hosts.length, 'host')}.`;
 }
 
-/** What comes first: a group without a leader, or with two who claim it. */
+/** The most urgent problem: the group has no leader, or two competing leaders. */
 function leaderTrouble(state: State): Step | null {
   const challenge = state.leader?.challenge;
   if (challenge) {
@@ -45,8 +45,8 @@ function leaderTrouble(state: State): Step | null {
       icon: 'warn',
       title: `${challenge.name} has taken over this group`,
       text: state.leader?.cannotStart
-        ? 'This host accepts no changes until it follows or takes over.'
-        : 'This host leads on. Follow that one, take over, or unlink it.',
+        ? 'This host refuses changes until it follows the new leader or takes over.'
+        : 'This host is still a leader. Follow the other leader, take over, or unlink it.',
       ...HOSTS,
     };
   }
@@ -54,16 +54,15 @@ function leaderTrouble(state: State): Step | null {
   if (state.link?.follower === false) {
     return {
       icon: 'warn',
-      title: 'Most control-plane nodes do not answer this host',
-      text:
-        `${majorityLost(state)} It accepts no changes until they do, or until it takes over.`.trim(),
+      title: 'This host has lost quorum',
+      text: `${majorityLost(state)} Changes are refused until quorum is restored or this host takes over.`.trim(),
       ...HOSTS,
     };
   }
   return {
     icon: 'warn',
-    title: `${leaderOf(state)?.name ?? 'The leader'} does not answer`,
-    text: 'The group accepts no changes until its leader returns, or another host takes over.',
+    title: `${leaderOf(state)?.name ?? 'The leader'} is unreachable`,
+    text: 'Changes are refused until the leader returns or another host takes over.',
     ...HOSTS,
   };
 }
@@ -74,7 +73,7 @@ function stoppedRollout(state: State): Step | null {
   return {
     icon: 'warn',
     title: `The rollout of ${rollout.title} has stopped`,
-    text: sentence(rollout.reason ?? 'A host went back to what it had before'),
+    text: sentence(rollout.reason ?? 'A host rolled back to its previous release'),
     ...UPDATES,
   };
 }
@@ -84,7 +83,7 @@ function failedNode(state: State): Step | null {
   if (!node) return null;
   return {
     icon: 'warn',
-    title: `${node.name} does not run its part of the cluster`,
+    title: `Cluster node ${node.name} has failed`,
     text: `${sentence(node.reason)} ${node.fix}`.trim(),
     ...CLUSTER,
   };
@@ -92,13 +91,13 @@ function failedNode(state: State): Step | null {
 
 function toLink(state: State): Step | null {
   const where = groupRole(state);
-  if (state.cluster?.cluster) return null; // a host that clusters alone is no beginner
-  const closed = state.link?.cannotLink;
-  if (where === 'standalone' && closed) {
+  if (state.cluster?.cluster) return null; // do not suggest linking to a single-node cluster
+  const blocked = state.link?.cannotLink;
+  if (where === 'standalone' && blocked) {
     return {
       icon: 'info',
-      title: closed.title,
-      text: `${sentence(closed.detail)} ${closed.fix}`.trim(),
+      title: blocked.title,
+      text: `${sentence(blocked.detail)} ${blocked.fix}`.trim(),
       ...HOSTS,
     };
   }
@@ -106,7 +105,7 @@ function toLink(state: State): Step | null {
     return {
       icon: 'link',
       title: 'Lead a group, or join one',
-      text: 'This host stands alone. Generate a token here, or paste one that another host shows.',
+      text: 'This host is standalone. Generate a token here, or paste a token from another host.',
       ...HOSTS,
     };
   }
@@ -114,23 +113,23 @@ function toLink(state: State): Step | null {
   return {
     icon: 'link',
     title: 'Link the first host',
-    text: 'This host generates tokens. Paste the one shown now on another host.',
+    text: 'This host is generating tokens. Copy the current token and paste it on another host.',
     ...HOSTS,
   };
 }
 
 function unhealthy(state: State): Step | null {
-  const amiss = state.hosts.find((host) => host.health.state !== 'healthy');
-  if (!amiss) return null;
+  const affected = state.hosts.find((host) => host.health.state !== 'healthy');
+  if (!affected) return null;
   return {
     icon: 'warn',
-    title: `${amiss.name} needs attention`,
-    text: `${sentence(ailment(amiss))} ${amiss.health.fix}`.trim(),
+    title: `${affected.name} needs attention`,
+    text: `${sentence(healthProblem(affected))} ${affected.health.fix}`.trim(),
     ...HOSTS,
   };
 }
 
-function ailment({ health, lastContact }: HostRow): string {
+function healthProblem({ health, lastContact }: HostRow): string {
   if (health.state !== 'unreachable') return health.reason;
   return lastContact ? `Unreachable since ${since(lastContact)}` : 'Unreachable';
 }
@@ -140,7 +139,7 @@ function following(state: State): Step | null {
   return {
     icon: 'check',
     title: `Linked to ${leaderOf(state)?.name ?? 'its leader'}`,
-    text: 'Content and settings come from the leader by themselves. Nothing is to be done here.',
+    text: 'Content and settings are synced from the leader automatically. No action is needed.',
     ...CONTENT,
   };
 }
@@ -150,7 +149,7 @@ function toUpload(state: State): Step | null {
   return {
     icon: 'upload',
     title: 'Upload content',
-    text: 'What is uploaded on this host reaches every linked host, latecomers included.',
+    text: 'Content uploaded here is synced to every linked host, including hosts that you link later.',
     ...CONTENT,
   };
 }
@@ -161,7 +160,7 @@ function toCluster({ cluster: clusters }: State): Step | null {
   return {
     icon: 'cluster',
     title: 'Create a cluster',
-    text: `${many(fit, 'linked host')} can get a role in it now.`,
+    text: `${many(fit, 'linked host')} can form a cluster now.`,
     ...CLUSTER,
   };
 }

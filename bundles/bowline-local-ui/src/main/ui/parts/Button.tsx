@@ -9,11 +9,11 @@ interface Props {
   onClick: () => void;
   kind?: 'primary' | 'plain' | 'danger' | 'quiet';
   icon?: IconName;
-  /** Why it is disabled; shown on focus and hover, or as a note below it. */
+  /** Why the button is disabled. Shown on focus and hover, or as a note below the button. */
   reason?: Reason | string | null;
   reasonAs?: 'note' | 'tip';
   busy?: boolean;
-  /** What it does to what, where the words on it alone do not say. */
+  /** The accessible name, for a button whose text alone is ambiguous. */
   label?: string;
   submit?: boolean;
 }
@@ -24,16 +24,15 @@ export const because = (reason: Reason | string) =>
     : [reason.title, reason.detail, reason.fix].map(sentence).join(' ').trim();
 
 /**
- * A button that says why it is disabled, and that the keyboard reaches even then. The second click
- * of a double click is not for it: something else may be in its place by
- * then.
+ * A button that explains why it is disabled and stays focusable when it is. The second click of a double click is
+ * ignored, because the first may have put another button in the same place.
  */
 export function Button(props: Props) {
   const id = useId();
   const { reason, busy, kind = 'plain', reasonAs = 'tip' } = props;
   const disabled = Boolean(reason) || Boolean(busy);
   return (
-    // With or without a reason: the button would lose the focus if it moved into another element.
+    // Always render the wrapper: the button would lose focus if its parent element changed.
     <span class={reason ? `reasoned ${reasonAs}` : 'possible'}>
       <button
         type={props.submit ? 'submit' : 'button'}

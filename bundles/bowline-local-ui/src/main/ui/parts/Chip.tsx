@@ -18,7 +18,7 @@ export function StatusChip({ status }: { status: HostRow['status'] }) {
   if (status === 'ready') return <Chip tone="good" icon="check" text="Ready" />;
   if (status === 'in-use') return <Chip tone="accent" icon="cluster" text="In-Use" />;
   return (
-    <span title="Its part of a cluster has not ended yet; it is Ready as soon as it has.">
+    <span title="The host is still leaving the cluster. It will be Ready when that is complete.">
       <Chip tone="busy" icon="clock" text="In-Use (deleting)" />
     </span>
   );
@@ -32,12 +32,12 @@ const STEPS: Record<OperationStatus, [Tone, IconName]> = {
   failed: ['bad', 'cross'],
 };
 
-/** How far a link or another operation is. */
+/** Shows the status of a link or another operation. */
 export function ProgressChip({ status }: { status: OperationStatus }) {
   return <Chip tone={STEPS[status][0]} icon={STEPS[status][1]} text={WORDS[status]} />;
 }
 
-/** What is not green says why and what to do, in the cell itself. */
+/** Shows the cause of a problem and its fix inside a table cell. */
 export function Why({ cell }: { cell: Pick<Cell, 'reason' | 'fix'> }) {
   if (!cell.reason && !cell.fix) return null;
   return (
@@ -69,11 +69,11 @@ export function ContentCell({ cell }: { cell: Cell }) {
 
 export function HealthCell({ cell, lastContact }: { cell: Cell; lastContact: string | null }) {
   if (cell.state === 'healthy') return <Chip tone="good" icon="check" text="Healthy" />;
-  const away = cell.state === 'unreachable';
-  const from = away && lastContact ? ` since ${since(lastContact)}` : '';
+  const unreachable = cell.state === 'unreachable';
+  const from = unreachable && lastContact ? ` since ${since(lastContact)}` : '';
   return (
     <span class="cell">
-      {away ? (
+      {unreachable ? (
         <Chip tone="bad" icon="off" text={`Unreachable${from}`} />
       ) : (
         <Chip tone="warn" icon="warn" text="Unhealthy" />

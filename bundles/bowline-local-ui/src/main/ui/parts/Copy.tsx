@@ -2,13 +2,13 @@ import { useRef, useState } from 'preact/hooks';
 import { Button } from './Button';
 
 interface Props {
-  /** What is copied, or who knows it at that moment. */
+  /** The text to copy, or a function that fetches it when the button is clicked. */
   text: string | (() => Promise<string>);
   kind?: 'plain' | 'primary';
   label?: string;
 }
 
-/** Copies a text, and says so for a moment. */
+/** A button that copies text to the clipboard and briefly shows the result. */
 export function Copy({ text, kind = 'plain', label }: Props) {
   const [done, setDone] = useState<'' | 'done' | 'failed'>('');
   const timer = useRef<ReturnType<typeof setTimeout>>();
@@ -24,7 +24,7 @@ export function Copy({ text, kind = 'plain', label }: Props) {
       </Button>
       <span class="said" role="status">
         {done === 'done' && 'Copied'}
-        {done === 'failed' && 'Select it and copy by hand'}
+        {done === 'failed' && 'Select the text and copy it manually'}
       </span>
     </span>
   );

@@ -14,7 +14,7 @@ interface Props {
   /** The buttons at the bottom; a Close button if left out. */
   actions?: ComponentChildren;
   wide?: boolean;
-  /** Stays open meanwhile: a refusal must reach whoever asked. */
+  /** Keeps the dialog open while an action runs, so that the user sees any error. */
   busy?: boolean;
 }
 
@@ -31,7 +31,7 @@ export function Dialog({ title, onClose, children, actions, wide, busy: begun }:
     return () => {
       dialog?.close();
       if (before instanceof HTMLElement) before.focus();
-      setTimeout(() => keepFocus(table), 0); // what opened it may go in the same rendering
+      setTimeout(() => keepFocus(table), 0); // the same render may remove the button that opened the dialog
     };
   }, []);
   return (
@@ -40,7 +40,7 @@ export function Dialog({ title, onClose, children, actions, wide, busy: begun }:
       class={wide ? 'wide' : undefined}
       aria-labelledby={id}
       onKeyDown={(event) => {
-        // A second Escape closes it whatever becomes of its cancel event.
+        // Browsers close a dialog on a second Escape even if its cancel event is prevented.
         if (busy && event.key === 'Escape') event.preventDefault();
       }}
       onCancel={(event) => {
@@ -48,7 +48,7 @@ export function Dialog({ title, onClose, children, actions, wide, busy: begun }:
         if (!busy) onClose();
       }}
     >
-      {/* No landmarks: a dialog may lie inside the top bar, which is one. */}
+      {/* Avoid landmark roles, because the dialog may be nested in the top bar, which is a landmark. */}
       <header role="none">
         <h2 id={id}>{title}</h2>
         <button
@@ -67,7 +67,7 @@ export function Dialog({ title, onClose, children, actions, wide, busy: begun }:
   );
 }
 
-/** Where the action has removed the button that began it, the keyboard goes on from its table or from the heading. */
+/** Moves the focus to the table or the page heading if the action has removed the button that started it. */
 function keepFocus(table: Element | null | undefined) {
   if (document.activeElement !== document.body || document.querySelector('dialog[open]')) return;
   const next = table?.isConnected ? table : document.querySelector('h1');
@@ -76,7 +76,7 @@ function keepFocus(table: Element | null | undefined) {
   next.focus({ preventScroll: next === table });
 }
 
-/** A dialog stays open during its action, but not after the connection was lost: the host may never answer. */
+/** Keeps a dialog open during its action, unless the connection is lost and the host may never respond. */
 function useHeld(busy = false): boolean {
   const { connected } = useStore();
   return busy && connected;
@@ -100,7 +100,7 @@ export function ActionDialog(props: ActionProps) {
   const { verb, onAction, reason, danger, busy, onBack, back = onBack ? 'Back' : 'Cancel' } = props;
   const actions = (
     <>
-      <Button reason={useHeld(busy) ? 'It is under way.' : null} onClick={onBack ?? props.onClose}>
+      <Button reason={useHeld(busy) ? 'The action is in progress.' : null} onClick={onBack ?? props.onClose}>
         {back}
       </Button>
       <Button kind={danger ? 'danger' : 'primary'} busy={busy} reason={reason} onClick={onAction}>

@@ -3,20 +3,20 @@ import { Icon } from './Icon';
 
 interface Props {
   open: boolean;
-  onTurn: (open: boolean) => void;
+  onToggle: (open: boolean) => void;
   label: string;
   children: ComponentChildren;
 }
 
-/** A button that shows and hides more of what it stands beside. */
-export function Disclose({ open, onTurn, label, children }: Props) {
+/** A button that expands and collapses details. */
+export function Disclose({ open, onToggle, label, children }: Props) {
   return (
     <button
       type="button"
       class="disclose"
       aria-expanded={open}
       aria-label={label}
-      onClick={() => onTurn(!open)}
+      onClick={() => onToggle(!open)}
     >
       <Icon name="chevron" />
       {children}

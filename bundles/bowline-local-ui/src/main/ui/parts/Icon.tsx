@@ -48,7 +48,7 @@ const PATHS = {
 
 export type IconName = keyof typeof PATHS;
 
-/** A line icon; what it means always stands beside it or in its button's label. */
+/** A decorative line icon. Its meaning must also appear in adjacent text or in the button's label. */
 export function Icon({ name, spin }: { name: IconName; spin?: boolean }) {
   return (
     <svg class={spin ? 'icon spin' : 'icon'} viewBox="0 0 18 18" aria-hidden="true">
@@ -57,7 +57,7 @@ export function Icon({ name, spin }: { name: IconName; spin?: boolean }) {
   );
 }
 
-/** A bowline, as drawn in the books. */
+/** The logo: a bowline knot. */
 export function Logo() {
   return (
     <svg class="logo" viewBox="0 0 32 32" aria-hidden="true">

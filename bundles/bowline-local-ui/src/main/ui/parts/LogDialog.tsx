@@ -1,6 +1,6 @@
 import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks';
 import type { LogPage } from 'rest';
-import { askAgain } from '../again';
+import { pollWhile } from '../polling';
 import type { Problem } from '../api';
 import { call } from '../http';
 import { Button } from './Button';
@@ -9,37 +9,37 @@ import { Dialog } from './Dialog';
 import { ProblemNotice } from './Notice';
 
 interface Props {
-  /** Whose log it is. */
+  /** The name of the host or node, for the title. */
   name: string;
-  /** The route that answers its pages. */
+  /** The REST path that returns pages of the log. */
   path: string;
   onClose: () => void;
 }
 
-const KEPT = 1000; // lines
+const MAX_LINES = 1000; // lines
 const PAUSE_MS = 1000;
 
-/** The last lines of a log and, once a second, the new ones. */
+/** Loads the last lines of a log, then polls for new ones once a second. */
 function useLog(path: string): [string[] | null, Problem | null] {
   const [lines, setLines] = useState<string[] | null>(null);
   const [failed, setFailed] = useState<Problem | null>(null);
   useEffect(() => {
     let cursor = '';
-    const next = () => `${path}?lines=${KEPT}&after=${encodeURIComponent(cursor)}`;
+    const next = () => `${path}?lines=${MAX_LINES}&after=${encodeURIComponent(cursor)}`;
     const take = (page: LogPage | { failed: Problem }) => {
       setFailed('failed' in page ? page.failed : null);
       if ('lines' in page) {
         cursor = page.cursor;
-        setLines((before) => (before ?? []).concat(page.lines).slice(-KEPT));
+        setLines((before) => (before ?? []).concat(page.lines).slice(-MAX_LINES));
       }
       return true;
     };
-    return askAgain((more) => call<LogPage>('GET', next(), undefined, more), take, PAUSE_MS);
+    return pollWhile((more) => call<LogPage>('GET', next(), undefined, more), take, PAUSE_MS);
   }, [path]);
   return [lines, failed];
 }
 
-/** A log that grows; it stays at the end unless the reader has scrolled up. */
+/** Follows a log. Scrolls to the end automatically unless the user has scrolled up. */
 export function LogDialog({ name, path, onClose }: Props) {
   const [lines, failed] = useLog(path);
   const box = useRef<HTMLPreElement>(null);
@@ -66,9 +66,9 @@ export function LogDialog({ name, path, onClose }: Props) {
     >
       <ProblemNotice problem={failed} />
       <pre class="output log" ref={box} tabIndex={0} role="log" aria-label="Logs" onScroll={scrolled}>
-        {lines?.length === 0 ? 'Nothing was written yet.' : text}
+        {lines?.length === 0 ? 'The log is empty.' : text}
       </pre>
-      <p class="hint">The last {KEPT} lines. New ones appear by themselves.</p>
+      <p class="hint">Showing the last {MAX_LINES} lines. New lines appear automatically.</p>
     </Dialog>
   );
 }

@@ -7,7 +7,7 @@ import { Icon, type IconName } from './Icon';
 export interface Entry {
   text: string;
   icon: IconName;
-  /** A page to open in a tab of its own, or what to do. */
+  /** A URL to open in a new tab. An entry has either this or an action. */
   href?: string;
   action?: () => void;
   danger?: boolean;
@@ -23,7 +23,7 @@ interface Props {
   header?: ComponentChildren;
 }
 
-/** A button that opens a menu; arrows move, Escape leaves, disabled entries say why. */
+/** A button that opens a menu. Arrow keys move the focus, Escape closes it, and disabled entries show a reason. */
 export function Menu({ label, entries, children, header, class: style = 'icon-button' }: Props) {
   const [open, setOpen] = useState(false);
   const button = useRef<HTMLButtonElement>(null);
@@ -40,14 +40,14 @@ export function Menu({ label, entries, children, header, class: style = 'icon-bu
       const inside = list.current?.contains(event.target as Node);
       if (!inside && !button.current?.contains(event.target as Node)) setOpen(false);
     };
-    const away = () => setOpen(false);
+    const dismiss = () => setOpen(false);
     document.addEventListener('pointerdown', outside);
-    addEventListener('scroll', away, true);
-    addEventListener('resize', away);
+    addEventListener('scroll', dismiss, true);
+    addEventListener('resize', dismiss);
     return () => {
       document.removeEventListener('pointerdown', outside);
-      removeEventListener('scroll', away, true);
-      removeEventListener('resize', away);
+      removeEventListener('scroll', dismiss, true);
+      removeEventListener('resize', dismiss);
     };
   }, [open]);
   return (
@@ -139,7 +139,7 @@ function move(event: KeyboardEvent, list: HTMLElement, leave: () => void) {
   }
 }
 
-/** Beside its button and inside the window, whatever scrolls around it. */
+/** Positions the menu next to its button and inside the viewport, even within a scrolling container. */
 function place(list: HTMLElement, button: HTMLElement) {
   const from = button.getBoundingClientRect();
   const size = list.getBoundingClientRect();

@@ -15,7 +15,7 @@ export function Notice({ kind, children }: { kind: Kind; children: ComponentChil
   );
 }
 
-/** What went wrong, what exactly, and what to do: the three sentences of every refusal. */
+/** Shows a refusal: its title, details and fix. */
 export function ProblemNotice({ problem }: { problem: Pick<Problem | Reason, 'title' | 'detail' | 'fix'> | null }) {
   if (!problem) return null;
   return (
@@ -27,7 +27,7 @@ export function ProblemNotice({ problem }: { problem: Pick<Problem | Reason, 'ti
   );
 }
 
-/** Shown while an answer is awaited; the text gets an ellipsis. */
+/** A loading indicator. An ellipsis is appended to the text. */
 export function Loading({ text }: { text: string }) {
   return (
     <p class="loading" role="status">

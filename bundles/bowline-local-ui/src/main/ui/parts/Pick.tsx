@@ -4,12 +4,12 @@ interface Props {
   label: string;
   value: string;
   options: [string, string][];
-  /** The text of a first option, whose value is empty. */
+  /** The label of an extra first option with an empty value. */
   all?: string;
   onPick: (value: string) => void;
 }
 
-/** A list to choose one from; each option is a value and its text. */
+/** A drop-down list. Each option is a pair of a value and its label. */
 export function Pick({ label, value, options, all, onPick }: Props) {
   const id = useId();
   return (

@@ -5,15 +5,15 @@ import { PlannedRows, usePlan, whyNot, type Call } from './Planned';
 
 interface Props extends Call {
   title: string;
-  /** What the action does to what, in full sentences. */
+  /** A description of the action, in full sentences. */
   children: ComponentChildren;
   danger?: boolean;
-  /** Brings what the action has changed onto the page. */
+  /** Refreshes the page after the action. */
   after?: () => Promise<unknown>;
   onClose: () => void;
 }
 
-/** Shows what an action will change on which host and what stays, asks for confirmation, then does it. */
+/** Shows the plan for an action, asks for confirmation, then runs the action. */
 export function PlanConfirm(props: Props) {
   const { title, method, path, body, open, children, danger, after, onClose } = props;
   const planned = usePlan(props);

@@ -1,52 +1,52 @@
 import { useEffect, useState } from 'preact/hooks';
-import { askAgain } from '../again';
+import { pollWhile } from '../polling';
 import type { Plan, Problem, Reason } from '../api';
 import { sentence } from '../format';
 import { call } from '../http';
 import { Fact } from './Fact';
 import { Notice, ProblemNotice, Loading } from './Notice';
 
-/** A call that does something; with `dryRun=true` it tells what it would do. */
+/** A modifying REST call. With `dryRun=true`, it returns a plan instead. */
 export interface Call {
   method: 'POST' | 'DELETE';
   path: string;
   body?: unknown;
-  /** Why it cannot be asked yet, where something has to be chosen first. */
+  /** Why the call cannot be made yet, for example because a selection is missing. */
   open?: string | null;
 }
 
-export type Planned = Look<Plan>;
+export type Planned = DryRun<Plan>;
 
-/** What that call would do; null while that is being found out. */
+/** Returns the plan for a call, or null while it is loading. */
 export function usePlan({ method, path, body, open }: Call): Planned {
   const dry = `${path}${path.includes('?') ? '&' : '?'}dryRun=true`;
   const key = open ? null : `${method} ${dry} ${JSON.stringify(body)}`;
-  return useLook<Plan>(key, (more) => call<Plan>(method, dry, body, more));
+  return useDryRun<Plan>(key, (more) => call<Plan>(method, dry, body, more));
 }
 
 interface Refusable {
   refused: Reason | null;
 }
 
-/** What is planned, or why it could not be found out. */
-export type Look<T> = T | { failed: Problem } | null;
+/** A plan, the error that prevented loading it, or null while it is loading. */
+export type DryRun<T> = T | { failed: Problem } | null;
 
 /**
- * Looks at a plan, and again while something is in the way: a host that was to be waited for is
- * Synced some time.
+ * Loads a plan, and reloads it for as long as it is refused, because the obstacle may be temporary: a host may still be
+ * syncing, for example.
  *
- * @param key names what is planned; null: nothing yet
- * @param look is given the headers of its request
+ * @param key identifies the planned action, or null to load nothing yet
+ * @param request performs the dry run with the given extra headers
  */
-export function useLook<T extends Refusable>(
+export function useDryRun<T extends Refusable>(
   key: string | null,
-  look: (more: Record<string, string>) => Promise<T>,
-): Look<T> {
-  const [planned, setPlanned] = useState<Look<T>>(null);
+  request: (more: Record<string, string>) => Promise<T>,
+): DryRun<T> {
+  const [planned, setPlanned] = useState<DryRun<T>>(null);
   useEffect(() => {
     setPlanned(null);
     if (key === null) return;
-    return askAgain(look, (found) => {
+    return pollWhile(request, (found) => {
       setPlanned(found);
       return Boolean(whyNot(found));
     });
@@ -54,17 +54,17 @@ export function useLook<T extends Refusable>(
   return planned;
 }
 
-/** Why what is planned cannot be done. */
-export function whyNot(planned: Look<Refusable>, open?: string | null) {
+/** Returns why the planned action cannot run, or null if it can. */
+export function whyNot(planned: DryRun<Refusable>, open?: string | null) {
   if (open) return open;
-  if (planned === null) return 'What would change is being looked at.';
+  if (planned === null) return 'The changes are still being calculated.';
   if ('failed' in planned) return `${planned.failed.title}.`;
   return planned.refused;
 }
 
 export function PlannedRows({ planned }: { planned: Planned }) {
   if (planned === null) {
-    return <Loading text="Looking at what would change" />;
+    return <Loading text="Calculating the changes" />;
   }
   if ('failed' in planned) return <ProblemNotice problem={planned.failed} />;
   return <PlanRows plan={planned} />;
@@ -79,7 +79,7 @@ function PlanRows({ plan }: { plan: Plan }) {
       ))}
       {plan.changes.length > 0 && (
         <>
-          <h3>What changes</h3>
+          <h3>Planned changes</h3>
           <dl class="facts">
             {plan.changes.map((change) => <Fact name={change.host}>{change.what}</Fact>)}
           </dl>
@@ -87,7 +87,7 @@ function PlanRows({ plan }: { plan: Plan }) {
       )}
       {plan.stays.length > 0 && (
         <>
-          <h3>What stays</h3>
+          <h3>Not affected</h3>
           <ul class="lines">
             {plan.stays.map((line) => (
               <li>{line}</li>
@@ -99,11 +99,11 @@ function PlanRows({ plan }: { plan: Plan }) {
   );
 }
 
-/** Everything that is missing at once, so that nobody learns of it one by one. */
+/** Lists all unmet requirements together, so that the user does not discover them one at a time. */
 function Missing({ plan }: { plan: Plan }) {
   return (
     <Notice kind="bad">
-      <strong>What is missing</strong>
+      <strong>Unmet requirements</strong>
       <ul class="missing">
         {plan.missing?.map(({ host, reason }) => (
           <li>

@@ -1,8 +1,8 @@
 import { countdown } from '../format';
 
-const AROUND = 2 * Math.PI * 26;
+const CIRCUMFERENCE = 2 * Math.PI * 26;
 
-/** What is left of a time, as a ring that empties. */
+/** A countdown, drawn as a ring that empties. */
 export function Ring({ left, of }: { left: number; of: number }) {
   const share = Math.max(0, Math.min(1, left / of));
   return (
@@ -13,8 +13,8 @@ export function Ring({ left, of }: { left: number; of: number }) {
         cx="30"
         cy="30"
         r="26"
-        stroke-dasharray={`${AROUND}`}
-        stroke-dashoffset={`${AROUND * (1 - share)}`}
+        stroke-dasharray={`${CIRCUMFERENCE}`}
+        stroke-dashoffset={`${CIRCUMFERENCE * (1 - share)}`}
       />
       <text x="30" y="30">
         {countdown(left)}

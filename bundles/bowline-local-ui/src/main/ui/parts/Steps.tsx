@@ -24,7 +24,7 @@ export interface StepRow {
   fix?: string;
 }
 
-/** Pre-flight rows: what passed, and what does not with its fix. */
+/** Converts pre-flight checks to rows. A failed check includes its fix. */
 export const checkRows = (checks: Check[]): StepRow[] =>
   checks.map((check) => ({
     title: check.failed ? check.failed.title : check.title,
@@ -33,7 +33,7 @@ export const checkRows = (checks: Check[]): StepRow[] =>
     fix: check.failed?.fix,
   }));
 
-/** What is done and to be done, in order. */
+/** An ordered list of steps, each with its status. */
 export function Steps(props: { rows: StepRow[]; label: string; lined?: boolean }) {
   const { rows, label, lined } = props;
   return (

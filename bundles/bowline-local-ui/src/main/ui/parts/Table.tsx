@@ -4,7 +4,7 @@ interface Props {
   /** The table's name for screen readers. */
   label: string;
   columns: string[];
-  /** Whether one more column follows, which holds the actions of each row. */
+  /** Whether to add a final column for row actions. */
   actions?: boolean;
   class?: string;
   /** The rows. */

@@ -8,7 +8,7 @@ interface Props<T extends string> {
   onView: (view: T) => void;
 }
 
-/** Several ways to look at the same card, one at a time. */
+/** A group of buttons that switches between the views of a card. */
 export function Views<T extends string>({ views, view, onView }: Props<T>) {
   return (
     <div class="views" role="group" aria-label="View">

@@ -6,15 +6,12 @@ import { Certificate } from './Certificate';
 import { Sessions } from './Sessions';
 import { Users } from './Users';
 
-/** Who may use this host. */
+/** The Access page: users, sessions, API tokens and the HTTPS certificate. */
 export function Access() {
   const { session } = useStore();
   return (
     <>
-      <PageHead
-        title="Access"
-        lead="Who may use the Local UI and the REST API of this host, and the certificate that they see."
-      />
+      <PageHead title="Access" lead="Manage this host’s users, sessions, API tokens and HTTPS certificate." />
       {session?.role === 'admin' ? (
         <>
           <Users />
@@ -24,8 +21,8 @@ export function Access() {
         </>
       ) : (
         <Notice kind="info">
-          Only an admin sees and changes this. To change your own password, open the user menu at the
-          upper right.
+          Only admins can view and change these settings. To change your own password, open the user
+          menu in the upper-right corner.
         </Notice>
       )}
     </>

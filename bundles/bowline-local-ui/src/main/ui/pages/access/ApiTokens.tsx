@@ -11,14 +11,14 @@ import { FormDialog, RoleChoice, TableCard } from './parts';
 
 const DAYS = { 1: 'In a day', 30: 'In 30 days', 90: 'In 90 days', 365: 'In a year', never: 'Never' };
 
-/** What scripts sign in with. */
+/** Lists, creates and revokes the tokens that authenticate scripts. */
 export function ApiTokens() {
   const [tokens, failed, after] = usePolled<Items<ApiToken>>('/tokens');
-  const [making, setMaking] = useState(false);
-  const [made, show] = useState<NewApiToken | null>(null);
-  const [asked, ask] = useState<ApiToken | null>(null);
-  const onMade = (token: NewApiToken) => {
-    setMaking(false);
+  const [creating, setCreating] = useState(false);
+  const [created, show] = useState<NewApiToken | null>(null);
+  const [selected, select] = useState<ApiToken | null>(null);
+  const onCreated = (token: NewApiToken) => {
+    setCreating(false);
     show(token);
     void after();
   };
@@ -26,27 +26,27 @@ export function ApiTokens() {
     <>
       <TableCard
         title="API tokens"
-        hint="For scripts and for pulls from the registry. A token works on this host only."
+        hint="API tokens authenticate scripts and image pulls. A token is valid only on this host."
         button={
-          <Button icon="key" onClick={() => setMaking(true)}>
-            Make token
+          <Button icon="key" onClick={() => setCreating(true)}>
+            Create token
           </Button>
         }
         failed={failed}
-        columns={['Name', 'Role', 'Expires', 'Id']}
+        columns={['Name', 'Role', 'Expires', 'ID']}
         rows={(tokens?.items ?? []).map((token) => (
           <tr key={token.id}>
             <th scope="row">{token.name}</th>
             <td data-label="Role">{token.role}</td>
             <td data-label="Expires">{token.expiresAt ? dateTime(token.expiresAt) : 'Never'}</td>
-            <td data-label="Id">
+            <td data-label="ID">
               <code>{token.id}</code>
             </td>
             <td>
               {token.inFile ? (
-                <span class="hint">In etc/bowline.yaml</span>
+                <span class="hint">Defined in etc/bowline.yaml</span>
               ) : (
-                <Button label={`Revoke ${token.name}`} onClick={() => ask(token)}>
+                <Button label={`Revoke ${token.name}`} onClick={() => select(token)}>
                   Revoke
                 </Button>
               )}
@@ -54,56 +54,56 @@ export function ApiTokens() {
           </tr>
         ))}
       />
-      {making && <MakeToken onMade={onMade} onClose={() => setMaking(false)} />}
-      {made && <ShowToken made={made} onClose={() => show(null)} />}
-      {asked && (
+      {creating && <CreateToken onCreated={onCreated} onClose={() => setCreating(false)} />}
+      {created && <ShowToken created={created} onClose={() => show(null)} />}
+      {selected && (
         <Confirm
-          title={`Revoke ${asked.name}?`}
+          title={`Revoke ${selected.name}?`}
           danger
-          action={() => remove(`/tokens/${asked.id}`).then(after)}
-          onClose={() => ask(null)}
+          action={() => remove(`/tokens/${selected.id}`).then(after)}
+          onClose={() => select(null)}
         >
-          <p>Scripts that send this token are refused from now on.</p>
+          <p>Requests that use this token will be rejected.</p>
         </Confirm>
       )}
     </>
   );
 }
 
-function MakeToken({ onMade, onClose }: { onMade: (token: NewApiToken) => void; onClose: () => void }) {
+function CreateToken({ onCreated, onClose }: { onCreated: (token: NewApiToken) => void; onClose: () => void }) {
   const [name, setName] = useState('');
   const [role, setRole] = useState('viewer');
   const [life, setLife] = useState('90');
   const days = life === 'never' ? null : Number(life);
-  const action = () => post<NewApiToken>('/tokens', { name: name.trim(), role, days }).then(onMade);
+  const action = () => post<NewApiToken>('/tokens', { name: name.trim(), role, days }).then(onCreated);
   return (
-    <FormDialog title="Make an API token" verb="Make" action={action} onClose={onClose}>
-      <Field label="Name" value={name} onInput={setName} hint="The audit log names the script by it." autofocus />
+    <FormDialog title="Create an API token" verb="Create" action={action} onClose={onClose}>
+      <Field label="Name" value={name} onInput={setName} hint="Shown in the audit log." autofocus />
       <RoleChoice role={role} onPick={setRole} forToken />
-      <Choice label="Expires" value={life} options={DAYS} onPick={setLife} hint="By the clock of this host." />
+      <Choice label="Expires" value={life} options={DAYS} onPick={setLife} hint="Based on this host’s clock." />
     </FormDialog>
   );
 }
 
-function ShowToken({ made, onClose }: { made: NewApiToken; onClose: () => void }) {
+function ShowToken({ created, onClose }: { created: NewApiToken; onClose: () => void }) {
   return (
     <Dialog
-      title={`The API token ${made.name}`}
+      title={`API token ${created.name}`}
       onClose={onClose}
       actions={
         <>
-          <Copy text={made.token} kind="primary" />
+          <Copy text={created.token} kind="primary" />
           <Button onClick={onClose}>Done</Button>
         </>
       }
     >
-      <p>Copy it now. It is not shown again.</p>
-      <code class="token">{made.token}</code>
-      {made.role === 'pull' ? (
+      <p>Copy the token now. It will not be shown again.</p>
+      <code class="token">{created.token}</code>
+      {created.role === 'pull' ? (
         <p class="hint">Log in to the registry with any user name and this token as the password.</p>
       ) : (
         <p class="hint">
-          Send it in the header <code>Authorization: Bearer …</code>
+          Send the token in the header <code>Authorization: Bearer …</code>
         </p>
       )}
     </Dialog>

@@ -13,22 +13,22 @@ import { FormDialog } from './parts';
 
 const WARN_MS = 30 * 86_400_000;
 
-/** The certificate with which this host serves this page. */
+/** Shows and replaces this host's HTTPS certificate. */
 export function Certificate() {
   const [served, failed, after] = usePolled<ServedCertificate>('/certificate');
-  const [asked, ask] = useState<'install' | 'remove' | null>(null);
-  const reason = served?.inFiles ? 'It comes from the files in etc/tls on this host.' : null;
+  const [selected, select] = useState<'install' | 'remove' | null>(null);
+  const reason = served?.inFiles ? 'The certificate is managed through the files in etc/tls on this host.' : null;
   const hint = served?.ofSite
-    ? 'This host serves the site’s certificate.'
-    : 'Browsers warn until the site’s own certificate is installed.';
+    ? 'This host uses your site’s certificate.'
+    : 'Browsers show a warning until you install your site’s certificate.';
   const actions = (
     <>
       {served?.ofSite && (
-        <Button reason={reason} onClick={() => ask('remove')}>
+        <Button reason={reason} onClick={() => select('remove')}>
           Remove certificate
         </Button>
       )}
-      <Button icon="shield" reason={reason} onClick={() => ask('install')}>
+      <Button icon="shield" reason={reason} onClick={() => select('install')}>
         Install certificate
       </Button>
     </>
@@ -37,16 +37,16 @@ export function Certificate() {
     <Card title="Certificate" hint={hint} actions={actions}>
       <ProblemNotice problem={failed ?? served?.problem ?? null} />
       {served && <Facts served={served} />}
-      {asked === 'install' && <Install after={after} onClose={() => ask(null)} />}
-      {asked === 'remove' && (
+      {selected === 'install' && <Install after={after} onClose={() => select(null)} />}
+      {selected === 'remove' && (
         <Confirm
           title="Remove the site’s certificate?"
           danger
           action={() => remove('/certificate').then(after)}
-          onClose={() => ask(null)}
+          onClose={() => select(null)}
         >
-          <p>This host serves the self-signed certificate of its own key again, and browsers warn.</p>
-          <p class="hint">A name that only the certificate had stops working; use an address then.</p>
+          <p>This host will use its self-signed certificate again, and browsers will show a warning.</p>
+          <p class="hint">Host names listed only in this certificate will stop working. Use an IP address instead.</p>
         </Confirm>
       )}
     </Card>
@@ -54,11 +54,13 @@ export function Certificate() {
 }
 
 function Facts({ served }: { served: ServedCertificate }) {
-  // By the browser's clock: that is the one which decides.
+  // Use the browser's clock, because the browser validates the certificate.
   const left = Date.parse(served.expiresAt) - Date.now();
   return (
     <>
-      {left < WARN_MS && <Notice kind="warn">It {left < 0 ? 'has expired' : 'expires soon'}. Install a new one.</Notice>}
+      {left < WARN_MS && (
+        <Notice kind="warn">The certificate {left < 0 ? 'has expired' : 'expires soon'}. Install a new one.</Notice>
+      )}
       <dl class="facts">
         {served.ofSite && (
           <>
@@ -66,7 +68,7 @@ function Facts({ served }: { served: ServedCertificate }) {
             <Fact name="Expires">{dateTime(served.expiresAt)}</Fact>
           </>
         )}
-        <Fact name="Issuer">{served.ofSite ? served.issuer : 'This host itself'}</Fact>
+        <Fact name="Issuer">{served.ofSite ? served.issuer : 'Self-signed'}</Fact>
         <Fact name="SHA-256">
           <code>{served.sha256}</code>
         </Fact>
@@ -81,9 +83,9 @@ function Install({ after, onClose }: { after: () => Promise<void>; onClose: () =
   const action = () => call('PUT', '/certificate', { pem: `${chain}\n${key}` }).then(after);
   return (
     <FormDialog title="Install a certificate" verb="Install" action={action} onClose={onClose}>
-      <Field rows={5} label="Certificate, then those that signed it" value={chain} onInput={setChain} />
+      <Field rows={5} label="Certificate chain (server certificate first)" value={chain} onInput={setChain} />
       <Field rows={5} label="Private key" value={key} onInput={setKey} />
-      <p class="hint">Paste both as PEM. Nobody is signed out, and the key is never shown again.</p>
+      <p class="hint">Paste both in PEM format. Users stay signed in. The key will not be shown again.</p>
     </FormDialog>
   );
 }

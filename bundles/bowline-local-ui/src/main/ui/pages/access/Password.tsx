@@ -6,10 +6,10 @@ import { enter } from '../../live';
 import { Field } from '../../parts/Field';
 import { FormDialog } from './parts';
 
-/** A password that is typed twice: its value, why it cannot be used yet, and its two fields. */
+/** A new password with confirmation. Returns the password, a validation message or null, and the two fields. */
 export function useNewPassword(): [string, string | null, ComponentChildren] {
   const [password, setPassword] = useState('');
-  const [again, setAgain] = useState('');
+  const [confirmation, setConfirmation] = useState('');
   const fields = (
     <>
       <Field
@@ -18,21 +18,21 @@ export function useNewPassword(): [string, string | null, ComponentChildren] {
         value={password}
         onInput={setPassword}
         autocomplete="new-password"
-        hint="Four unrelated words, or at least 12 random characters."
+        hint="Use four unrelated words, or at least 12 random characters."
       />
       <Field
-        label="New password again"
+        label="Confirm new password"
         type="password"
-        value={again}
-        onInput={setAgain}
+        value={confirmation}
+        onInput={setConfirmation}
         autocomplete="new-password"
       />
     </>
   );
-  return [password, password === again ? null : 'The two passwords differ.', fields];
+  return [password, password === confirmation ? null : 'The passwords do not match.', fields];
 }
 
-/** Whoever is signed in changes their own password. */
+/** Lets the signed-in user change their own password. */
 export function ChangePassword({ onClose }: { onClose: () => void }) {
   const [oldPassword, setOldPassword] = useState('');
   const [password, reason, fields] = useNewPassword();
@@ -40,7 +40,7 @@ export function ChangePassword({ onClose }: { onClose: () => void }) {
   return (
     <FormDialog title="Change your password" verb="Change" reason={reason} action={action} onClose={onClose}>
       <Field
-        label="Old password"
+        label="Current password"
         type="password"
         value={oldPassword}
         onInput={setOldPassword}
@@ -48,7 +48,7 @@ export function ChangePassword({ onClose }: { onClose: () => void }) {
         autofocus
       />
       {fields}
-      <p class="hint">You stay signed in here. Your other sessions end.</p>
+      <p class="hint">You will be signed out of all other sessions.</p>
     </FormDialog>
   );
 }

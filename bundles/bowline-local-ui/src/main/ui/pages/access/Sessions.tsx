@@ -8,16 +8,16 @@ import { Confirm } from '../../parts/Dialog';
 import { useStore } from '../../store';
 import { TableCard } from './parts';
 
-/** The browsers that are signed in here. */
+/** Lists the active browser sessions on this host. */
 export function Sessions() {
   const own = useStore().session?.id;
   const [sessions, failed, after] = usePolled<Items<OpenSession>>('/sessions');
-  const [asked, ask] = useState<OpenSession | null>(null);
+  const [selected, select] = useState<OpenSession | null>(null);
   return (
     <>
       <TableCard
         title="Sessions"
-        hint="A session ends after 15 idle minutes, and after 8 hours at the latest."
+        hint="Sessions expire after 15 minutes of inactivity, or 8 hours after sign-in."
         failed={failed}
         columns={['User', 'From', 'Signed in', 'Last used']}
         rows={(sessions?.items ?? []).map((session) => (
@@ -30,7 +30,7 @@ export function Sessions() {
               {session.id === own ? (
                 <span class="hint">This browser</span>
               ) : (
-                <Button label={`End the session of ${session.user}`} onClick={() => ask(session)}>
+                <Button label={`End the session of ${session.user}`} onClick={() => select(session)}>
                   End
                 </Button>
               )}
@@ -38,15 +38,15 @@ export function Sessions() {
           </tr>
         ))}
       />
-      {asked && (
+      {selected && (
         <Confirm
-          title={`End the session of ${asked.user}?`}
+          title={`End the session of ${selected.user}?`}
           danger
-          action={() => remove(`/sessions/${asked.id}`).then(after)}
-          onClose={() => ask(null)}
+          action={() => remove(`/sessions/${selected.id}`).then(after)}
+          onClose={() => select(null)}
         >
           <p>
-            The browser at {asked.source} is signed out. <strong>{asked.user}</strong> can sign in again.
+            The browser at {selected.source} will be signed out. <strong>{selected.user}</strong> can sign in again.
           </p>
         </Confirm>
       )}

@@ -14,7 +14,7 @@ import { useNewPassword } from './Password';
 const SCOPES: Record<User['scope'], string> = {
   host: 'This host',
   file: 'This host, from etc/bowline.yaml',
-  group: 'All hosts of the group',
+  group: 'All hosts in the group',
 };
 
 interface Props {
@@ -23,20 +23,20 @@ interface Props {
   onClose: () => void;
 }
 
-type Asked = { user: User; Dialog: typeof RemoveUser };
+type Selected = { user: User; Dialog: typeof RemoveUser };
 
 const path = (user: User) => `/users/${encodeURIComponent(user.name)}`;
 
-/** Who can sign in here. */
+/** Lists and manages the users who can sign in to this host. */
 export function Users() {
   const follower = groupRole(useStore()) === 'follower';
   const [users, failed, after] = usePolled<Items<User>>('/users');
   const [adding, setAdding] = useState(false);
-  const [asked, ask] = useState<Asked | null>(null);
+  const [selected, select] = useState<Selected | null>(null);
   const entries = (user: User): Entry[] => {
-    const remote = follower && user.scope === 'group' ? 'Do this on the leader.' : null;
-    const fixed = user.scope === 'file' ? 'Do this in etc/bowline.yaml.' : remote;
-    const open = (Dialog: Asked['Dialog']) => () => ask({ user, Dialog });
+    const remote = follower && user.scope === 'group' ? 'Manage group users on the leader.' : null;
+    const fixed = user.scope === 'file' ? 'This user is managed in etc/bowline.yaml.' : remote;
+    const open = (Dialog: Selected['Dialog']) => () => select({ user, Dialog });
     return [
       { text: 'Change role', icon: 'shield', reason: fixed, action: open(ChangeRole) },
       { text: 'Reset password', icon: 'key', reason: remote, action: open(ResetPassword) },
@@ -47,7 +47,7 @@ export function Users() {
     <>
       <TableCard
         title="Users"
-        hint="A user of the group signs in on every host with the same password."
+        hint="A group user can sign in to every linked host with the same password."
         button={
           <Button kind="primary" icon="user" onClick={() => setAdding(true)}>
             Add user
@@ -61,7 +61,7 @@ export function Users() {
             <td data-label="Role">{user.role}</td>
             <td data-label="Signs in on">
               {SCOPES[user.scope]}
-              {user.hidesGroupUser && <p class="hint">The group’s user of this name cannot sign in here.</p>}
+              {user.hidesGroupUser && <p class="hint">Overrides the group user with the same name.</p>}
             </td>
             <td>
               <Menu label={`Actions for ${user.name}`} entries={entries(user)}>
@@ -72,7 +72,7 @@ export function Users() {
         ))}
       />
       {adding && <AddUser follower={follower} after={after} onClose={() => setAdding(false)} />}
-      {asked && <asked.Dialog user={asked.user} after={after} onClose={() => ask(null)} />}
+      {selected && <selected.Dialog user={selected.user} after={after} onClose={() => select(null)} />}
     </>
   );
 }
@@ -92,7 +92,9 @@ function AddUser({ follower, after, onClose }: Omit<Props, 'user'> & { follower:
         value={scope}
         options={follower ? { host: SCOPES.host } : { host: SCOPES.host, group: SCOPES.group }}
         onPick={setScope}
-        hint={follower ? 'Add users of the group on the leader.' : scope === 'group' && 'The first user of the group must be an admin.'}
+        hint={
+          follower ? 'Add group users on the leader.' : scope === 'group' && 'The first group user must be an admin.'
+        }
       />
       {fields}
     </FormDialog>
@@ -105,7 +107,7 @@ function ChangeRole({ user, after, onClose }: Props) {
   return (
     <FormDialog title={`Change the role of ${user.name}`} verb="Change" action={action} onClose={onClose}>
       <RoleChoice role={role} onPick={setRole} />
-      <p class="hint">{user.name} is signed out, and has to sign in again.</p>
+      <p class="hint">{user.name} will be signed out and must sign in again.</p>
     </FormDialog>
   );
 }
@@ -117,7 +119,7 @@ function ResetPassword({ user, after, onClose }: Props) {
   return (
     <FormDialog title={title} verb="Reset" reason={reason} action={action} onClose={onClose}>
       {fields}
-      <p class="hint">{user.name} is signed out, and the old password stops working.</p>
+      <p class="hint">{user.name} will be signed out, and the old password will stop working.</p>
     </FormDialog>
   );
 }
@@ -126,10 +128,10 @@ function RemoveUser({ user, after, onClose }: Props) {
   return (
     <Confirm title={`Remove ${user.name}?`} danger action={() => remove(path(user)).then(after)} onClose={onClose}>
       <p>
-        <strong>{user.name}</strong> is signed out, and cannot sign in again on{' '}
-        {user.scope === 'group' ? 'any host of the group' : 'this host'}.
+        <strong>{user.name}</strong> will be signed out and can no longer sign in to{' '}
+        {user.scope === 'group' ? 'any host in the group' : 'this host'}.
       </p>
-      <p class="hint">API tokens that this user made stay valid.</p>
+      <p class="hint">API tokens that this user created remain valid.</p>
     </Confirm>
   );
 }

@@ -12,7 +12,7 @@ interface TableProps {
   hint: string;
   button?: ComponentChildren;
   failed: Problem | null;
-  /** Without the last one, which holds the actions. */
+  /** The column headings, excluding the final column of actions. */
   columns: string[];
   rows: ComponentChildren[];
 }
@@ -32,16 +32,16 @@ export function TableCard({ title, hint, button, failed, columns, rows }: TableP
 
 interface FormProps {
   title: string;
-  /** On the button that sends the form. */
+  /** The label of the submit button. */
   verb: string;
-  /** Why it cannot be sent yet. */
+  /** Why the form cannot be submitted yet. */
   reason?: string | null;
   action: () => Promise<unknown>;
   onClose: () => void;
   children: ComponentChildren;
 }
 
-/** A dialog with fields; Enter sends them, and a refusal is shown below them. */
+/** A dialog with a form. Enter submits the form, and errors are shown below the fields. */
 export function FormDialog({ title, verb, reason, action, onClose, children }: FormProps) {
   const [busy, failed, begin] = useAction(action, onClose);
   const submit = (event: Event) => {
@@ -60,13 +60,13 @@ export function FormDialog({ title, verb, reason, action, onClose, children }: F
 }
 
 const ROLES = {
-  viewer: 'viewer: reads status and settings',
-  operator: 'operator: also admits hosts and manages content',
-  deployer: 'deployer: also installs code, for clusters and for Bowline',
-  admin: 'admin: also changes settings, users and leaders',
+  viewer: 'viewer: can view status and settings',
+  operator: 'operator: can also link hosts and manage content',
+  deployer: 'deployer: can also deploy cluster software and Bowline updates',
+  admin: 'admin: can also change settings, users and leaders',
 };
 
-const TOKEN_ROLES = { metrics: 'metrics: only reads metrics', pull: 'pull: only pulls images', ...ROLES };
+const TOKEN_ROLES = { metrics: 'metrics: can only read metrics', pull: 'pull: can only pull images', ...ROLES };
 
 export function RoleChoice(props: { role: string; onPick: (role: string) => void; forToken?: boolean }) {
   const options = props.forToken ? TOKEN_ROLES : ROLES;

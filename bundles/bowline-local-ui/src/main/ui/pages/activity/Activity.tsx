@@ -9,7 +9,7 @@ import { Filters } from './Filters';
 import { Logs } from './Logs';
 import { Timeline } from './Timeline';
 
-/** Operations and audit on one time line. */
+/** Shows operations and audit entries on one timeline. */
 export function Activity() {
   const state = useStore();
   const [filter, setFilter] = useState(ALL);
@@ -20,7 +20,7 @@ export function Activity() {
     <>
       <PageHead
         title="Activity"
-        lead="What was done, and what was refused, on every host of the group. Times are those of each host’s own clock."
+        lead="Actions on all hosts in the group. Timestamps come from each host’s own clock."
       >
         <Button icon="sync" busy={log.busy} onClick={newest}>
           Refresh
@@ -34,23 +34,23 @@ export function Activity() {
       </PageHead>
       {forbidden && (
         <Notice kind="info">
-          <strong>The audit log is not shown to your role</strong>
-          <p>{log.failed?.detail || 'Only the operations of this host are listed.'}</p>
+          <strong>Your role cannot view the audit log</strong>
+          <p>{log.failed?.detail || 'Only this host’s operations are listed.'}</p>
           <p class="fix">{log.failed?.fix}</p>
         </Notice>
       )}
       {!forbidden && <ProblemNotice problem={log.failed} />}
       {missing.length > 0 && (
         <Notice kind="warn">
-          <strong>Not all hosts are in this list</strong>
+          <strong>This list is incomplete</strong>
           {missing.map((id) => (
             <p>
-              Lines of <b>{nameOf(state, id)}</b> are missing: {log.missing[id]}
+              Entries from <b>{nameOf(state, id)}</b> are missing: {log.missing[id]}
             </p>
           ))}
         </Notice>
       )}
-      <section class="card flush" aria-label="Time line">
+      <section class="card flush" aria-label="Timeline">
         {!forbidden && <Filters filter={filter} onFilter={setFilter} lines={log.lines} />}
         <Timeline
           filter={filter}

@@ -2,15 +2,15 @@ import type { Operation } from '../../api';
 import { remove } from '../../http';
 import { Confirm, DialogButton } from '../../parts/Dialog';
 import { mayDeploy, useStore, type State } from '../../store';
-import { notYoursToDelete } from '../cluster/actions';
+import { missingRoleToDelete } from '../cluster/actions';
 
 interface Props {
   operation: Operation;
-  /** Brings what came of it onto the page. */
+  /** Refreshes the page after the operation is cancelled. */
   after: () => Promise<unknown>;
 }
 
-/** Ends an operation before its time, once it was told what that does. */
+/** Cancels an operation after showing the consequences and asking for confirmation. */
 export function CancelOperation({ operation, after }: Props) {
   const state = useStore();
   const { id, title, cancelling } = operation;
@@ -24,15 +24,15 @@ export function CancelOperation({ operation, after }: Props) {
     </Confirm>
   );
   return (
-    <DialogButton label={`Cancel ${title}`} reason={notYours(state, operation)} dialog={dialog}>
+    <DialogButton label={`Cancel ${title}`} reason={missingRole(state, operation)} dialog={dialog}>
       Cancel
     </DialogButton>
   );
 }
 
-/** Who may cancel; others are told so where they would. */
-function notYours(state: State, { kind }: Operation): string | null {
+/** Returns why the user may not cancel the operation, or null if they may. */
+function missingRole(state: State, { kind }: Operation): string | null {
   const cluster = kind === 'cluster' ? state.cluster?.cluster : null;
-  if (mayDeploy(state)) return cluster ? notYoursToDelete(state, cluster) : null;
-  return `The role ${state.session?.role ?? ''} cancels nothing. Ask a deployer or an admin.`;
+  if (mayDeploy(state)) return cluster ? missingRoleToDelete(state, cluster) : null;
+  return `The ${state.session?.role ?? ''} role cannot cancel operations. Ask a deployer or an admin.`;
 }

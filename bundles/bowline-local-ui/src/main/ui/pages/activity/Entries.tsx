@@ -11,18 +11,18 @@ import { actorName, nameOf, self, useStore } from '../../store';
 import { lastOf } from './audit';
 import { CancelOperation } from './CancelOperation';
 
-const LOOKS: Record<Outcome, [Tone, IconName, string]> = {
+const STYLES: Record<Outcome, [Tone, IconName, string]> = {
   done: ['good', 'check', 'Done'],
   refused: ['warn', 'warn', 'Refused'],
   failed: ['bad', 'cross', 'Failed'],
 };
 
-/** One line of a host's audit log. */
+/** One entry of a host's audit log. */
 export function AuditEntry({ line }: { line: AuditLine }) {
   const state = useStore();
   const [open, setOpen] = useState(false);
   const { event } = line;
-  const [tone, icon, word] = LOOKS[event.outcome];
+  const [tone, icon, word] = STYLES[event.outcome];
   const subject = state.hosts.find((host) => host.id === event.subject)?.name ?? event.subject;
   return (
     <li>
@@ -43,8 +43,8 @@ export function AuditEntry({ line }: { line: AuditLine }) {
           <dl class="facts">
             <Fact name="Outcome">{cause(word, event.cause)}</Fact>
             <Fact name="Subject">{subject || 'the host itself'}</Fact>
-            <Fact name="Line">
-              number {line.number} of {nameOf(state, line.host)}
+            <Fact name="Entry">
+              {line.number} on {nameOf(state, line.host)}
             </Fact>
             <Fact name="Hash">
               <code>{line.hash}</code>
@@ -54,8 +54,8 @@ export function AuditEntry({ line }: { line: AuditLine }) {
       </div>
       <Disclose
         open={open}
-        onTurn={setOpen}
-        label={`Details of line ${line.number} of ${nameOf(state, line.host)}`}
+        onToggle={setOpen}
+        label={`Details of entry ${line.number} on ${nameOf(state, line.host)}`}
       >
         Details
       </Disclose>
@@ -73,7 +73,7 @@ interface OperationProps {
   refresh: () => Promise<unknown>;
 }
 
-/** Work that went on or still does after its order, as this host sees it, with its steps. */
+/** A long-running operation and its steps, as seen from this host. */
 export function OperationEntry({ operation, refresh }: OperationProps) {
   const state = useStore();
   const [open, setOpen] = useState(false);
@@ -89,7 +89,7 @@ export function OperationEntry({ operation, refresh }: OperationProps) {
           <strong>{title}</strong> <ProgressChip status={status} />
         </p>
         <p class="hint">
-          operation as {self(state)?.name ?? 'this host'} sees it, since {clock(Date.parse(since))}
+          started at {clock(Date.parse(since))} · reported by {self(state)?.name ?? 'this host'}
         </p>
         {reason && (
           <p class="cell-why">
@@ -100,7 +100,7 @@ export function OperationEntry({ operation, refresh }: OperationProps) {
         {open && <Steps label={`Steps of ${title}`} lined rows={steps.map(stepRow)} />}
       </div>
       {operation.cancelling && <CancelOperation operation={operation} after={refresh} />}
-      <Disclose open={open} onTurn={setOpen} label={`Steps of ${title}`}>
+      <Disclose open={open} onToggle={setOpen} label={`Steps of ${title}`}>
         Steps
       </Disclose>
     </li>

@@ -19,13 +19,13 @@ const OUTCOMES: Option[] = [
   ['failed', 'Failed'],
 ];
 
-/** Offers what was seen so far, so that nothing has to be known by heart. */
+/** The filter lists. They offer the values that have appeared in the log so far. */
 export function Filters({ filter, onFilter, lines }: Props) {
   const state = useStore();
   // The word before the dot is the module, and selects all of its actions.
   const seen = lines.flatMap(({ event }) => [event.action.split('.')[0], event.action]);
   const actions = useSeen(seen).map(
-    ([action]): Option => [action, action.includes('.') ? action : `all of ${action}`],
+    ([action]): Option => [action, action.includes('.') ? action : `All ${action} actions`],
   );
   const actors = useSeen(lines.map((line) => line.event.actor.name)).map(([actor]): Option => [
     actor,
@@ -49,7 +49,7 @@ export function Filters({ filter, onFilter, lines }: Props) {
   );
 }
 
-/** Grows only: a filter hides lines, but not the ways back. */
+/** Accumulates values, so that a filter does not remove its own alternatives from the list. */
 function useSeen(values: string[]): Option[] {
   const seen = useRef(new Set<string>());
   values.forEach((value) => seen.current.add(value));

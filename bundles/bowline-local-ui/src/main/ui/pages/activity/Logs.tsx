@@ -7,26 +7,26 @@ import { Button } from '../../parts/Button';
 import { Chip } from '../../parts/Chip';
 import { useStore } from '../../store';
 
-/** The log of each host, and whether it is whole. */
+/** Lets the user verify the integrity of each host's audit log. */
 export function Logs({ missing }: { missing: Record<string, string> }) {
   const { hosts } = useStore();
   return (
     <section class="card logs" aria-labelledby="logs-title">
       <h2 id="logs-title">Audit logs</h2>
       <p class="hint">
-        Every line names the hash of the one before, and the hosts tell each other their newest.
-        Verify reads a host’s whole log and finds what was cut or rewritten.
+        Each entry contains the hash of the previous one, and hosts exchange their latest hashes.
+        Click Verify to check a host’s log for removed or modified entries.
       </p>
       <ul>
         {hosts.map((host) => (
-          <One key={host.id} host={host} missing={missing[host.id]} />
+          <HostLog key={host.id} host={host} missing={missing[host.id]} />
         ))}
       </ul>
     </section>
   );
 }
 
-function One({ host, missing }: { host: HostRow; missing?: string }) {
+function HostLog({ host, missing }: { host: HostRow; missing?: string }) {
   const [verdict, setVerdict] = useState<AuditVerdict | null>(null);
   const [busy, failed, verify] = useAction(() => {
     setVerdict(null);
@@ -64,7 +64,7 @@ function Verdict({ verdict }: { verdict: AuditVerdict }) {
         <Chip
           tone="bad"
           icon="alert"
-          text={faults.length === 1 ? '1 fault' : `${faults.length} faults`}
+          text={faults.length === 1 ? '1 problem' : `${faults.length} problems`}
         />
         {faults.map((fault) => (
           <span class="cell-why">{fault}</span>
@@ -74,13 +74,13 @@ function Verdict({ verdict }: { verdict: AuditVerdict }) {
   }
   return (
     <span class="cell">
-      <Chip tone="good" icon="check" text="Whole" />
+      <Chip tone="good" icon="check" text="Intact" />
       <span class="cell-why">
         {last === 0 ? (
-          'It has no lines yet.'
+          'The log is empty.'
         ) : (
           <>
-            Lines {first} to {last}, head <code title={head}>{head.slice(0, 12)}</code>
+            Entries {first} to {last}, latest hash <code title={head}>{head.slice(0, 12)}</code>
           </>
         )}
       </span>

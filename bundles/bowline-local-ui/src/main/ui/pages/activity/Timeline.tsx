@@ -9,7 +9,7 @@ interface Props {
   filter: Filter;
   lines: AuditLine[];
   operations: Operation[];
-  /** Whether there are older lines that were not read. */
+  /** The cursor for older entries, or null if all entries have been loaded. */
   more: string | null;
   refresh: () => Promise<unknown>;
 }
@@ -21,7 +21,7 @@ interface Moment {
   operation?: Operation;
 }
 
-/** Everything in the order of its time, day by day, the newest first. */
+/** Lists all entries by day, newest first. */
 export function Timeline(props: Props) {
   const state = useStore();
   const moments = ordered(props, state);
@@ -30,7 +30,7 @@ export function Timeline(props: Props) {
       <div class="empty small">
         <Icon name="activity" />
         <p>
-          {props.more ? 'Nothing that fits is among the newest lines.' : 'Nothing is listed here.'}
+          {props.more ? 'No matches among the most recent entries.' : 'No activity to show.'}
         </p>
       </div>
     );
@@ -66,13 +66,13 @@ function ordered({ filter, lines, operations, more }: Props, state: State): Mome
   const oldest = more && lines.length > 0 ? lines[lines.length - 1].time : '';
   const work = operations
     .map((operation): Moment => ({ key: operation.id, time: lastOf(operation), operation }))
-    .filter((moment) => fits(moment, filter, state))
+    .filter((moment) => matches(moment, filter, state))
     .filter((moment) => Date.parse(moment.time) >= (oldest ? Date.parse(oldest) : 0));
   return actions.concat(work).sort((a, b) => Date.parse(b.time) - Date.parse(a.time));
 }
 
-/** Operations are this host's; the lines tell who asked for them. */
-function fits({ operation }: Moment, filter: Filter, state: State): boolean {
+/** Applies the filter to an operation. Operations belong to this host and have no action or actor. */
+function matches({ operation }: Moment, filter: Filter, state: State): boolean {
   if (filter.action || filter.actor) return false;
   if (filter.host && filter.host !== self(state)?.id) return false;
   if (filter.outcome === '') return true;

@@ -1,11 +1,11 @@
 import { useEffect, useRef, useState } from 'preact/hooks';
 import type { AuditLine, AuditPage, Items, Operation, Outcome, Problem } from '../../api';
-import { get, look, problem, url } from '../../http';
+import { get, poll, problem, url } from '../../http';
 import { useStore } from '../../store';
 
-const MOST = 50;
+const PAGE_SIZE = 50;
 
-/** What of the log is shown; empty for all of it. */
+/** The audit log filter. An empty field matches everything. */
 export interface Filter {
   host: string;
   action: string;
@@ -33,18 +33,18 @@ const NONE: Log = {
   busy: true,
 };
 
-/** Of the list and of the export alike. */
+/** Builds the query string for both the list and the export. */
 export function query(filter: Filter): string {
-  const asked = new URLSearchParams({ host: filter.host || 'all' });
-  if (filter.action) asked.set('action', filter.action);
-  if (filter.actor) asked.set('actor', filter.actor);
-  if (filter.outcome) asked.set('outcome', filter.outcome);
-  return asked.toString();
+  const params = new URLSearchParams({ host: filter.host || 'all' });
+  if (filter.action) params.set('action', filter.action);
+  if (filter.actor) params.set('actor', filter.actor);
+  if (filter.outcome) params.set('outcome', filter.outcome);
+  return params.toString();
 }
 
 export const exported = (filter: Filter) => url(`/audit?format=jsonl&${query(filter)}`);
 
-/** Tells of each question whether it is still the newest: answers may overtake each other. */
+/** Lets each request check whether it is still the latest, because responses may arrive out of order. */
 function useNewest(): () => () => boolean {
   const last = useRef(0);
   return () => {
@@ -53,30 +53,30 @@ function useNewest(): () => () => boolean {
   };
 }
 
-/** Reads the newest lines, and older ones on demand; operations whenever one may have moved. */
+/** Loads the latest audit entries, and older ones on demand. Reloads the operations whenever they may have changed. */
 export function useLog(filter: Filter): [Log, () => Promise<void>, () => Promise<void>] {
   const { link, updates, cluster } = useStore();
   const [log, show] = useState(NONE);
-  const asked = useNewest();
-  const askedOperations = useNewest();
+  const trackAudit = useNewest();
+  const trackOperations = useNewest();
   const load = async (before: string | null) => {
-    const newest = asked();
+    const newest = trackAudit();
     show((now) => ({ ...now, busy: true, failed: null }));
     const from = before ? `&before=${encodeURIComponent(before)}` : '';
     try {
-      const page = await get<AuditPage>(`/audit?${query(filter)}&most=${MOST}${from}`);
+      const page = await get<AuditPage>(`/audit?${query(filter)}&most=${PAGE_SIZE}${from}`);
       if (newest()) show((now) => joined(before ? now.lines : [], page, now));
     } catch (error) {
       if (newest()) show((now) => ({ ...now, busy: false, failed: problem(error) }));
     }
   };
   const operations = async () => {
-    const newest = askedOperations();
+    const newest = trackOperations();
     try {
-      const answer = await look<Items<Operation>>('/operations');
-      if (newest()) show((now) => ({ ...now, operations: answer.items }));
+      const response = await poll<Items<Operation>>('/operations');
+      if (newest()) show((now) => ({ ...now, operations: response.items }));
     } catch {
-      // The lines tell of all orders too.
+      // The audit entries still show that each operation was requested.
     }
   };
   const all = async () => {
@@ -100,6 +100,6 @@ function joined(before: AuditLine[], page: AuditPage, now: Log): Log {
 
 export const idOf = (line: AuditLine) => `${line.host}/${line.number}`;
 
-/** When it came as far as it is. */
+/** The time of the operation's latest progress. */
 export const lastOf = ({ since, ended, steps }: Operation) =>
   ended ?? steps.reduce((last, { at }) => (Date.parse(at) > Date.parse(last) ? at : last), since);

@@ -11,7 +11,7 @@ interface NodeProps {
   onClose: () => void;
 }
 
-/** More linked hosts take part. */
+/** Adds linked hosts to the cluster. */
 export function AddNodes({ hosts, onClose }: { hosts: Candidate[]; onClose: () => void }) {
   const [roles, setRoles] = useState<Roles>({});
   const nodes = nodeRequests(roles, hosts);
@@ -21,7 +21,7 @@ export function AddNodes({ hosts, onClose }: { hosts: Candidate[]; onClose: () =
       method="POST"
       path={NODES}
       body={{ nodes }}
-      open={nodes.length === 0 ? 'Give a host a role first.' : null}
+      open={nodes.length === 0 ? 'Select a role for at least one host.' : null}
       after={after}
       onClose={onClose}
     >
@@ -31,7 +31,7 @@ export function AddNodes({ hosts, onClose }: { hosts: Candidate[]; onClose: () =
   );
 }
 
-/** A node goes, also one that will not return. */
+/** Removes a node from the cluster, even if it is unreachable. */
 export function RemoveNode({ node, onClose }: NodeProps) {
   return (
     <PlanConfirm
@@ -43,14 +43,14 @@ export function RemoveNode({ node, onClose }: NodeProps) {
       onClose={onClose}
     >
       <p>
-        <strong>{node.name}</strong> ({node.address}) goes back to Ready. It stays linked, keeps the
+        <strong>{node.name}</strong> ({node.address}) will return to Ready. It stays linked, keeps the
         group’s content, and can be added again.
       </p>
     </PlanConfirm>
   );
 }
 
-/** Another host takes the role of one that goes. */
+/** Replaces a node with another host in the same role. */
 export function ReplaceNode({ node, onClose }: NodeProps) {
   const [by, setBy] = useState('');
   return (
@@ -59,37 +59,37 @@ export function ReplaceNode({ node, onClose }: NodeProps) {
       method="POST"
       path={`${NODES}/${node.host}/replace`}
       body={{ by }}
-      open={by === '' ? 'Choose the host that takes its role first.' : null}
+      open={by === '' ? 'Select a replacement host.' : null}
       after={after}
       onClose={onClose}
     >
       <p>
-        Another host becomes a {node.role === 'worker' ? 'worker' : 'control-plane node'};{' '}
-        <strong>{node.name}</strong> goes back to Ready and stays linked.
+        Another host will become a {node.role === 'worker' ? 'worker' : 'control-plane node'}.{' '}
+        <strong>{node.name}</strong> will return to Ready and stay linked.
       </p>
       <Successor by={by} onPick={setBy} />
     </PlanConfirm>
   );
 }
 
-/** A node ends what it runs and starts it again. */
+/** Restarts a node's programs. */
 export function RestartNode({ node, onClose }: NodeProps) {
   return (
     <PlanConfirm
-      title={`Restart what ${node.name} runs?`}
+      title={`Restart the programs on ${node.name}?`}
       method="POST"
       path={`${NODES}/${node.host}/restart`}
       after={after}
       onClose={onClose}
     >
       <p>
-        What <strong>{node.name}</strong> runs is away for a moment. The host does not reboot.
+        The programs on <strong>{node.name}</strong> will be unavailable briefly. The host will not reboot.
       </p>
     </PlanConfirm>
   );
 }
 
-/** All hosts go back to Ready. */
+/** Deletes the cluster and returns all of its hosts to Ready. */
 export function DeleteCluster({ cluster, onClose }: { cluster: Cluster; onClose: () => void }) {
   const here = self(useStore())?.name ?? 'this host';
   return (
@@ -102,8 +102,8 @@ export function DeleteCluster({ cluster, onClose }: { cluster: Cluster; onClose:
       onClose={onClose}
     >
       <p>
-        What runs in <strong>{cluster.name}</strong> ends on every node. All hosts stay linked and
-        go back to Ready; content stays; only this host, <strong>{here}</strong>, leads afterwards.
+        <strong>{cluster.name}</strong> will stop on every node. All hosts will return to Ready, stay
+        linked and keep their content. This host, <strong>{here}</strong>, will be the only leader.
       </p>
     </PlanConfirm>
   );

@@ -8,21 +8,21 @@ import { ProblemNotice } from '../../parts/Notice';
 import { PageHead } from '../../parts/PageHead';
 import { useSubject } from '../../topic';
 import { useStore } from '../../store';
-import { notYours, notYoursToDelete, notYoursToRun } from './actions';
+import { missingRole, missingRoleToDelete, missingRoleToRun } from './actions';
 import { AddNodes, DeleteCluster } from './Changes';
 import { CreateDialog } from './CreateDialog';
 import { Leaders } from './Leaders';
 import { Nodes } from './Nodes';
 import { UpgradeStopped, VersionButtons } from './Upgrade';
 
-/** The group's cluster: none yet, or its nodes and what can be done with them. */
+/** The Cluster page: the nodes and their actions, or a prompt to create a cluster. */
 export function Cluster() {
   const { cluster: clusters } = useStore();
   const failed = useSubject('cluster', clusters !== null);
   const cluster = clusters?.cluster ?? null;
   return (
     <>
-      <PageHead title="Cluster" lead={cluster ? summary(cluster) : 'Linked hosts that run something together.'}>
+      <PageHead title="Cluster" lead={cluster && summary(cluster)}>
         {clusters && cluster && <Actions clusters={clusters} cluster={cluster} />}
       </PageHead>
       {!clusters && <ProblemNotice problem={failed} />}
@@ -40,13 +40,13 @@ function summary(cluster: Running): string {
   const roles = [many(leading, 'control-plane node')];
   if (workers > 0) roles.push(many(workers, 'worker'));
   const verb = cluster.state.startsWith('upgrad') ? 'is being upgraded to' : 'runs';
-  const runs = cluster.driver === 'roles-only' ? 'gives roles to' : `${verb} ${cluster.provider} on`;
+  const runs = cluster.driver === 'roles-only' ? 'assigns roles to' : `${verb} ${cluster.provider} on`;
   return `${cluster.name} ${runs} ${roles.join(' and ')}.`;
 }
 
 function Empty({ clusters }: { clusters: Clusters }) {
   const state = useStore();
-  const [asked, ask] = useState(false);
+  const [selected, select] = useState(false);
   return (
     <>
       <section class="empty dashed">
@@ -55,20 +55,20 @@ function Empty({ clusters }: { clusters: Clusters }) {
         </span>
         <h2>No cluster yet</h2>
         <p>
-          Linked hosts that are Ready and Synced get a role: control-plane nodes decide and lead
-          beside each other, workers only run. One host is enough to begin with.
+          Create a cluster from linked hosts that are Ready and Synced. Control-plane nodes manage the
+          cluster and act as leaders; workers only run workloads. One host is enough to start.
         </p>
         <Button
           kind="primary"
           icon="cluster"
-          reason={notYours(state) ?? clusters.cannotCreate}
+          reason={missingRole(state) ?? clusters.cannotCreate}
           reasonAs="note"
-          onClick={() => ask(true)}
+          onClick={() => select(true)}
         >
           Create cluster
         </Button>
       </section>
-      {asked && <CreateDialog clusters={clusters} onClose={() => ask(false)} />}
+      {selected && <CreateDialog clusters={clusters} onClose={() => select(false)} />}
     </>
   );
 }
@@ -80,7 +80,7 @@ function Actions({ clusters, cluster }: { clusters: Clusters; cluster: Running }
       <VersionButtons clusters={clusters} cluster={cluster} />
       <DialogButton
         icon="link"
-        reason={notYoursToRun(state, cluster) ?? clusters.cannotChange}
+        reason={missingRoleToRun(state, cluster) ?? clusters.cannotChange}
         dialog={(close) => <AddNodes hosts={clusters.hosts} onClose={close} />}
       >
         Add nodes
@@ -88,7 +88,7 @@ function Actions({ clusters, cluster }: { clusters: Clusters; cluster: Running }
       <DialogButton
         kind="danger"
         icon="trash"
-        reason={notYoursToDelete(state, cluster) ?? clusters.cannotDelete}
+        reason={missingRoleToDelete(state, cluster) ?? clusters.cannotDelete}
         dialog={(close) => <DeleteCluster cluster={cluster} onClose={close} />}
       >
         Delete

@@ -12,7 +12,7 @@ export function sizeProblem(nodes: NodeRequest[]): string | null {
   return `The number of control-plane nodes must be odd: choose ${choice}.`;
 }
 
-/** Says while hosts are chosen what their number is good for. */
+/** Shows how many failures the selected number of control-plane nodes can tolerate. */
 export function ControlPlaneSize({ nodes }: { nodes: NodeRequest[] }) {
   const count = leading(nodes);
   const wrong = sizeProblem(nodes);
@@ -22,8 +22,8 @@ export function ControlPlaneSize({ nodes }: { nodes: NodeRequest[] }) {
       {many(count, 'control-plane node')}.{' '}
       {wrong ??
         (spare === 0
-          ? 'The cluster stands still while it is away.'
-          : `The cluster goes on while ${spare} of them ${spare === 1 ? 'is' : 'are'} away.`)}
+          ? 'The cluster cannot tolerate the loss of this node.'
+          : `The cluster can tolerate the loss of ${spare} of them.`)}
     </p>
   );
 }

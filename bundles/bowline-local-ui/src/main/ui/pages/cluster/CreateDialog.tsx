@@ -6,21 +6,21 @@ import { ActionDialog } from '../../parts/Dialog';
 import { ProblemNotice } from '../../parts/Notice';
 import { PlannedRows, usePlan, whyNot } from '../../parts/Planned';
 import { useStore, type State } from '../../store';
-import { after, notYoursToRun, ROOT } from './actions';
+import { after, missingRoleToRun, ROOT } from './actions';
 import { HostRoles, nodeRequests, type Roles } from './HostRoles';
 import { ControlPlaneSize, sizeProblem } from './ControlPlaneSize';
 import { ProviderChoice } from './ProviderChoice';
 
-const STEPS = ['What it runs', 'Hosts and roles', 'Plan'];
+const STEPS = ['Provider', 'Hosts and roles', 'Plan'];
 const LAST = STEPS.length - 1;
-const LOCKED = 'The host that creates the cluster is one of its control-plane nodes.';
+const LOCKED = 'The host that creates the cluster must be a control-plane node.';
 
-/** What it runs, on which hosts, what that would do, and Create. */
+/** The wizard that creates a cluster: select a provider, assign roles, then review the plan. */
 export function CreateDialog({ clusters, onClose }: { clusters: Clusters; onClose: () => void }) {
   const state = useStore();
   const [step, go] = useState(0);
   const [name, setName] = useState('edge');
-  const [provider, setProvider] = useState<Provider | null>(() => only(state, clusters));
+  const [provider, setProvider] = useState<Provider | null>(() => onlyProvider(state, clusters));
   const [roles, setRoles] = useState<Roles>(() => selfLeads(clusters));
   const request: ClusterRequest = {
     name: name.trim(),
@@ -28,7 +28,7 @@ export function CreateDialog({ clusters, onClose }: { clusters: Clusters; onClos
     content: provider?.content ?? null,
     nodes: nodeRequests(roles, clusters.hosts),
   };
-  const unready = step < LAST ? 'Choose all of it first.' : null;
+  const unready = step < LAST ? 'Complete the previous steps first.' : null;
   const planned = usePlan({ method: 'POST', path: ROOT, body: request, open: unready });
   const [busy, failed, create] = useAction(() => post(ROOT, request).then(after), onClose);
   const reasons = [cannotRun(request), sizeProblem(request.nodes), whyNot(planned)];
@@ -43,7 +43,7 @@ export function CreateDialog({ clusters, onClose }: { clusters: Clusters; onClos
       onBack={step === 0 ? undefined : () => go(step - 1)}
       onClose={onClose}
     >
-      <Way step={step} />
+      <WizardSteps step={step} />
       {step === 0 && (
         <ProviderChoice
           providers={clusters.providers}
@@ -65,8 +65,8 @@ export function CreateDialog({ clusters, onClose }: { clusters: Clusters; onClos
   );
 }
 
-/** Where one is on the way, and what comes. */
-function Way({ step }: { step: number }) {
+/** Shows the wizard's steps and highlights the current one. */
+function WizardSteps({ step }: { step: number }) {
   return (
     <ol class="way" aria-label="Steps">
       {STEPS.map((title, index) => (
@@ -78,9 +78,9 @@ function Way({ step }: { step: number }) {
   );
 }
 
-/** Where there is a choice it is not made for anybody. */
-function only(state: State, clusters: Clusters): Provider | null {
-  const fit = clusters.providers.filter((one) => !one.unfit && !notYoursToRun(state, one));
+/** Preselects the provider if only one is usable. */
+function onlyProvider(state: State, clusters: Clusters): Provider | null {
+  const fit = clusters.providers.filter((one) => !one.unfit && !missingRoleToRun(state, one));
   return fit.length === 1 ? fit[0] : null;
 }
 
@@ -90,6 +90,6 @@ function selfLeads(clusters: Clusters): Roles {
 }
 
 function cannotRun(request: ClusterRequest): string | null {
-  if (request.name === '') return 'Give the cluster a name first.';
-  return request.driver === '' ? 'Choose what it runs first.' : null;
+  if (request.name === '') return 'Enter a name for the cluster.';
+  return request.driver === '' ? 'Select a provider.' : null;
 }

@@ -2,12 +2,12 @@ import { useId } from 'preact/hooks';
 import { ROLE_WORDS, type Candidate, type NodeRole, type NodeRequest } from '../../cluster';
 import { because } from '../../parts/Button';
 import { useStore } from '../../store';
-import { notYoursToLead } from './actions';
+import { missingRoleToLead } from './actions';
 
-/** The role that is chosen for each host, by id; none for a host that is not chosen. */
+/** The selected role of each host, by host ID. Hosts that are not selected have no role. */
 export type Roles = Record<string, NodeRole | undefined>;
 
-/** What was chosen for hosts that are still there. */
+/** Returns the selected roles, ignoring hosts that are no longer candidates. */
 export const nodeRequests = (roles: Roles, hosts: Candidate[]): NodeRequest[] =>
   hosts.flatMap(({ host }) => {
     const role = roles[host];
@@ -22,11 +22,11 @@ interface Props {
   locked?: string;
 }
 
-/** The free hosts, each with the role it is to have; those that can get none say why. */
+/** Lets the user select a role for each free host. Ineligible hosts show the reason. */
 export function HostRoles({ hosts, roles, onRoles, locked }: Props) {
   const order = (host: Candidate) => (host.self ? 0 : host.unfit ? 2 : 1);
   const sorted = hosts.slice().sort((one, other) => order(one) - order(other));
-  if (sorted.length === 0) return <p class="hint">Every linked host is in the cluster already.</p>;
+  if (sorted.length === 0) return <p class="hint">All linked hosts are already in the cluster.</p>;
   return (
     <ul class="host-roles" aria-label="Hosts and roles">
       {sorted.map((host) => (
@@ -34,7 +34,7 @@ export function HostRoles({ hosts, roles, onRoles, locked }: Props) {
           key={host.host}
           host={host}
           role={roles[host.host]}
-          why={host.unfit ? because(host.unfit) : host.self && locked ? locked : null}
+          reason={host.unfit ? because(host.unfit) : host.self && locked ? locked : null}
           fixed={host.self && Boolean(locked)}
           onRole={(role) => onRoles({ ...roles, [host.host]: role })}
         />
@@ -46,23 +46,23 @@ export function HostRoles({ hosts, roles, onRoles, locked }: Props) {
 interface RowProps {
   host: Candidate;
   role: NodeRole | undefined;
-  /** Why it can get no role, or keeps the one that it has. */
-  why: string | null;
+  /** Why the host is ineligible, or why its role is fixed. */
+  reason: string | null;
   fixed: boolean;
   onRole: (role: NodeRole | undefined) => void;
 }
 
-function HostRole({ host, role, why, fixed, onRole }: RowProps) {
+function HostRole({ host, role, reason, fixed, onRole }: RowProps) {
   const id = useId();
-  const adminOnly = notYoursToLead(useStore()) !== null && !fixed;
+  const adminOnly = missingRoleToLead(useStore()) !== null && !fixed;
   return (
-    <li class={why && !role ? 'unfit' : undefined}>
+    <li class={reason && !role ? 'unfit' : undefined}>
       <span>
         <strong>{host.name}</strong> {host.self && <span class="tag">this host</span>}{' '}
         <small>{host.address}</small>
-        {why && (
-          <span class="cell-why" id={`${id}-why`}>
-            {why}
+        {reason && (
+          <span class="cell-why" id={`${id}-reason`}>
+            {reason}
           </span>
         )}
       </span>
@@ -73,11 +73,11 @@ function HostRole({ host, role, why, fixed, onRole }: RowProps) {
         <select
           id={id}
           value={role ?? ''}
-          disabled={fixed || (Boolean(why) && !role)}
-          aria-describedby={why ? `${id}-why` : undefined}
+          disabled={fixed || (Boolean(reason) && !role)}
+          aria-describedby={reason ? `${id}-reason` : undefined}
           onChange={(event) => onRole((event.currentTarget.value || undefined) as NodeRole)}
         >
-          <option value="">{why ? 'Not possible' : 'Not in the cluster'}</option>
+          <option value="">{reason ? 'Not eligible' : 'Not in the cluster'}</option>
           <option value="control-plane" disabled={adminOnly}>
             {ROLE_WORDS['control-plane'] + (adminOnly ? ' (admins only)' : '')}
           </option>

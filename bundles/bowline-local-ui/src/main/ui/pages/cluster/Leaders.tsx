@@ -3,7 +3,7 @@ import { at, sentence } from '../../format';
 import { Notice } from '../../parts/Notice';
 import { nameOf, self, useStore } from '../../store';
 
-/** Who leads now that there is a cluster, and what its number of control-plane nodes costs. */
+/** Lists the cluster's leaders, and warns about an unsafe number of control-plane nodes. */
 export function Leaders({ cluster }: { cluster: Cluster }) {
   const state = useStore();
   const me = self(state);
@@ -12,8 +12,8 @@ export function Leaders({ cluster }: { cluster: Cluster }) {
       <Notice kind="warn">
         <strong>The cluster is being deleted</strong>
         <p>
-          All hosts stay linked and go back to Ready; only {nameOf(state, cluster.by)} leads them
-          then.
+          All hosts will return to Ready and stay linked. {nameOf(state, cluster.by)} will be the only
+          leader.
         </p>
       </Notice>
     );
@@ -22,11 +22,11 @@ export function Leaders({ cluster }: { cluster: Cluster }) {
   return (
     <>
       <Notice kind="info">
-        <strong>Any control-plane node is leader now</strong>
+        <strong>Every control-plane node is a leader</strong>
         <p>
           {here
-            ? 'What is uploaded, changed or linked on this host or another of them reaches all: '
-            : 'This host is none of them. Upload, change and link on one of them: '}
+            ? 'You can upload content, change settings and link hosts on any of them: '
+            : 'This host is not a leader. To upload content, change settings or link hosts, use one of these: '}
           {cluster.nodes.filter(leads).map((node, index) => (
             <>
               {index > 0 && ', '}
@@ -46,7 +46,7 @@ export function Leaders({ cluster }: { cluster: Cluster }) {
   );
 }
 
-/** Leads to the Local UI of another host. */
+/** A link to another host's Local UI. */
 function Name({ host, name }: { host: string; name: string }) {
   const row = useStore().hosts.find((one) => one.id === host);
   if (!row || row.self) return <b>{name}</b>;

@@ -11,19 +11,19 @@ interface Props {
   onClose: () => void;
 }
 
-/** What the programs of a node write. */
+/** Shows the output of a node's programs. */
 export function NodeLogs({ node, onClose }: Props) {
   return <LogDialog name={node.name} path={`${NODES}/${node.host}/logs`} onClose={onClose} />;
 }
 
-/** The secrets by which a deployer reaches what a node runs. */
+/** Shows the credentials that a deployer needs to access a node's programs. */
 export function NodeCredentials({ node, onClose }: Props) {
-  const [answer, failed] = useGet<{ credentials: Record<string, string> }>(`${NODES}/${node.host}/credentials`);
-  const found = answer && Object.entries(answer.credentials);
+  const [response, failed] = useGet<{ credentials: Record<string, string> }>(`${NODES}/${node.host}/credentials`);
+  const found = response && Object.entries(response.credentials);
   return (
     <Dialog wide title={`Credentials of ${node.name}`} onClose={onClose}>
       <ProblemNotice problem={failed} />
-      {found?.length === 0 && <p>What this node runs has no credentials.</p>}
+      {found?.length === 0 && <p>This node has no credentials.</p>}
       {found?.map(([name, text]) => (
         <details class="file" key={name}>
           <summary>{name}</summary>

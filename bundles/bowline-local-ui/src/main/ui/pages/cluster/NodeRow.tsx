@@ -4,61 +4,61 @@ import { Chip, Why, type Tone } from '../../parts/Chip';
 import { Icon, type IconName } from '../../parts/Icon';
 import { Menu, type Entry } from '../../parts/Menu';
 import { mayDeploy, useStore, type State } from '../../store';
-import { notYours, notYoursToRemove } from './actions';
+import { missingRole, missingRoleToRemove } from './actions';
 
-/** What the menu of a node asks for. */
-export type Ask = 'remove' | 'replace' | 'restart' | 'logs' | 'credentials';
+/** The actions in a node's menu. */
+export type NodeAction = 'remove' | 'replace' | 'restart' | 'logs' | 'credentials';
 
-interface Look {
+interface StateStyle {
   tone: Tone;
   icon: IconName;
   word: string;
-  /** How far on the way: waiting, joining, running. */
-  far: number;
-  /** What it means, where the node gives no reason. */
-  means: string;
+  /** The position on the progress track: waiting, joining, running. */
+  progress: number;
+  /** The explanation to show if the node reports no reason. */
+  description: string;
 }
 
-const LOOKS: Record<NodeState, Look> = {
+const STYLES: Record<NodeState, StateStyle> = {
   waiting: {
     tone: 'calm',
     icon: 'clock',
     word: 'Waiting',
-    far: 1,
-    means: 'Others join before it.',
+    progress: 1,
+    description: 'Waiting for other nodes to join first.',
   },
   joining: {
     tone: 'busy',
     icon: 'sync',
     word: 'Joining',
-    far: 2,
-    means: 'It starts what its role runs.',
+    progress: 2,
+    description: 'The node is starting its programs.',
   },
-  starting: { tone: 'busy', icon: 'sync', word: 'Starting', far: 0, means: '' },
-  upgrading: { tone: 'busy', icon: 'sync', word: 'Upgrading', far: 0, means: '' },
-  running: { tone: 'good', icon: 'check', word: 'Running', far: 3, means: '' },
+  starting: { tone: 'busy', icon: 'sync', word: 'Starting', progress: 0, description: '' },
+  upgrading: { tone: 'busy', icon: 'sync', word: 'Upgrading', progress: 0, description: '' },
+  running: { tone: 'good', icon: 'check', word: 'Running', progress: 3, description: '' },
   failed: {
     tone: 'bad',
     icon: 'alert',
     word: 'Failed',
-    far: 0,
-    means: 'What its role runs has ended.',
+    progress: 0,
+    description: 'The node’s programs have stopped.',
   },
-  away: { tone: 'bad', icon: 'off', word: 'Away', far: 0, means: 'It cannot be reached.' },
+  away: { tone: 'bad', icon: 'off', word: 'Unreachable', progress: 0, description: 'The host is not responding.' },
   leaving: {
     tone: 'busy',
     icon: 'sync',
     word: 'Leaving',
-    far: 0,
-    means: 'It goes back to Ready and stays linked.',
+    progress: 0,
+    description: 'The host will return to Ready and stay linked.',
   },
 };
 
-/** One node; what is not green says why and what to do. */
-export function NodeRow({ node, ask }: { node: ClusterNode; ask: (what: Ask) => void }) {
+/** A row of the node table. A node with a problem shows the cause and the fix. */
+export function NodeRow({ node, onAction }: { node: ClusterNode; onAction: (action: NodeAction) => void }) {
   const state = useStore();
-  const look = LOOKS[node.state];
-  const moves = node.state === 'waiting' || node.state === 'joining';
+  const style = STYLES[node.state];
+  const joining = node.state === 'waiting' || node.state === 'joining';
   const row = state.hosts.find((host) => host.id === node.host);
   return (
     <tr class={row?.self ? 'mine' : undefined}>
@@ -71,15 +71,15 @@ export function NodeRow({ node, ask }: { node: ClusterNode; ask: (what: Ask) => 
       </td>
       <td>
         <span class="cell">
-          <Chip tone={look.tone} icon={look.icon} text={look.word} />
-          {moves && (
+          <Chip tone={style.tone} icon={style.icon} text={style.word} />
+          {joining && (
             <span class="track" aria-hidden="true">
               {[1, 2, 3].map((step) => (
-                <i class={step < look.far ? 'past' : step === look.far ? 'now' : ''} />
+                <i class={step < style.progress ? 'past' : step === style.progress ? 'now' : ''} />
               ))}
             </span>
           )}
-          <Why cell={{ reason: node.reason || look.means, fix: node.fix }} />
+          <Why cell={{ reason: node.reason || style.description, fix: node.fix }} />
           {node.outdated && <span class="cell-why">Still on {node.outdated}.</span>}
         </span>
       </td>
@@ -87,7 +87,7 @@ export function NodeRow({ node, ask }: { node: ClusterNode; ask: (what: Ask) => 
         <Facts facts={node.facts} />
       </td>
       <td class="end">
-        <Menu label={`Actions for ${node.name}`} entries={entries(node, state, ask)}>
+        <Menu label={`Actions for ${node.name}`} entries={entries(node, state, onAction)}>
           <Icon name="dots" />
         </Menu>
       </td>
@@ -101,7 +101,7 @@ function Role({ node }: { node: ClusterNode }) {
     <span class="cell">
       <Chip tone="accent" icon="flag" text={ROLE_WORDS[node.role]} />
       {leads(node) && !node.deciding && (
-        <span class="cell-why">It takes no part in decisions yet.</span>
+        <span class="cell-why">Not a voter yet.</span>
       )}
     </span>
   );
@@ -121,7 +121,7 @@ function Facts({ facts }: { facts: Record<string, string> }) {
   );
 }
 
-/** Web addresses in a text become links. */
+/** Turns the URLs in a text into links. */
 function linked(text: string) {
   return text.split(/(https?:\/\/[^\s,]+)/).map((part, index) =>
     index % 2 === 0 ? (
@@ -134,50 +134,50 @@ function linked(text: string) {
   );
 }
 
-/** For a cluster that runs programs. */
-function programEntries(state: State, ask: (what: Ask) => void): Entry[] {
+/** The menu entries that apply only to a cluster that runs programs. */
+function programEntries(state: State, onAction: (action: NodeAction) => void): Entry[] {
   const cluster = state.cluster?.cluster;
   if (!cluster || cluster.driver === 'roles-only') return [];
   const viewer = state.session?.role === 'viewer' ? 'Ask an operator or an admin.' : null;
   const credentials: Entry = {
     text: 'Credentials',
     icon: 'key',
-    action: () => ask('credentials'),
+    action: () => onAction('credentials'),
     reason: mayDeploy(state) ? null : 'Ask a deployer or an admin.',
   };
   return [
-    { text: 'Logs', icon: 'terminal', action: () => ask('logs'), reason: viewer },
+    { text: 'Logs', icon: 'terminal', action: () => onAction('logs'), reason: viewer },
     ...(cluster.driver === 'containers' ? [] : [credentials]),
     {
       text: 'Restart',
       icon: 'play',
-      action: () => ask('restart'),
-      reason: notYours(state) ?? state.cluster?.cannotChange,
+      action: () => onAction('restart'),
+      reason: missingRole(state) ?? state.cluster?.cannotChange,
     },
   ];
 }
 
-function entries(node: ClusterNode, state: State, ask: (what: Ask) => void): Entry[] {
+function entries(node: ClusterNode, state: State, onAction: (action: NodeAction) => void): Entry[] {
   const row = state.hosts.find((host) => host.id === node.host);
   const cluster = state.cluster?.cluster;
-  const closed = (cluster && notYoursToRemove(state, cluster, node)) ?? state.cluster?.cannotChange;
+  const blocked = (cluster && missingRoleToRemove(state, cluster, node)) ?? state.cluster?.cannotChange;
   const free = state.cluster?.hosts.some((host) => !host.unfit);
   const ui: Entry[] = row
-    ? [{ text: 'Open its Local UI', icon: 'external', href: at(row.addresses[0], row.uiPort) }]
+    ? [{ text: 'Open Local UI', icon: 'external', href: at(row.addresses[0], row.uiPort) }]
     : [];
-  return ui.concat(programEntries(state, ask), [
+  return ui.concat(programEntries(state, onAction), [
     {
       text: 'Replace',
       icon: 'sync',
-      action: () => ask('replace'),
-      reason: closed ?? (free ? null : 'No other linked host is Ready and Synced.'),
+      action: () => onAction('replace'),
+      reason: blocked ?? (free ? null : 'No other linked host is Ready and Synced.'),
     },
     {
       text: 'Remove',
       icon: 'trash',
       danger: true,
-      action: () => ask('remove'),
-      reason: closed ?? node.cannotRemove,
+      action: () => onAction('remove'),
+      reason: blocked ?? node.cannotRemove,
     },
   ]);
 }

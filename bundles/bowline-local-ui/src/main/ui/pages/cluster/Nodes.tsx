@@ -6,19 +6,19 @@ import { Table } from '../../parts/Table';
 import { nameOf, useStore } from '../../store';
 import { RemoveNode, ReplaceNode, RestartNode } from './Changes';
 import { NodeCredentials, NodeLogs } from './NodeDialogs';
-import { NodeRow, type Ask } from './NodeRow';
+import { NodeRow, type NodeAction } from './NodeRow';
 
-const COLUMNS = ['Node', 'Role', 'State', 'Publishes'];
+const COLUMNS = ['Node', 'Role', 'State', 'Details'];
 
-/** The nodes in the order in which they join, each as it is now. */
+/** The node table, in the order in which the nodes join. */
 export function Nodes({ cluster }: { cluster: Cluster }) {
   const state = useStore();
-  const [asked, ask] = useState<{ node: ClusterNode; what: Ask } | null>(null);
+  const [selected, select] = useState<{ node: ClusterNode; action: NodeAction } | null>(null);
   const stopped = cluster.state === 'upgrade-stopped';
   const changing = cluster.state !== 'running' && !stopped;
   const running = cluster.nodes.filter((node) => node.state === 'running').length;
   const done = cluster.nodes.filter((node) => node.state === 'running' && !node.outdated).length;
-  const close = () => ask(null);
+  const close = () => select(null);
   return (
     <section class="card flush cluster" aria-labelledby="cluster-title">
       <header>
@@ -33,25 +33,25 @@ export function Nodes({ cluster }: { cluster: Cluster }) {
         <p class="hint">
           Created {since(cluster.since)}
           {cluster.state !== 'deleting' && ` on ${nameOf(state, cluster.by)}`} · {running} of{' '}
-          {cluster.nodes.length} nodes run
+          {cluster.nodes.length} nodes running
         </p>
         {changing && (
           <Bar
             percent={Math.round((100 * done) / Math.max(1, cluster.nodes.length))}
-            label="Nodes that run"
+            label="Running nodes"
           />
         )}
       </header>
       <Table label="Nodes" columns={COLUMNS} actions>
         {cluster.nodes.map((node) => (
-          <NodeRow key={node.host} node={node} ask={(what) => ask({ node, what })} />
+          <NodeRow key={node.host} node={node} onAction={(action) => select({ node, action })} />
         ))}
       </Table>
-      {asked?.what === 'remove' && <RemoveNode node={asked.node} onClose={close} />}
-      {asked?.what === 'replace' && <ReplaceNode node={asked.node} onClose={close} />}
-      {asked?.what === 'restart' && <RestartNode node={asked.node} onClose={close} />}
-      {asked?.what === 'logs' && <NodeLogs node={asked.node} onClose={close} />}
-      {asked?.what === 'credentials' && <NodeCredentials node={asked.node} onClose={close} />}
+      {selected?.action === 'remove' && <RemoveNode node={selected.node} onClose={close} />}
+      {selected?.action === 'replace' && <ReplaceNode node={selected.node} onClose={close} />}
+      {selected?.action === 'restart' && <RestartNode node={selected.node} onClose={close} />}
+      {selected?.action === 'logs' && <NodeLogs node={selected.node} onClose={close} />}
+      {selected?.action === 'credentials' && <NodeCredentials node={selected.node} onClose={close} />}
     </section>
   );
 }

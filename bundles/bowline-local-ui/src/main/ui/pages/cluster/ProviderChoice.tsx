@@ -4,7 +4,7 @@ import { shortDigest } from '../../format';
 import { because } from '../../parts/Button';
 import { Field } from '../../parts/Field';
 import { useStore, type State } from '../../store';
-import { notYoursToRun } from './actions';
+import { missingRoleToRun } from './actions';
 
 interface Choice {
   providers: Provider[];
@@ -17,7 +17,7 @@ interface Props extends Choice {
   onName: (name: string) => void;
 }
 
-/** The cluster's name, and what its roles run. */
+/** The first step of the wizard: the cluster's name and provider. */
 export function ProviderChoice({ name, onName, ...choice }: Props) {
   return (
     <>
@@ -28,17 +28,17 @@ export function ProviderChoice({ name, onName, ...choice }: Props) {
         autofocus
         hint="Lower-case letters, digits and dashes."
       />
-      <Providers legend="What its roles run" {...choice}>
+      <Providers legend="Provider" {...choice}>
         <p class="hint">
-          To run containers, upload their images and a Kubernetes manifest on the page Content. Other
-          programs come as a provider: an uncompressed tar whose first member is provider.yaml.
+          To run containers, upload their images and a Kubernetes manifest on the Content page. To run
+          other programs, upload a provider: an uncompressed tar archive that starts with provider.yaml.
         </p>
       </Providers>
     </>
   );
 }
 
-/** What can be run, to choose one; what cannot says why. */
+/** Lets the user select a provider. Unusable providers show the reason. */
 export function Providers(props: Choice & { legend: string; children?: ComponentChildren }) {
   const { legend, providers, provider, onProvider, children } = props;
   const state = useStore();
@@ -46,20 +46,20 @@ export function Providers(props: Choice & { legend: string; children?: Component
     <fieldset class="providers">
       <legend>{legend}</legend>
       {providers.map((one) => {
-        const why = notYoursToRun(state, one) ?? (one.unfit && because(one.unfit));
+        const reason = missingRoleToRun(state, one) ?? (one.unfit && because(one.unfit));
         return (
-          <label key={one.driver + one.content} class={why ? 'unfit' : undefined}>
+          <label key={one.driver + one.content} class={reason ? 'unfit' : undefined}>
             <input
               type="radio"
               name="provider"
               checked={provider?.driver === one.driver && provider.content === one.content}
-              disabled={Boolean(why)}
+              disabled={Boolean(reason)}
               onChange={() => onProvider(one)}
             />
             <span>
               <strong>{one.title}</strong>
               {one.content && <small class="digest">{fileOf(state, one.content)}</small>}
-              {why && <span class="cell-why">{why}</span>}
+              {reason && <span class="cell-why">{reason}</span>}
             </span>
           </label>
         );
@@ -69,7 +69,7 @@ export function Providers(props: Choice & { legend: string; children?: Component
   );
 }
 
-/** Two versions may have the same title. */
+/** Identifies the provider's file, because two versions may have the same title. */
 function fileOf(state: State, digest: string): string {
   const name = state.content.find((item) => item.digest === digest)?.name ?? '';
   return `${name} ${shortDigest(digest)}`.trim();

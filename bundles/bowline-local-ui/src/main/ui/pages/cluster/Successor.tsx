@@ -2,7 +2,7 @@ import { useId } from 'preact/hooks';
 import { because } from '../../parts/Button';
 import { useStore } from '../../store';
 
-/** Picks a free host; those that cannot be picked say why. */
+/** Lets the user select a free host. Ineligible hosts are listed with the reason. */
 export function Successor({ by, onPick }: { by: string; onPick: (host: string) => void }) {
   const id = useId();
   const hosts = useStore().cluster?.hosts ?? [];
@@ -10,9 +10,9 @@ export function Successor({ by, onPick }: { by: string; onPick: (host: string) =
   return (
     <>
       <span class="select">
-        <label for={id}>Replace it by</label>
+        <label for={id}>Replace with</label>
         <select id={id} value={by} onChange={(event) => onPick(event.currentTarget.value)}>
-          <option value="">Choose a host</option>
+          <option value="">Select a host</option>
           {hosts
             .filter((host) => !host.unfit)
             .map((host) => (

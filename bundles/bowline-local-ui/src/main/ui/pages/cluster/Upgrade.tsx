@@ -4,7 +4,7 @@ import { Button } from '../../parts/Button';
 import { Notice } from '../../parts/Notice';
 import { PlanConfirm } from '../../parts/PlanConfirm';
 import { useStore } from '../../store';
-import { after, notYoursToRun, ROOT } from './actions';
+import { after, missingRoleToRun, ROOT } from './actions';
 import { Providers } from './ProviderChoice';
 
 interface Props {
@@ -12,36 +12,36 @@ interface Props {
   cluster: Cluster;
 }
 
-/** Upgrade, and Roll back if there is a version to go back to. */
+/** The Upgrade button, and the Roll back button if there is a previous version. */
 export function VersionButtons({ clusters, cluster }: Props) {
   const state = useStore();
-  const [asked, ask] = useState<'upgrade' | 'rollback' | null>(null);
+  const [selected, select] = useState<'upgrade' | 'rollback' | null>(null);
   if (cluster.content === null) return null;
-  const closed = notYoursToRun(state, cluster) ?? clusters.cannotChange;
+  const blocked = missingRoleToRun(state, cluster) ?? clusters.cannotChange;
   const versions = clusters.providers.filter((one) => one.driver === cluster.driver);
   return (
     <>
-      <Button icon="updates" reason={closed} onClick={() => ask('upgrade')}>
+      <Button icon="updates" reason={blocked} onClick={() => select('upgrade')}>
         Upgrade
       </Button>
       {cluster.previous && (
-        <Button icon="undo" reason={closed} onClick={() => ask('rollback')}>
+        <Button icon="undo" reason={blocked} onClick={() => select('rollback')}>
           Roll back
         </Button>
       )}
-      {asked === 'upgrade' && (
-        <Upgrade cluster={cluster} versions={versions} onClose={() => ask(null)} />
+      {selected === 'upgrade' && (
+        <Upgrade cluster={cluster} versions={versions} onClose={() => select(null)} />
       )}
-      {asked === 'rollback' && (
+      {selected === 'rollback' && (
         <PlanConfirm
-          title={`Roll ${cluster.name} back?`}
+          title={`Roll back ${cluster.name}?`}
           method="POST"
           path={`${ROOT}/rollback`}
           after={after}
-          onClose={() => ask(null)}
+          onClose={() => select(null)}
         >
           <p>
-            The nodes go back to <strong>{cluster.previous}</strong>. Their data stays as it is now.
+            The nodes will return to <strong>{cluster.previous}</strong>. Their data will not be rolled back.
           </p>
         </PlanConfirm>
       )}
@@ -65,7 +65,7 @@ function Upgrade({ cluster, versions, onClose }: UpgradeProps) {
       method="POST"
       path={`${ROOT}/upgrade`}
       body={{ content: version?.content, workersFirst }}
-      open={version ? null : 'Choose a version first.'}
+      open={version ? null : 'Select a version.'}
       after={after}
       onClose={onClose}
     >
@@ -75,7 +75,7 @@ function Upgrade({ cluster, versions, onClose }: UpgradeProps) {
         provider={version}
         onProvider={setVersion}
       >
-        <p class="hint">To get another version here, upload it on the page Content.</p>
+        <p class="hint">To add a version to this list, upload it on the Content page.</p>
       </Providers>
       {cluster.nodes.some((node) => node.role === 'worker') && (
         <label class="option">
@@ -91,14 +91,14 @@ function Upgrade({ cluster, versions, onClose }: UpgradeProps) {
   );
 }
 
-/** Says where an upgrade has stopped, and what can be done. */
+/** Reports that an upgrade has stopped, and how to proceed. */
 export function UpgradeStopped({ cluster }: { cluster: Cluster }) {
   if (cluster.state !== 'upgrade-stopped') return null;
   return (
     <Notice kind="bad">
       <strong>The upgrade to {cluster.provider} has stopped</strong>
-      <p>It has failed on a node. The nodes that it has not reached keep their version.</p>
-      <p class="fix">Look at the logs of that node. Then roll back, or upgrade to another version.</p>
+      <p>The upgrade failed on one node. The remaining nodes keep their current version.</p>
+      <p class="fix">Check that node’s logs. Then roll back, or upgrade to another version.</p>
     </Notice>
   );
 }

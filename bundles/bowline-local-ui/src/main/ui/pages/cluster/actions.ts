@@ -5,30 +5,30 @@ import { mayDeploy, needsRole, type State } from '../../store';
 export const ROOT = '/cluster';
 export const NODES = `${ROOT}/nodes`;
 
-/** An order is given even if the page cannot be told at once: leadership may move with it. */
+/** Refreshes the page after a request. Errors are ignored, because the request may have changed the leader. */
 export const after = () => refresh(['cluster', 'hosts', 'leader', 'link']).catch(() => {});
 
 /** Why this user cannot change any cluster. */
-export const notYours = (state: State) => needsRole(state, 'operator');
+export const missingRole = (state: State) => needsRole(state, 'operator');
 
 /** Why this user cannot change which hosts are control-plane nodes, and so lead the group. */
-export const notYoursToLead = (state: State) => needsRole(state, 'admin');
+export const missingRoleToLead = (state: State) => needsRole(state, 'admin');
 
-/** The one driver that starts no programs. */
+/** The only driver that starts no programs. */
 const NO_PROGRAMS = 'roles-only';
 
-/** Why this user cannot create or change a cluster with that driver: programs are code on the hosts. */
-export function notYoursToRun(state: State, provider: Pick<Provider, 'driver'>): string | null {
-  if (provider.driver === NO_PROGRAMS) return notYours(state);
-  return mayDeploy(state) ? null : 'It starts programs on the hosts. Ask a deployer or an admin.';
+/** Why this user cannot create or change a cluster with this driver. Running programs requires the deployer role. */
+export function missingRoleToRun(state: State, provider: Pick<Provider, 'driver'>): string | null {
+  if (provider.driver === NO_PROGRAMS) return missingRole(state);
+  return mayDeploy(state) ? null : 'This provider runs programs on the hosts. Ask a deployer or an admin.';
 }
 
 /** Why this user cannot remove or replace that node. */
-export const notYoursToRemove = (state: State, cluster: Cluster, node: ClusterNode) =>
-  node.role === 'control-plane' ? notYoursToLead(state) : notYoursToRun(state, cluster);
+export const missingRoleToRemove = (state: State, cluster: Cluster, node: ClusterNode) =>
+  node.role === 'control-plane' ? missingRoleToLead(state) : missingRoleToRun(state, cluster);
 
-/** Why this user cannot delete the cluster. Only one of its control-plane nodes leads afterwards. */
-export function notYoursToDelete(state: State, cluster: Cluster): string | null {
+/** Why this user cannot delete the cluster. Deleting it leaves only one of its control-plane nodes as the leader. */
+export function missingRoleToDelete(state: State, cluster: Cluster): string | null {
   const leaders = cluster.nodes.filter((node) => node.role === 'control-plane');
-  return leaders.length > 1 ? notYoursToLead(state) : notYoursToRun(state, cluster);
+  return leaders.length > 1 ? missingRoleToLead(state) : missingRoleToRun(state, cluster);
 }

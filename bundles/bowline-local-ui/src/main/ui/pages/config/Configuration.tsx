@@ -10,21 +10,21 @@ import { Journal } from './Journal';
 import { SettingDialog } from './SettingDialog';
 import { SettingRow } from './SettingRow';
 
-type Way = 'settings' | 'journal';
+type ViewName = 'settings' | 'journal';
 
-const VIEWS: View<Way>[] = [
+const VIEWS: View<ViewName>[] = [
   ['settings', 'Settings', 'sliders'],
   ['journal', 'Journal', 'activity'],
 ];
 
-/** What is set on the whole group and on this host, and who has changed it. */
+/** The Configuration page: shared and host-local settings, and the journal of changes. */
 export function Configuration() {
   const { config } = useStore();
-  const [view, setView] = useState<Way>('settings');
+  const [view, setView] = useState<ViewName>('settings');
   const failed = useSubject('config', config !== null);
   return (
     <>
-      <PageHead title="Configuration" lead={config ? summary(config) : 'What is set on this site.'} />
+      <PageHead title="Configuration" lead={config && summary(config)} />
       {!config && <ProblemNotice problem={failed} />}
       {config && (
         <section class="card flush" aria-label="Configuration">
@@ -37,23 +37,23 @@ export function Configuration() {
 }
 
 function Settings({ all }: { all: Setting[] }) {
-  const [asked, ask] = useState<Setting | null>(null);
+  const [selected, select] = useState<Setting | null>(null);
   return (
     <>
       <ul class="settings" aria-label="Settings">
         {all.map((setting) => (
-          <SettingRow key={setting.pid} setting={setting} onChange={() => ask(setting)} />
+          <SettingRow key={setting.pid} setting={setting} onChange={() => select(setting)} />
         ))}
       </ul>
-      {asked && <SettingDialog setting={asked} onClose={() => ask(null)} />}
+      {selected && <SettingDialog setting={selected} onClose={() => select(null)} />}
     </>
   );
 }
 
 function summary(all: Setting[]): string {
   const set = all.filter((setting) => setting.revision > 0);
-  const amiss = set.filter((setting) => setting.hosts.some((host) => host.state === 'failed'));
-  if (amiss.length > 0) return `${amiss.map((one) => one.name).join(', ')}: not applied everywhere.`;
-  if (set.length === 0) return 'Nothing was changed yet: defaults count.';
+  const failing = set.filter((setting) => setting.hosts.some((host) => host.state === 'failed'));
+  if (failing.length > 0) return `Not applied on every host: ${failing.map((one) => one.name).join(', ')}.`;
+  if (set.length === 0) return 'All settings have their default values.';
   return `${many(set.length, 'setting')} changed from the defaults.`;
 }

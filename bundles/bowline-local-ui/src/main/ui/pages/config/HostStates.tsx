@@ -3,20 +3,21 @@ import { many } from '../../format';
 import { Chip, type Tone, Why } from '../../parts/Chip';
 import type { IconName } from '../../parts/Icon';
 
-const LOOKS: Record<HostState, [Tone, IconName, string]> = {
+const STYLES: Record<HostState, [Tone, IconName, string]> = {
   applied: ['good', 'check', 'Applied'],
-  kept: ['warn', 'warn', 'Not on the system'],
-  pending: ['busy', 'clock', 'To follow'],
+  kept: ['warn', 'warn', 'Not applied'],
+  pending: ['busy', 'clock', 'Pending'],
   failed: ['bad', 'cross', 'Failed'],
 };
 
-/** Hosts in the same state are listed together; what is not applied says why. */
+/** Groups the hosts by state, and shows the reason wherever the setting is not applied. */
 export function HostStates({ setting }: { setting: Setting }) {
   return (
     <ul class="host-states">
-      {alike(setting.hosts).map((hosts) => {
-        const [tone, icon, word] = LOOKS[hosts[0].state];
-        const where = setting.scope === 'host' ? '' : ` on ${names(hosts, setting.hosts.length)}`;
+      {groupByState(setting.hosts).map((hosts) => {
+        const [tone, icon, word] = STYLES[hosts[0].state];
+        const none = hosts[0].state === 'kept' && hosts.length === setting.hosts.length && hosts.length > 1;
+        const where = setting.scope === 'host' ? '' : ` on ${none ? 'any host' : names(hosts, setting.hosts.length)}`;
         return (
           <li class="cell">
             <Chip tone={tone} icon={icon} text={word + where} />
@@ -33,7 +34,7 @@ function names(hosts: OnHost[], all: number): string {
   return hosts.length < 3 ? hosts.map((host) => host.name).join(', ') : many(hosts.length, 'host');
 }
 
-function alike(hosts: OnHost[]): OnHost[][] {
+function groupByState(hosts: OnHost[]): OnHost[][] {
   const found = new Map<string, OnHost[]>();
   hosts.forEach((host) => {
     const key = `${host.state} ${host.reason}`;

@@ -1,5 +1,5 @@
 import { useEffect, useState } from 'preact/hooks';
-import { askAgain } from '../../again';
+import { pollWhile } from '../../polling';
 import type { Items, Problem } from '../../api';
 import type { Setting, SettingChange, SettingPlan } from '../../config';
 import { dateTime } from '../../format';
@@ -8,26 +8,26 @@ import { Button } from '../../parts/Button';
 import { Confirm } from '../../parts/Dialog';
 import { Icon } from '../../parts/Icon';
 import { ProblemNotice } from '../../parts/Notice';
-import { useLook, whyNot } from '../../parts/Planned';
+import { useDryRun, whyNot } from '../../parts/Planned';
 import { Table } from '../../parts/Table';
 import { actorName, useStore } from '../../store';
-import { notYours, planRevert, revert } from './actions';
+import { missingRole, planRevert, revert } from './actions';
 import { HostStates } from './HostStates';
 import { Differences, ScopeChip } from './Texts';
 
-const COLUMNS = ['When', 'Setting', 'Change', 'Who', 'Hosts'];
+const COLUMNS = ['Time', 'Setting', 'Change', 'Changed by', 'Hosts'];
 
-/** Who changed what, where and when; what was not changed again since can be taken back. */
+/** The history of setting changes. A change can be reverted unless a later one has replaced it. */
 export function Journal({ config }: { config: Setting[] }) {
   const state = useStore();
   const [lines, failed] = useJournal(config);
-  const [asked, ask] = useState<SettingChange | null>(null);
+  const [selected, select] = useState<SettingChange | null>(null);
   if (failed) return <ProblemNotice problem={failed} />;
   if (lines.length === 0) {
     return (
       <div class="empty small">
         <Icon name="activity" />
-        <p>No setting was changed yet.</p>
+        <p>No settings have been changed yet.</p>
       </div>
     );
   }
@@ -43,7 +43,7 @@ export function Journal({ config }: { config: Setting[] }) {
             <td>
               <Differences fields={line.fields} />
             </td>
-            <td data-label="Who">
+            <td data-label="Changed by">
               {actorName(state, line.actor.name)} <small class="whole">on {line.hostName}</small>
             </td>
             <td data-label="Hosts">
@@ -53,8 +53,8 @@ export function Journal({ config }: { config: Setting[] }) {
               <Button
                 icon="undo"
                 label={`Revert ${line.name}`}
-                reason={notYours(state) ?? line.cannotRevert}
-                onClick={() => ask(line)}
+                reason={missingRole(state) ?? line.cannotRevert}
+                onClick={() => select(line)}
               >
                 Revert
               </Button>
@@ -62,7 +62,7 @@ export function Journal({ config }: { config: Setting[] }) {
           </tr>
         ))}
       </Table>
-      {asked && <RevertDialog line={asked} onClose={() => ask(null)} />}
+      {selected && <RevertDialog line={selected} onClose={() => select(null)} />}
     </>
   );
 }
@@ -73,21 +73,21 @@ interface OutcomeProps {
   config: Setting[];
 }
 
-/** Whether each host has applied the newest change of a setting; older changes are in effect nowhere. */
+/** Shows where the latest change to a setting is applied. Older changes are marked as superseded. */
 function Outcome({ line, lines, config }: OutcomeProps) {
   const setting = config.find((one) => one.pid === line.pid);
   const newest = lines.find((one) => one.pid === line.pid) === line;
-  if (!setting || !newest) return <small class="whole">Changed again since</small>;
+  if (!setting || !newest) return <small class="whole">Superseded</small>;
   return <HostStates setting={setting} />;
 }
 
-/** Read again with every change of a setting, and until it can be read. */
+/** Reloads the journal whenever a setting changes, and retries until that succeeds. */
 function useJournal(config: Setting[]): [SettingChange[], Problem | null] {
   const [lines, show] = useState<SettingChange[]>([]);
   const [failed, fail] = useState<Problem | null>(null);
   useEffect(
     () =>
-      askAgain(
+      pollWhile(
         (more) => call<Items<SettingChange>>('GET', '/config/journal', undefined, more),
         (found) => {
           const refused = 'failed' in found;
@@ -102,12 +102,12 @@ function useJournal(config: Setting[]): [SettingChange[], Problem | null] {
 }
 
 function RevertDialog({ line, onClose }: { line: SettingChange; onClose: () => void }) {
-  const planned = useLook<SettingPlan>(line.id, (more) => planRevert(line.id, more));
+  const planned = useDryRun<SettingPlan>(line.id, (more) => planRevert(line.id, more));
   const plan = planned && 'fields' in planned ? planned : null;
   const failed = planned && 'failed' in planned ? planned.failed : null;
   return (
     <Confirm
-      title={`Take the change of ${line.name} back?`}
+      title={`Revert the change to ${line.name}?`}
       reason={whyNot(planned)}
       action={() => revert(line.id)}
       onClose={onClose}
@@ -117,7 +117,7 @@ function RevertDialog({ line, onClose }: { line: SettingChange; onClose: () => v
       {plan && (
         <>
           <Differences fields={plan.fields} />
-          <p class="hint">On {plan.hosts.join(', ')}. It stands in the journal like any other.</p>
+          <p class="hint">Applies to {plan.hosts.join(', ')}. The revert is recorded in the journal.</p>
         </>
       )}
     </Confirm>

@@ -10,12 +10,12 @@ import { SettingInput } from './SettingInput';
 import { Differences, ScopeChip, Texts } from './Texts';
 
 interface Props {
-  /** As it was when the dialog was opened: an event does not change it during the edit. */
+  /** The setting at the time the dialog was opened. Events do not change it during the edit. */
   setting: Setting;
   onClose: () => void;
 }
 
-/** The form of a setting, then what would differ and on which hosts, then it is applied. */
+/** Edits a setting in three steps: fill in the form, review the changes and affected hosts, then apply. */
 export function SettingDialog({ setting, onClose }: Props) {
   const [read, reread] = useState(setting);
   const [draft, setDraft] = useState<Values>({});
@@ -28,21 +28,21 @@ export function SettingDialog({ setting, onClose }: Props) {
     try {
       await action();
     } catch (error) {
-      const why = problem(error);
-      if (isStale(why)) reread(why.current);
+      const refusal = problem(error);
+      if (isStale(refusal)) reread(refusal.current);
       show(null);
-      fail(why);
+      fail(refusal);
     }
     setBusy(false);
   };
   const review = () =>
     attempt(async () => {
-      const found = await plan(read.pid, wanted(draft));
+      const found = await plan(read.pid, withoutBlanks(draft));
       show(found);
     });
   const apply = () =>
     attempt(async () => {
-      await change(read.pid, wanted(draft), read.revision);
+      await change(read.pid, withoutBlanks(draft), read.revision);
       onClose();
     });
   return (
@@ -50,7 +50,7 @@ export function SettingDialog({ setting, onClose }: Props) {
       wide
       title={read.name}
       verb={planned ? 'Apply' : 'Review'}
-      reason={planned && (planned.refused ?? (planned.fields.length ? null : 'Nothing differs.'))}
+      reason={planned && (planned.refused ?? (planned.fields.length ? null : 'No changes.'))}
       busy={busy}
       onAction={planned ? apply : review}
       onBack={planned ? () => show(null) : undefined}
@@ -78,28 +78,28 @@ export function SettingDialog({ setting, onClose }: Props) {
   );
 }
 
-/** Without the empty lines that people leave. */
-const wanted = (draft: Values): Values =>
+/** Removes blank lines from the values. */
+const withoutBlanks = (draft: Values): Values =>
   Object.fromEntries(
     Object.entries(draft).flatMap(([field, values]) =>
       values ? [[field, values.filter((value) => value.trim() !== '')]] : [],
     ),
   );
 
-const isStale = (why: Problem): why is StaleSetting => 'current' in why;
+const isStale = (refusal: Problem): refusal is StaleSetting => 'current' in refusal;
 
 function Review({ planned }: { planned: SettingPlan }) {
   return (
     <div class="plan">
-      <h3>What changes</h3>
-      {planned.fields.length > 0 ? <Differences fields={planned.fields} /> : <p>Nothing differs.</p>}
-      <h3>Where</h3>
+      <h3>Planned changes</h3>
+      {planned.fields.length > 0 ? <Differences fields={planned.fields} /> : <p>No changes.</p>}
+      <h3>Affected hosts</h3>
       <p>{planned.hosts.join(', ')}</p>
     </div>
   );
 }
 
-/** Both versions: what somebody else has set, and what was to be set here. */
+/** Shows a conflict: the values that someone else has saved, next to the user's own. */
 function Stale({ stale }: { stale: StaleSetting }) {
   return (
     <Notice kind="warn">
@@ -107,12 +107,12 @@ function Stale({ stale }: { stale: StaleSetting }) {
       <dl class="facts">
         {Object.entries(stale.wanted).map(([field, values]) => (
           <Fact name={stale.current.fields.find((one) => one.id === field)?.name ?? field}>
-            now <Texts values={stale.current.values[field] ?? []} />
-            yours <Texts values={values ?? []} />
+            Current: <Texts values={stale.current.values[field] ?? []} />
+            Yours: <Texts values={values ?? []} />
           </Fact>
         ))}
       </dl>
-      <p class="fix">Nothing was overwritten. Review once more if yours is to count.</p>
+      <p class="fix">Your change was not saved. To overwrite the current values, click Review again.</p>
     </Notice>
   );
 }

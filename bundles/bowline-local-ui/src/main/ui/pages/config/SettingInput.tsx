@@ -6,15 +6,15 @@ interface Props {
   field: SettingField;
   /** The current values. */
   values: string[];
-  /** What was entered; undefined while it is as it was. */
+  /** The entered values, or undefined if the field has not been edited. */
   draft: string[] | undefined;
-  /** Undefined: it stays as it was. */
+  /** Called with undefined to leave the field unchanged. */
   onInput: (values: string[] | undefined) => void;
 }
 
-const LONG = 1000; // a text that may be longer has several lines
+const LONG = 1000; // a field with a higher maximum length gets a text area
 
-/** The input that fits what Metatype says of a field. */
+/** Renders the input that matches the field's Metatype definition. */
 export function SettingInput(props: Props) {
   const id = useId();
   const { field, values, draft, onInput } = props;
@@ -36,7 +36,7 @@ export function SettingInput(props: Props) {
         <Open id={id} field={field} values={draft ?? values} onInput={onInput} />
       )}
       <p class="hint" id={`${id}-hint`}>
-        {field.help} {field.many && 'One a line.'}
+        {field.help} {field.many && 'Enter one per line.'}
       </p>
     </div>
   );
@@ -88,10 +88,10 @@ function Open({ id, field, values, onInput }: OpenProps) {
 
 type SecretProps = Omit<Props, 'field'> & { id: string };
 
-/** What was typed and erased again removes nothing. */
+/** Treats an emptied input as unchanged, so that it does not remove the secret. */
 const typed = (text: string) => (text === '' ? undefined : [text]);
 
-/** Nobody is shown a secret; it stays until another is typed, or it is removed. */
+/** The input for a secret. The stored value is never shown, and is kept until it is replaced or removed. */
 function Secret({ id, values, draft, onInput }: SecretProps) {
   const set = values.length > 0;
   const removed = set && draft?.length === 0;
@@ -101,7 +101,7 @@ function Secret({ id, values, draft, onInput }: SecretProps) {
         id={id}
         type="password"
         autocomplete="new-password"
-        placeholder={removed ? 'Will be removed' : set ? 'Set; stays as it is' : 'None'}
+        placeholder={removed ? 'Will be removed' : set ? 'Leave blank to keep' : 'Not set'}
         value={draft?.[0] ?? ''}
         aria-describedby={`${id}-hint`}
         onInput={(event) => onInput(typed(event.currentTarget.value))}

@@ -3,7 +3,7 @@ import { Button } from '../../parts/Button';
 import { Chip } from '../../parts/Chip';
 import { Fact } from '../../parts/Fact';
 import { useStore } from '../../store';
-import { notYours } from './actions';
+import { missingRole } from './actions';
 import { HostStates } from './HostStates';
 import { ScopeChip, Texts } from './Texts';
 
@@ -12,7 +12,7 @@ interface Props {
   onChange: () => void;
 }
 
-/** One setting: its values, and where they are in effect. */
+/** Shows a setting's values and the hosts on which they are applied. */
 export function SettingRow({ setting, onChange }: Props) {
   const state = useStore();
   const shown = setting.fields.filter((field) => setting.values[field.id]?.length);
@@ -23,7 +23,7 @@ export function SettingRow({ setting, onChange }: Props) {
         <ScopeChip scope={setting.scope} />
         <p class="hint">{setting.help}</p>
       </div>
-      {shown.length === 0 && <p class="nothing">Nothing is set.</p>}
+      {shown.length === 0 && <p class="nothing">Not set</p>}
       {shown.length > 0 && (
         <dl class="facts">
           {shown.map((field) => (
@@ -42,7 +42,7 @@ export function SettingRow({ setting, onChange }: Props) {
       )}
       <Button
         label={`Change ${setting.name}`}
-        reason={notYours(state) ?? setting.cannotChange}
+        reason={missingRole(state) ?? setting.cannotChange}
         onClick={onChange}
       >
         Change

@@ -10,7 +10,7 @@ export function ScopeChip({ scope }: { scope: Scope }) {
   );
 }
 
-/** Values one below the other; of long ones what tells them apart, and all of it on demand. */
+/** Lists values, one per line. Long values are abbreviated and can be expanded. */
 export function Texts({ values }: { values: string[] }) {
   return (
     <span class="texts">
@@ -29,22 +29,22 @@ export function Texts({ values }: { values: string[] }) {
   );
 }
 
-const LONGEST = 60;
-const TELLING = 10; // characters at the end of a key
+const MAX_LENGTH = 60;
+const SUFFIX_LENGTH = 10; // the number of trailing characters that identify a key or certificate
 
 function short(value: string): string {
   const ends = Array.from(value.matchAll(/(\S+)\s+-----END CERTIFICATE-----/g));
   if (ends.length > 0) {
-    return ends.map((found) => `certificate …${found[1].slice(-TELLING)}`).join(', ');
+    return ends.map((found) => `certificate …${found[1].slice(-SUFFIX_LENGTH)}`).join(', ');
   }
   const key = /^((?:ssh|ecdsa|sk)-\S+)\s+(\S+)(.*)$/.exec(value);
-  if (key) return `${key[1]} …${key[2].slice(-TELLING)}${key[3]}`;
+  if (key) return `${key[1]} …${key[2].slice(-SUFFIX_LENGTH)}${key[3]}`;
   const [first, ...more] = value.split('\n');
-  const cut = first.length > LONGEST ? `${first.slice(0, LONGEST)}…` : first;
+  const cut = first.length > MAX_LENGTH ? `${first.slice(0, MAX_LENGTH)}…` : first;
   return more.length > 0 ? `${cut} (${more.length + 1} lines)` : cut;
 }
 
-/** What a change did or would do, field by field. */
+/** Shows the old and new value of each changed field. */
 export function Differences({ fields }: { fields: FieldChange[] }) {
   return (
     <ul class="differences">

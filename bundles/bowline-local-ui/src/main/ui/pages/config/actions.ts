@@ -6,11 +6,11 @@ import type { State } from '../../store';
 const ROOT = '/config';
 const DRY = '?dryRun=true';
 
-/** What would differ; nothing is changed. */
+/** Performs a dry run of a change. */
 export const plan = (pid: string, values: Values) =>
   call<SettingPlan>('PUT', `${ROOT}/${pid}${DRY}`, { values });
 
-/** Changes what was read in that revision, and nothing that somebody else has set since. */
+/** Changes a setting. The request is rejected if someone else has changed it since the given revision. */
 export async function change(pid: string, values: Values, revision: number) {
   await call<Setting>('PUT', `${ROOT}/${pid}`, { values }, { 'If-Match': `"${revision}"` });
   await refresh(['config']).catch(() => {});
@@ -24,6 +24,6 @@ export async function revert(id: string) {
   await refresh(['config']).catch(() => {});
 }
 
-/** Who may change settings; others are told so where they would. */
-export const notYours = (state: State) =>
-  state.session?.role === 'admin' ? null : 'Only an admin may do this.';
+/** Returns why the user may not change settings, or null if they may. */
+export const missingRole = (state: State) =>
+  state.session?.role === 'admin' ? null : 'Only admins can change settings.';

@@ -16,11 +16,11 @@ import { SyncTable } from './SyncTable';
 import { UploadButton } from './UploadButton';
 import { UploadList } from './UploadList';
 
-const PAGE = 100; // rows; drawing thousands at each change would stall the page
+const PAGE = 100; // rows per page; rendering thousands on every change would freeze the page
 
-type Way = 'list' | 'matrix' | 'table';
+type ViewName = 'list' | 'matrix' | 'table';
 
-const VIEWS: View<Way>[] = [
+const VIEWS: View<ViewName>[] = [
   ['list', 'List', 'list'],
   ['matrix', 'Matrix', 'grid'],
   ['table', 'Table', 'table'],
@@ -28,37 +28,37 @@ const VIEWS: View<Way>[] = [
 
 export function Content() {
   const state = useStore();
-  const closed = cannotUpload(state);
+  const blocked = cannotUpload(state);
   const sizes = new Map(state.content.map((item) => [item.digest, item.size]));
   const size = [...sizes.values()].reduce((sum, one) => sum + one, 0);
   const lead =
     state.content.length > 0
-      ? `${many(state.content.length, 'bundle')}, ${bytes(size)} in all, wanted on every host of the group.`
-      : 'What is uploaded on the leader reaches every host of the group.';
+      ? `${many(state.content.length, 'item')}, ${bytes(size)} in total. Content is synced to every linked host.`
+      : 'Content uploaded on the leader is synced to every linked host.';
   return (
-    <DropZone closed={closed}>
+    <DropZone blocked={blocked}>
       <PageHead title="Content" lead={lead}>
-        <UploadButton text="Upload" closed={closed} />
-        <UploadButton text="Upload folder" closed={closed} folder />
+        <UploadButton text="Upload" blocked={blocked} />
+        <UploadButton text="Upload folder" blocked={blocked} folder />
       </PageHead>
       <UploadList />
       <OtherUploads />
-      {state.content.length === 0 ? <Empty closed={closed} /> : <Bundles all={state.content} />}
+      {state.content.length === 0 ? <Empty blocked={blocked} /> : <ContentItems all={state.content} />}
     </DropZone>
   );
 }
 
-function Bundles({ all }: { all: ContentItem[] }) {
-  const [view, setView] = useState<Way>('list');
+function ContentItems({ all }: { all: ContentItem[] }) {
+  const [view, setView] = useState<ViewName>('list');
   const [search, setSearch] = useState('');
-  const [most, setMost] = useState(PAGE);
+  const [limit, setLimit] = useState(PAGE);
   const found = useMemo(
     () => all.filter(({ name }) => name.toLowerCase().includes(search.toLowerCase())),
     [all, search],
   );
-  const content = useMemo(() => found.slice(0, most), [found, most]);
+  const content = useMemo(() => found.slice(0, limit), [found, limit]);
   return (
-    <section class="card flush bundles" aria-label="Content bundles">
+    <section class="card flush bundles" aria-label="Content items">
       <Views views={VIEWS} view={view} onView={setView} />
       {(all.length > PAGE || search !== '') && (
         <div class="filters">
@@ -73,14 +73,14 @@ function Bundles({ all }: { all: ContentItem[] }) {
       {view === 'table' && <SyncTable content={content} />}
       {content.length < found.length && (
         <div class="more">
-          <Button onClick={() => setMost(most + PAGE)}>Show more</Button>
+          <Button onClick={() => setLimit(limit + PAGE)}>Show more</Button>
         </div>
       )}
     </section>
   );
 }
 
-function Empty({ closed }: { closed: string | null }) {
+function Empty({ blocked }: { blocked: string | null }) {
   return (
     <section class="empty dashed">
       <span class="emblem">
@@ -88,9 +88,9 @@ function Empty({ closed }: { closed: string | null }) {
       </span>
       <h2>No content yet</h2>
       <p>
-        {closed
-          ? `What is uploaded on the leader appears here. ${closed}`
-          : 'Drop files or folders anywhere on this page, or click Upload: images, charts, or any other file.'}
+        {blocked
+          ? `Content uploaded on the leader appears here. ${blocked}`
+          : 'To add images, charts or any other files, click Upload or drop them anywhere on this page.'}
       </p>
     </section>
   );

@@ -12,39 +12,39 @@ import { needsRole, self, useStore, type State } from '../../store';
 import { cannotUpload } from './actions';
 import { ImageNames } from './Images';
 
-/** What is to be removed: a bundle, or the folder of that name. */
-type Asked = ContentItem | string;
+/** The content item or the name of the folder to remove. */
+type Selected = ContentItem | string;
 
 export function ContentList({ content }: { content: ContentItem[] }) {
-  const [asked, ask] = useState<Asked | null>(null);
-  const close = () => ask(null);
+  const [selected, select] = useState<Selected | null>(null);
+  const close = () => select(null);
   return (
     <>
-      <Table label="Content bundles" columns={['Name', 'Kind', 'Size', 'Hosts', 'Added']} actions>
+      <Table label="Content items" columns={['Name', 'Kind', 'Size', 'Hosts', 'Added']} actions>
         {content.map((item) => (
-          <Row key={`${item.digest} ${item.name}`} item={item} ask={ask} />
+          <Row key={`${item.digest} ${item.name}`} item={item} select={select} />
         ))}
       </Table>
-      {typeof asked === 'string' ? (
-        <RemoveFolder folder={asked} onClose={close} />
+      {typeof selected === 'string' ? (
+        <RemoveFolder folder={selected} onClose={close} />
       ) : (
-        asked && <RemoveContent item={asked} onClose={close} />
+        selected && <RemoveContent item={selected} onClose={close} />
       )}
     </>
   );
 }
 
-function Row({ item, ask }: { item: ContentItem; ask: (asked: Asked) => void }) {
+function Row({ item, select }: { item: ContentItem; select: (selected: Selected) => void }) {
   const state = useStore();
   const on = state.hosts.find((host) => host.id === item.addedOn)?.name;
-  const closed = cannotUpload(state);
+  const blocked = cannotUpload(state);
   const missing = needsRole(state, 'operator') ?? notHere(state, item);
-  const removal = (text: string, asked: Asked): Entry => ({
+  const removal = (text: string, selected: Selected): Entry => ({
     text,
     icon: 'trash',
     danger: true,
-    action: () => ask(asked),
-    reason: closed,
+    action: () => select(selected),
+    reason: blocked,
   });
   return (
     <tr>
@@ -58,7 +58,7 @@ function Row({ item, ask }: { item: ContentItem; ask: (asked: Asked) => void }) 
       <td data-label="Kind">{item.kind}</td>
       <td class="number" data-label="Size">{bytes(item.size)}</td>
       <td>
-        <Spread item={item} />
+        <SyncProgress item={item} />
       </td>
       <td data-label="Added">
         {dateTime(item.addedAt)}{' '}
@@ -88,29 +88,29 @@ function Row({ item, ask }: { item: ContentItem; ask: (asked: Asked) => void }) 
   );
 }
 
-/** The innermost and the outermost folder of a name, each with its slash. */
+/** Returns the innermost and outermost folders of a name, each with a trailing slash. */
 function foldersOf(name: string): string[] {
   const ends = new Set([name.lastIndexOf('/'), name.indexOf('/')]);
   return [...ends].filter((end) => end > 0).map((end) => name.slice(0, end + 1));
 }
 
-/** Why this host cannot hand it out; null if it holds all of it. */
+/** Returns why the item cannot be downloaded from this host, or null if it is fully synced here. */
 function notHere(state: State, item: ContentItem): string | null {
   const row = state.holdings.of(item.digest, self(state)?.id ?? '');
   if (!row || row.state === 'synced') return null;
-  const here = `This host has ${row.percent} % of it.`;
+  const here = `Only ${row.percent} % is synced to this host.`;
   return [here, sentence(row.reason), row.fix].filter(Boolean).join(' ');
 }
 
-/** On how many hosts it is, and what holds the others up. */
-function Spread({ item }: { item: ContentItem }) {
+/** Shows how many hosts have the item, and why the others do not have it yet. */
+function SyncProgress({ item }: { item: ContentItem }) {
   const { hosts, holdings } = useStore();
-  const held = hosts.map((host) => ({ name: host.name, ...holdings.of(item.digest, host.id) }));
-  const there = held.filter(({ state }) => state === 'synced').length;
-  const text = `${there} of ${many(hosts.length, 'host')}`;
-  if (there >= hosts.length) return <Chip tone="good" icon="check" text={text} />;
-  const stuck = held.find(({ state, reason }) => state === 'not-synced' && reason);
-  const percent = Math.floor(held.reduce((sum, one) => sum + (one.percent ?? 0), 0) / hosts.length);
+  const statuses = hosts.map((host) => ({ name: host.name, ...holdings.of(item.digest, host.id) }));
+  const synced = statuses.filter(({ state }) => state === 'synced').length;
+  const text = `${synced} of ${many(hosts.length, 'host')}`;
+  if (synced >= hosts.length) return <Chip tone="good" icon="check" text={text} />;
+  const stuck = statuses.find(({ state, reason }) => state === 'not-synced' && reason);
+  const percent = Math.floor(statuses.reduce((sum, one) => sum + (one.percent ?? 0), 0) / hosts.length);
   return (
     <span class="cell">
       <Chip tone={stuck ? 'warn' : 'busy'} icon={stuck ? 'warn' : 'sync'} text={text} />
@@ -131,17 +131,17 @@ function RemoveFolder({ folder, onClose }: { folder: string; onClose: () => void
   return (
     <Confirm title={`Remove folder ${folder}?`} danger action={action} onClose={onClose}>
       <p>
-        <strong>{folder}</strong> with {many(files.length, 'file')} is removed from{' '}
-        {everywhere(hosts.length)}, and up to {bytes(size)} come free on each. A host that is away
-        removes it when it returns.
+        <strong>{folder}</strong> ({many(files.length, 'file')}) will be removed from{' '}
+        {everywhere(hosts.length)}, freeing up to {bytes(size)} per host. Unreachable hosts will
+        remove it when they reconnect.
       </p>
-      <p class="hint">This cannot be undone; to have it again, upload it again.</p>
+      <p class="hint">This cannot be undone.</p>
     </Confirm>
   );
 }
 
 const everywhere = (hosts: number) =>
-  hosts === 1 ? 'this host' : `all ${hosts} hosts of the group`;
+  hosts === 1 ? 'this host' : `all ${hosts} hosts in the group`;
 
 function RemoveContent({ item, onClose }: { item: ContentItem; onClose: () => void }) {
   const { hosts, content } = useStore();
@@ -154,14 +154,14 @@ function RemoveContent({ item, onClose }: { item: ContentItem; onClose: () => vo
     <Confirm title={`Remove ${item.name}?`} danger action={action} onClose={onClose}>
       <p>
         <strong>{item.name}</strong>
-        {item.revision > 1 && ` (revision ${item.revision})`} is removed from{' '}
+        {item.revision > 1 && ` (revision ${item.revision})`} will be removed from{' '}
         {everywhere(hosts.length)}
         {others.length === 0
-          ? `, and up to ${bytes(item.size)} come free on each. `
-          : `. The same bytes stay as ${others.map(({ name }) => name).join(', ')}. `}
-        A host that is away removes it when it returns.
+          ? `, freeing up to ${bytes(item.size)} per host. `
+          : `. The same data remains available as ${others.map(({ name }) => name).join(', ')}. `}
+        Unreachable hosts will remove it when they reconnect.
       </p>
-      <p class="hint">This cannot be undone; to have it again, upload it again.</p>
+      <p class="hint">This cannot be undone.</p>
     </Confirm>
   );
 }

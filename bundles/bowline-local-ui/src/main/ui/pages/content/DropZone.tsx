@@ -7,8 +7,8 @@ import { Icon } from '../../parts/Icon';
 import { ProblemNotice } from '../../parts/Notice';
 import { add } from '../../uploads';
 
-/** Takes files and folders that are dropped anywhere in the window. */
-export function DropZone({ closed, children }: { closed: string | null; children: ComponentChildren }) {
+/** Uploads files and folders that are dropped anywhere in the window. */
+export function DropZone({ blocked, children }: { blocked: string | null; children: ComponentChildren }) {
   const [over, setOver] = useState(false);
   const [failed, fail] = useState<Problem | null>(null);
   useEffect(() => {
@@ -26,7 +26,7 @@ export function DropZone({ closed, children }: { closed: string | null; children
       event.preventDefault();
       setOver(false);
       fail(null);
-      if (closed || !event.dataTransfer) return;
+      if (blocked || !event.dataTransfer) return;
       dropped(event.dataTransfer).then(add, (error) => fail(problem(error)));
     };
     addEventListener('dragover', drag);
@@ -37,15 +37,15 @@ export function DropZone({ closed, children }: { closed: string | null; children
       removeEventListener('dragleave', leave);
       removeEventListener('drop', drop);
     };
-  }, [closed]);
+  }, [blocked]);
   return (
     <>
       <ProblemNotice problem={failed} />
       {children}
       {over && (
-        <div class={closed ? 'drop closed' : 'drop'}>
-          <Icon name={closed ? 'alert' : 'upload'} />
-          {closed ? `This host takes no uploads. ${closed}` : 'Drop the files or folders to upload them'}
+        <div class={blocked ? 'drop closed' : 'drop'}>
+          <Icon name={blocked ? 'alert' : 'upload'} />
+          {blocked ? `You cannot upload here. ${blocked}` : 'Drop the files or folders to upload them'}
         </div>
       )}
     </>

@@ -2,14 +2,14 @@ import type { Holding } from '../../api';
 import { bytes, seconds } from '../../format';
 import { Bar, Chip } from '../../parts/Chip';
 
-/** How far one bundle is on one host: state, bytes left, source, reason, what to do. */
+/** The sync status of one content item on one host: state, remaining bytes, source, reason and fix. */
 export function HoldingCell({ holding }: { holding: Holding | undefined }) {
   if (!holding) {
     return (
       <span class="cell">
         <Chip tone="warn" icon="warn" text="Not Synced" />
         <span class="cell-why">
-          Nothing was heard of this host yet. <span class="fix">Check that it runs.</span>
+          This host has not reported its status yet. <span class="fix">Check that it is running.</span>
         </span>
       </span>
     );

@@ -15,7 +15,7 @@ interface Props {
   onClose: () => void;
 }
 
-/** One bundle on one host. */
+/** Shows the details of one content item on one host. */
 export function HoldingDialog({ item, host, onClose }: Props) {
   const holding = useStore().holdings.of(item.digest, host.id);
   return (
@@ -50,7 +50,7 @@ function RetryNow({ host }: { host: HostRow }) {
       <Button
         icon="sync"
         busy={busy}
-        reason={host.self ? null : `A host retries for itself: open the Local UI of ${host.name}.`}
+        reason={host.self ? null : `To retry, open the Local UI on ${host.name}.`}
         onClick={retry}
       >
         Retry now

@@ -6,9 +6,9 @@ import { Dialog } from '../../parts/Dialog';
 import { ProblemNotice } from '../../parts/Notice';
 import { Table } from '../../parts/Table';
 
-const SHOWN = 3; // names in a row of the list
+const SHOWN = 3; // the number of image names shown per row
 
-/** The first names of the images in a bundle, as a button that shows all. */
+/** Shows the first few image names of a content item, as a button that opens the full list. */
 export function ImageNames({ item }: { item: ContentItem }) {
   const [open, setOpen] = useState(false);
   if (item.images.length === 0) return item.note ? <small class="image-note">{item.note}</small> : null;
@@ -47,7 +47,7 @@ function ImagesDialog({ item, onClose }: { item: ContentItem; onClose: () => voi
       </Table>
       {item.images.some(({ converted }) => converted) && (
         <p class="hint">
-          This archive has no manifests, so its digests differ from those in the original registry.
+          This archive has no image manifests, so its digests differ from those in the original registry.
           Pull by tag.
         </p>
       )}

@@ -1,6 +1,6 @@
 import { useMemo, useState } from 'preact/hooks';
 import type { ContentItem, Holding, HostRow } from '../../api';
-import { isWhole, runs, WHOLE } from '../../holdings';
+import { isSynced, runs, SYNCED } from '../../holdings';
 import { useStore } from '../../store';
 import { HoldingDialog } from './HoldingDialog';
 
@@ -9,27 +9,27 @@ const TOP = 108;
 const CELL = 34;
 const GAP = 6;
 const STEP = CELL + GAP;
-const LEAN = 130; // how far the last host's name leans out
+const LEAN = 130; // space for the last host's slanted name
 
-type Asked = { item: ContentItem; host: HostRow } | null;
+type Selected = { item: ContentItem; host: HostRow } | null;
 
-/** Bundles down, hosts across, one square each. The table view says the same in words. */
+/** A grid with a row for each content item and a column for each host. The Table view is its text equivalent. */
 export function Matrix({ content }: { content: ContentItem[] }) {
   const { hosts, holdings } = useStore();
-  const [asked, ask] = useState<Asked>(null);
+  const [selected, select] = useState<Selected>(null);
   const width = LEFT + hosts.length * STEP + LEAN;
   const height = TOP + content.length * STEP + 8;
   const picture = useMemo(
     () => (
       <svg
         role="img"
-        aria-label={`${content.length} bundles on ${hosts.length} hosts; the table view says the same in words`}
+        aria-label={`Sync status of ${content.length} items on ${hosts.length} hosts. Also shown in the Table view.`}
         width={width}
         height={height}
         viewBox={`0 0 ${width} ${height}`}
       >
         <pattern id="synced" x={LEFT} width={STEP} height={CELL} patternUnits="userSpaceOnUse">
-          <Square at={0} holding={WHOLE} />
+          <Square at={0} holding={SYNCED} />
         </pattern>
         {hosts.map((host, x) => (
           <text
@@ -47,20 +47,20 @@ export function Matrix({ content }: { content: ContentItem[] }) {
                 : short(item.name, 38)}
             </text>
             {runs(holdings, item.digest, hosts).map(({ at, hosts: those, holding }) =>
-              isWhole(holding) ? (
+              isSynced(holding) ? (
                 <rect
                   class="strip"
                   fill="url(#synced)"
                   x={LEFT + at * STEP}
                   width={those.length * STEP}
                   height={CELL}
-                  onClick={(event) => ask({ item, host: those[placeOf(event, those.length)] })}
+                  onClick={(event) => select({ item, host: those[placeOf(event, those.length)] })}
                 />
               ) : (
                 <Square
                   at={LEFT + at * STEP}
                   holding={holding}
-                  open={() => ask({ item, host: those[0] })}
+                  open={() => select({ item, host: those[0] })}
                 />
               ),
             )}
@@ -71,25 +71,25 @@ export function Matrix({ content }: { content: ContentItem[] }) {
     [hosts, content, holdings],
   );
   return (
-    <div class="scroll matrix" tabIndex={0} role="group" aria-label="Bundles on hosts">
+    <div class="scroll matrix" tabIndex={0} role="group" aria-label="Sync status by host">
       {picture}
       <Legend />
-      {asked && <HoldingDialog {...asked} onClose={() => ask(null)} />}
+      {selected && <HoldingDialog {...selected} onClose={() => select(null)} />}
     </div>
   );
 }
 
-/** Which of that many squares in a strip was clicked. */
+/** Returns the index of the clicked square within a strip of `count` squares. */
 function placeOf(event: MouseEvent, count: number): number {
   const strip = (event.currentTarget as Element).getBoundingClientRect();
   const place = Math.floor((count * (event.clientX - strip.left)) / strip.width);
   return Math.max(0, Math.min(count - 1, place));
 }
 
-const short = (text: string, most: number) =>
-  text.length > most ? `${text.slice(0, most - 1)}…` : text;
+const short = (text: string, maxLength: number) =>
+  text.length > maxLength ? `${text.slice(0, maxLength - 1)}…` : text;
 
-/** Colour and picture both tell the state: a tick, a level, a dash. */
+/** Shows the state by both colour and shape: a tick, a fill level or a dash. */
 function Square(props: { at: number; holding: Holding | undefined; open?: () => void }) {
   const { at, holding, open } = props;
   const state = holding?.state ?? 'unknown';
@@ -113,9 +113,9 @@ function Square(props: { at: number; holding: Holding | undefined; open?: () => 
 function Legend() {
   const entries = [
     ['synced', 'Synced'],
-    ['syncing', 'Syncing, percent'],
+    ['syncing', 'Syncing (%)'],
     ['not-synced', 'Not Synced'],
-    ['unknown', 'Not heard of yet'],
+    ['unknown', 'Unknown'],
   ] as const;
   return (
     <ul class="legend">
@@ -124,7 +124,7 @@ function Legend() {
           <i class={`swatch ${state}`} /> {text}
         </li>
       ))}
-      <li class="hint">Click a square for its reason, source and rate.</li>
+      <li class="hint">Click a square for details.</li>
     </ul>
   );
 }

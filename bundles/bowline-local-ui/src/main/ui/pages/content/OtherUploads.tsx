@@ -1,35 +1,35 @@
 import { useEffect, useState } from 'preact/hooks';
 import type { OpenUpload } from '../../api';
 import { bytes } from '../../format';
-import { look, remove } from '../../http';
+import { poll, remove } from '../../http';
 import { Chip } from '../../parts/Chip';
 import { Confirm } from '../../parts/Dialog';
 import { Icon } from '../../parts/Icon';
 import { useStore } from '../../store';
 import { isOwn } from '../../uploads';
 
-const AGAIN_MS = 5000;
+const POLL_MS = 5000;
 
-/** What reaches this host from elsewhere and has not ended; an admin may drop any of it. */
+/** Lists unfinished uploads from other clients to this host. An admin can discard them. */
 export function OtherUploads() {
   const admin = useStore().session?.role === 'admin';
   const [uploads, show] = useState<OpenUpload[]>([]);
   const [dropped, drop] = useState<OpenUpload | null>(null);
-  const ask = () =>
-    look<{ items: OpenUpload[] }>('/uploads').then(
+  const load = () =>
+    poll<{ items: OpenUpload[] }>('/uploads').then(
       ({ items }) => show(items.filter(({ id }) => !isOwn(id))),
-      () => show([]), // the page says elsewhere that the agent is away
+      () => show([]), // the top bar already reports an unreachable agent
     );
   useEffect(() => {
     if (!admin) return;
-    void ask();
-    const timer = setInterval(() => void ask(), AGAIN_MS);
+    void load();
+    const timer = setInterval(() => void load(), POLL_MS);
     return () => clearInterval(timer);
   }, [admin]);
   if (uploads.length === 0 && !dropped) return null;
   return (
     <section class="card uploads" aria-labelledby="other-uploads-title">
-      <h2 id="other-uploads-title">Uploads from elsewhere</h2>
+      <h2 id="other-uploads-title">Uploads from other clients</h2>
       <ul>
         {uploads.map((upload) => (
           <li key={upload.id}>
@@ -47,8 +47,8 @@ export function OtherUploads() {
               <button
                 type="button"
                 class="icon-button"
-                aria-label={`Drop ${upload.name}`}
-                title={`Drop ${upload.name}`}
+                aria-label={`Discard ${upload.name}`}
+                title={`Discard ${upload.name}`}
                 onClick={() => drop(upload)}
               >
                 <Icon name="cross" />
@@ -59,20 +59,20 @@ export function OtherUploads() {
       </ul>
       {uploads.some(({ sending }) => sending === null) && (
         <p class="hint">
-          To go on with a stopped upload, choose its file again in the browser that sent it. With{' '}
+          To resume a stopped upload, select the file again in the browser that sent it. With{' '}
           <code>curl</code>, send the file again.
         </p>
       )}
       {dropped && (
         <Confirm
-          title={`Drop ${dropped.name}?`}
+          title={`Discard ${dropped.name}?`}
           danger
-          action={() => remove(`/uploads/${dropped.id}`).then(ask)}
+          action={() => remove(`/uploads/${dropped.id}`).then(load)}
           onClose={() => drop(null)}
         >
           <p>
-            What this host has received of it is deleted, and {dropped.by} has to send all of it
-            again.
+            The data received so far will be deleted, and {dropped.by} will have to upload the whole
+            file again.
           </p>
         </Confirm>
       )}

@@ -1,32 +1,32 @@
 import { useMemo, useState } from 'preact/hooks';
 import type { ContentItem, HostRow } from '../../api';
 import { many } from '../../format';
-import { isWhole, runs } from '../../holdings';
+import { isSynced, runs } from '../../holdings';
 import { Chip } from '../../parts/Chip';
 import { Table } from '../../parts/Table';
 import { useStore } from '../../store';
 import { HoldingCell } from './HoldingCell';
 import { HoldingDialog } from './HoldingDialog';
 
-/** With more hosts, neighbours that hold a bundle whole share one cell. */
+/** Above this number of hosts, adjacent synced hosts share one cell. */
 const MANY = 30;
 
-type Asked = { item: ContentItem; host: HostRow } | null;
+type Selected = { item: ContentItem; host: HostRow } | null;
 
-/** The matrix in words. */
+/** The text equivalent of the matrix. */
 export function SyncTable({ content }: { content: ContentItem[] }) {
   const { hosts, holdings } = useStore();
-  const [asked, ask] = useState<Asked>(null);
+  const [selected, select] = useState<Selected>(null);
   const table = useMemo(
     () => (
-      <Table label="Bundles on hosts" columns={['Name'].concat(hosts.map((host) => host.name))}>
+      <Table label="Sync status by host" columns={['Name'].concat(hosts.map((host) => host.name))}>
         {content.map((item) => (
           <tr>
             <th scope="row">
               {item.name} {item.revision > 1 && <span class="tag">revision {item.revision}</span>}
             </th>
             {runs(holdings, item.digest, hosts).flatMap(({ hosts: those, holding }) =>
-              isWhole(holding) && hosts.length > MANY ? (
+              isSynced(holding) && hosts.length > MANY ? (
                 <td colSpan={those.length} class="whole" data-label={many(those.length, 'host')}>
                   <Chip tone="good" icon="check" text="Synced" />
                 </td>
@@ -37,7 +37,7 @@ export function SyncTable({ content }: { content: ContentItem[] }) {
                       type="button"
                       class="cell-button"
                       aria-label={`${item.name} on ${host.name}: details`}
-                      onClick={() => ask({ item, host })}
+                      onClick={() => select({ item, host })}
                     >
                       <HoldingCell holding={holding} />
                     </button>
@@ -54,7 +54,7 @@ export function SyncTable({ content }: { content: ContentItem[] }) {
   return (
     <>
       {table}
-      {asked && <HoldingDialog {...asked} onClose={() => ask(null)} />}
+      {selected && <HoldingDialog {...selected} onClose={() => select(null)} />}
     </>
   );
 }

@@ -4,15 +4,15 @@ import { Button } from '../../parts/Button';
 import { add } from '../../uploads';
 
 interface Props {
-  /** What is written on it. */
+  /** The button's label. */
   text: string;
-  /** Why this host takes no uploads. */
-  closed: string | null;
-  /** Whether a folder is chosen instead of files. */
+  /** Why uploads are not possible on this host. */
+  blocked: string | null;
+  /** Whether the button selects a folder instead of files. */
   folder?: boolean;
 }
 
-export function UploadButton({ text, closed, folder }: Props) {
+export function UploadButton({ text, blocked, folder }: Props) {
   const input = useRef<HTMLInputElement>(null);
   return (
     <>
@@ -30,7 +30,7 @@ export function UploadButton({ text, closed, folder }: Props) {
       <Button
         kind={folder ? 'plain' : 'primary'}
         icon="upload"
-        reason={closed}
+        reason={blocked}
         reasonAs={folder ? 'tip' : 'note'}
         onClick={() => input.current?.click()}
       >

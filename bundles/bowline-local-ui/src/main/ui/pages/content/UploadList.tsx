@@ -5,7 +5,7 @@ import { Notice, ProblemNotice } from '../../parts/Notice';
 import { useStore, type State } from '../../store';
 import { drop, pause, resume, useUploads, type Upload } from '../../uploads';
 
-/** The files that this browser is sending: received, verified, replicated n of m. */
+/** Lists this browser's uploads and their progress: received, verified, then synced to the other hosts. */
 export function UploadList() {
   const uploads = useUploads();
   const state = useStore();
@@ -38,7 +38,7 @@ function Row({ upload, state }: { upload: Upload; state: State }) {
               {seconds((file.size - offset) / upload.bytesPerSecond)}
             </>
           )}
-          {upload.resumed && upload.state !== 'done' && ' · went on where it stopped'}
+          {upload.resumed && upload.state !== 'done' && ' · resumed'}
         </span>
         <Stage upload={upload} state={state} percent={percent} />
         {upload.state === 'sending' && (
@@ -60,11 +60,11 @@ function Row({ upload, state }: { upload: Upload; state: State }) {
         <Notice kind="warn">
           {upload.noSpaceOn.map((host) => (
             <p key={host.host}>
-              {host.name} may have no space for it: it needs up to {bytes(host.needed)}, has{' '}
-              {bytes(host.free)}.
+              {host.name} may not have enough space: up to {bytes(host.needed)} needed,{' '}
+              {bytes(host.free)} free.
             </p>
           ))}
-          <p class="fix">Remove content, free the disk, or raise store.quota there.</p>
+          <p class="fix">Remove content, free up disk space, or increase store.quota on that host.</p>
         </Notice>
       )}
       <ProblemNotice problem={upload.problem} />
@@ -75,7 +75,7 @@ function Row({ upload, state }: { upload: Upload; state: State }) {
 function Stage({ upload, state, percent }: { upload: Upload; state: State; percent: number }) {
   switch (upload.state) {
     case 'left':
-      return <Chip tone="warn" icon="warn" text="stopped: choose the file again" />;
+      return <Chip tone="warn" icon="warn" text="stopped: select the file again to resume" />;
     case 'waiting':
       return <Chip tone="calm" icon="clock" text="waiting" />;
     case 'sending':
@@ -93,7 +93,7 @@ function Stage({ upload, state, percent }: { upload: Upload; state: State; perce
   }
 }
 
-/** The agent lists a compressed archive of images decompressed, under this name. */
+/** The name under which the agent stores a compressed image archive after decompressing it. */
 const plainName = (name: string) => name.replace(/(\.tar)?\.(gz|tgz|zst|zstd|tzst)$/, '.tar');
 
 function Replicated({ upload, state }: { upload: Upload; state: State }) {
@@ -103,16 +103,16 @@ function Replicated({ upload, state }: { upload: Upload; state: State }) {
     state.content.filter((one) => one.name === plainName(name) && one.images.length > 0).at(-1);
   const digests = upload.digests ?? (item ? [item.digest] : []);
   const listed = digests.length > 0;
-  const held = state.hosts.filter((host) =>
+  const synced = state.hosts.filter((host) =>
     digests.every((digest) => state.holdings.of(digest, host.id)?.state === 'synced'),
   ).length;
   const done = item && item.size !== size ? 'verified, decompressed' : 'verified';
-  const busy = listed && held < state.hosts.length; // not after it was removed
+  const busy = listed && synced < state.hosts.length; // an item that was removed is no longer syncing
   return (
     <Chip
       tone={busy ? 'busy' : 'good'}
       icon={busy ? 'sync' : 'check'}
-      text={listed ? `${done}, replicated ${held} of ${many(state.hosts.length, 'host')}` : done}
+      text={listed ? `${done}, synced to ${synced} of ${many(state.hosts.length, 'host')}` : done}
     />
   );
 }

@@ -9,7 +9,7 @@ import { Bundles } from '../updates/Bundles';
 /** The page consists of cards, which the core and other modules register. */
 export function Diagnostics() {
   return (
-    <PageHead title="Diagnostics" lead="How each host is, as it says itself and as it is seen from here.">
+    <PageHead title="Diagnostics">
       <StateDump />
     </PageHead>
   );
@@ -17,20 +17,20 @@ export function Diagnostics() {
 
 export function BundlesCard() {
   return (
-    <Card title="Bundles and components">
+    <Card title="OSGi bundles and components">
       <Bundles />
     </Card>
   );
 }
 
-/** What this host holds as agreed by its group, as a file. */
+/** Downloads this host's copy of the group's replicated state. */
 function StateDump() {
   const { session, host } = useStore();
   if (session?.role !== 'admin') {
     return (
       <Button
         icon="download"
-        reason="Only an admin may have it: members and their addresses stand in it."
+        reason="Only admins can download the state dump, because it lists the hosts and their addresses."
         onClick={() => {}}
       >
         State dump

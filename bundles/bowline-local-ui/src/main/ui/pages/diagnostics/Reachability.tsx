@@ -10,27 +10,27 @@ import { Table } from '../../parts/Table';
 import { self, useNow, useStore } from '../../store';
 import { LastContact } from '../hosts/Row';
 
-/** Checks at a time: a browser keeps six connections to a host, and the pages need some. */
-const AT_ONCE = 3;
+/** Browsers allow six connections per host, and the rest of the page needs some of them. */
+const MAX_PARALLEL_CHECKS = 3;
 
-type Seen = 'busy' | HostCheck | { failed: Problem };
+type CheckState = 'busy' | HostCheck | { failed: Problem };
 
-/** Health of each host, and whether it answers this one now. */
+/** Shows the health of each host, and tests the connection to it on demand. */
 export function Reachability() {
   useNow(5000);
   const state = useStore();
-  const [seen, show] = useState<Record<string, Seen>>({});
+  const [checks, show] = useState<Record<string, CheckState>>({});
   const [busy, setBusy] = useState(false);
   const shown = useRef(true);
   useEffect(() => () => void (shown.current = false), []);
   const here = self(state)?.name ?? 'this host';
   const others = state.hosts.filter((host) => !host.self);
   const check = async (host: HostRow) => {
-    const put = (what: Seen) => show((now) => ({ ...now, [host.id]: what }));
+    const put = (what: CheckState) => show((now) => ({ ...now, [host.id]: what }));
     put('busy');
     try {
-      const answer = await post<HostCheck>(`/hosts/${host.id}/check`);
-      put(answer);
+      const response = await post<HostCheck>(`/hosts/${host.id}/check`);
+      put(response);
     } catch (error) {
       put({ failed: problem(error) });
     }
@@ -43,14 +43,14 @@ export function Reachability() {
       }
     };
     setBusy(true);
-    await Promise.all(Array.from({ length: AT_ONCE }, work));
+    await Promise.all(Array.from({ length: MAX_PARALLEL_CHECKS }, work));
     setBusy(false);
   };
-  const viewer = state.session?.role === 'viewer' ? 'A viewer may not dial hosts.' : null;
+  const viewer = state.session?.role === 'viewer' ? 'Viewers cannot run connection checks.' : null;
   const button = (
     <Button
       icon="pulse"
-      reason={viewer ?? (others.length === 0 ? 'This host is linked to no other.' : null)}
+      reason={viewer ?? (others.length === 0 ? 'No other hosts are linked.' : null)}
       busy={busy}
       onClick={() => void checkAll()}
     >
@@ -61,7 +61,7 @@ export function Reachability() {
     <Card title="Health and reachability" actions={button}>
       <Table
         label="Health and reachability"
-        columns={['Host', 'Health', 'Last contact', `Dialled from ${here}`]}
+        columns={['Host', 'Health', 'Last contact', `Connection from ${here}`]}
         actions
       >
         {state.hosts.map((host) => (
@@ -77,13 +77,13 @@ export function Reachability() {
               <LastContact host={host} />
             </td>
             <td aria-live="polite">
-              <Answer host={host} seen={seen[host.id]} />
+              <CheckResult host={host} checks={checks[host.id]} />
             </td>
             <td class="end">
               <Button
-                label={`Run check of ${host.name}`}
-                busy={seen[host.id] === 'busy'}
-                reason={host.self ? 'This page comes from this very host.' : viewer}
+                label={`Run check on ${host.name}`}
+                busy={checks[host.id] === 'busy'}
+                reason={host.self ? 'You are already connected to this host.' : viewer}
                 onClick={() => void check(host)}
               >
                 Run check
@@ -96,33 +96,33 @@ export function Reachability() {
   );
 }
 
-function Answer({ host, seen }: { host: HostRow; seen: Seen | undefined }) {
-  if (host.self) return <>this page came from it</>;
-  if (!seen) return <span class="hint">not checked yet</span>;
-  if (seen === 'busy') {
+function CheckResult({ host, checks }: { host: HostRow; checks: CheckState | undefined }) {
+  if (host.self) return <>not applicable</>;
+  if (!checks) return <span class="hint">not checked yet</span>;
+  if (checks === 'busy') {
     return (
       <span class="hint">
-        <Icon name="sync" spin /> dialling …
+        <Icon name="sync" spin /> connecting …
       </span>
     );
   }
-  if ('failed' in seen) {
-    const { title, detail, fix } = seen.failed;
+  if ('failed' in checks) {
+    const { title, detail, fix } = checks.failed;
     return (
-      <Verdict good={false} text="No answer" reason={[title, detail ?? ''].map(sentence).join(' ')} fix={fix ?? ''} />
+      <Verdict good={false} text="Failed" reason={[title, detail ?? ''].map(sentence).join(' ')} fix={fix ?? ''} />
     );
   }
   return (
     <span class="tries">
-      {seen.tries.map((one) => (
+      {checks.tries.map((one) => (
         <Verdict
           good={!one.failed}
-          text={one.failed ? `${one.endpoint} silent` : `${one.endpoint} in ${one.millis} ms`}
+          text={one.failed ? `${one.endpoint} unreachable` : `${one.endpoint} in ${one.millis} ms`}
           reason={one.failed ? sentence(one.failed.detail || one.failed.title) : ''}
           fix={one.failed?.fix ?? ''}
         />
       ))}
-      {seen.standing && <small>{seen.standing}</small>}
+      {checks.standing && <small>{checks.standing}</small>}
     </span>
   );
 }

@@ -5,16 +5,16 @@ import { Card } from '../../parts/Card';
 import { Confirm } from '../../parts/Dialog';
 import { Table } from '../../parts/Table';
 import { needsRole, useStore } from '../../store';
-import { overWhat, transportName, useTransports, type Transports } from '../../transports';
+import { describeTransports, transportName, useTransports, type Transports } from '../../transports';
 
 const KNOWN = ['tls', 'ssh'];
 
-/** Over what this host talks with each other one, and which transport it prefers. */
+/** Shows the transport used for each peer, and lets an admin change the preferred transport. */
 export function Transport() {
   const state = useStore();
   const { hosts } = state;
-  const [known, know] = useTransports();
-  const [asked, ask] = useState<string | null>(null);
+  const [known, setKnown] = useTransports();
+  const [selected, select] = useState<string | null>(null);
   if (!known) return null;
   const notAdmin = needsRole(state, 'admin');
   const all = [...new Set([...KNOWN, ...known.offered])];
@@ -22,11 +22,11 @@ export function Transport() {
   const buttons = all
     .filter((transport) => transport !== known.preferred)
     .map((transport) => (
-      <Button key={transport} reason={notAdmin ?? whyNot(known, transport)} onClick={() => ask(transport)}>
+      <Button key={transport} reason={notAdmin ?? whyNot(known, transport)} onClick={() => select(transport)}>
         Prefer {transportName(transport)}
       </Button>
     ));
-  const hint = `This host prefers ${transportName(known.preferred)}, and uses it if the other host offers it too.`;
+  const hint = `This host prefers ${transportName(known.preferred)}, and uses it when the other host supports it.`;
   return (
     <Card title="Transport" hint={hint} actions={buttons}>
       {others.length > 0 && (
@@ -34,12 +34,12 @@ export function Transport() {
           {others.map((host) => (
             <tr key={host.id}>
               <th scope="row">{host.name}</th>
-              <td data-label="Connected over">{overWhat(known, host.id)}</td>
+              <td data-label="Connected over">{describeTransports(known, host.id)}</td>
             </tr>
           ))}
         </Table>
       )}
-      {asked && <PreferDialog transport={asked} after={know} onClose={() => ask(null)} />}
+      {selected && <PreferDialog transport={selected} after={setKnown} onClose={() => select(null)} />}
     </Card>
   );
 }
@@ -47,8 +47,8 @@ export function Transport() {
 function whyNot(known: Transports, transport: string) {
   if (known.offered.includes(transport)) return null;
   return (
-    `This host does not offer ${transportName(transport)}. ` +
-    `Set transports: [tls, ${transport}] in etc/bowline.yaml on it and restart the agent.`
+    `${transportName(transport)} is not enabled on this host. ` +
+    `Set transports: [tls, ${transport}] in etc/bowline.yaml and restart the agent.`
   );
 }
 
@@ -67,11 +67,10 @@ function PreferDialog({ transport, after, onClose }: Props) {
   return (
     <Confirm title={`Prefer ${name}?`} action={action} onClose={onClose}>
       <p>
-        This host dials other hosts over <strong>{name}</strong> from now on, also after a restart,
-        where they answer over it. What it dialled before moves over within seconds, if the other
-        host answers there.
+        This host will connect over <strong>{name}</strong> to every host that supports it. Its existing
+        connections switch within seconds. The preference persists across restarts.
       </p>
-      <p class="hint">Nobody is unlinked, and content that is on its way goes on.</p>
+      <p class="hint">All hosts stay linked, and content transfers continue.</p>
     </Confirm>
   );
 }

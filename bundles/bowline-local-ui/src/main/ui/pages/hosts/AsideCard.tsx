@@ -10,28 +10,28 @@ import { nameOf, read, useStore, write, type State } from '../../store';
 const MEMBERS = 'members';
 const CONTENT = 'content';
 
-/** What this host alone had accepted when it followed a takeover: never merged, never lost. */
+/** Lists the changes that only this host accepted before a takeover. They are kept but never applied. */
 export function AsideCard() {
   const { aside } = useStore();
-  const [asked, ask] = useState<AsideRow | null>(null);
+  const [selected, select] = useState<AsideRow | null>(null);
   const items = useItems(aside);
   if (aside.length === 0) return null;
   return (
     <section class="card" aria-labelledby="aside-title">
-      <h2 id="aside-title">Set aside</h2>
+      <h2 id="aside-title">Set-aside changes</h2>
       <p class="hint">
-        This host alone had accepted this when it followed another leader. It is not in the group;
-        keep what you need, then delete it.
+        Only this host accepted these changes before another host took over, so they are not applied
+        to the group. Save anything you need, then delete them.
       </p>
       {aside.map((row) => (
-        <One key={row.id} row={row} items={items[row.id]} onDelete={() => ask(row)} />
+        <AsideEntry key={row.id} row={row} items={items[row.id]} onDelete={() => select(row)} />
       ))}
-      {asked && <DeleteAside row={asked} onClose={() => ask(null)} />}
+      {selected && <DeleteAside row={selected} onClose={() => select(null)} />}
     </section>
   );
 }
 
-/** What exactly it was, as far as this user may see it. */
+/** Loads the details of the set-aside changes, which only admins may see. */
 function useItems(aside: AsideRow[]): Record<string, AsideItem[] | undefined> {
   const [items, show] = useState<Record<string, AsideItem[] | undefined>>({});
   const { session } = useStore();
@@ -39,10 +39,10 @@ function useItems(aside: AsideRow[]): Record<string, AsideItem[] | undefined> {
     if (session?.role !== 'admin' || aside.length === 0) return;
     const load = async () => {
       try {
-        const answer = await get<Items<Aside>>('/group/aside');
-        show(Object.fromEntries(answer.items.map((one) => [one.id, one.items])));
+        const response = await get<Items<Aside>>('/group/aside');
+        show(Object.fromEntries(response.items.map((one) => [one.id, one.items])));
       } catch {
-        // The counts stay; the next event asks again.
+        // Keep showing the counts. The next event triggers another attempt.
       }
     };
     void load();
@@ -50,13 +50,13 @@ function useItems(aside: AsideRow[]): Record<string, AsideItem[] | undefined> {
   return items;
 }
 
-interface OneProps {
+interface AsideEntryProps {
   row: AsideRow;
   items: AsideItem[] | undefined;
   onDelete: () => void;
 }
 
-function One({ row, items, onDelete }: OneProps) {
+function AsideEntry({ row, items, onDelete }: AsideEntryProps) {
   const state = useStore();
   const admin = state.session?.role === 'admin';
   return (
@@ -65,7 +65,7 @@ function One({ row, items, onDelete }: OneProps) {
         <h3>
           Generation {row.generation}, set aside {dateTime(row.time)}
         </h3>
-        <Button icon="trash" reason={admin ? null : 'Only an admin may delete it.'} onClick={onDelete}>
+        <Button icon="trash" reason={admin ? null : 'Only admins can delete set-aside changes.'} onClick={onDelete}>
           Delete
         </Button>
       </header>
@@ -75,7 +75,7 @@ function One({ row, items, onDelete }: OneProps) {
             <li>
               <Icon name={ICONS[item.slice] ?? 'box'} />
               <span>
-                <What item={item} state={state} />
+                <Description item={item} state={state} />
                 <small>{origin(item, state)}</small>
               </span>
             </li>
@@ -83,7 +83,7 @@ function One({ row, items, onDelete }: OneProps) {
         </ul>
       ) : (
         <p class="hint">
-          {many(row.count, 'entry', 'entries')}. {!admin && 'Only admins see what exactly.'}
+          {many(row.count, 'change')}. {!admin && 'Only admins can view the details.'}
         </p>
       )}
     </div>
@@ -98,7 +98,7 @@ const ICONS: Record<string, 'hosts' | 'content' | undefined> = {
 function DeleteAside({ row, onClose }: { row: AsideRow; onClose: () => void }) {
   return (
     <PlanConfirm
-      title={`Delete what was set aside ${dateTime(row.time)}?`}
+      title={`Delete the changes set aside on ${dateTime(row.time)}?`}
       method="DELETE"
       path={`/group/aside/${row.id}`}
       danger
@@ -106,22 +106,22 @@ function DeleteAside({ row, onClose }: { row: AsideRow; onClose: () => void }) {
       onClose={onClose}
     >
       <p>
-        {many(row.count, 'entry', 'entries')} of generation <strong>{row.generation}</strong>{' '}
-        {row.count === 1 ? 'is' : 'are'} removed from this host for good. The group is not touched.
+        {many(row.count, 'change')} from generation <strong>{row.generation}</strong> will be
+        permanently deleted from this host. The group is not affected.
       </p>
       <p class="hint">This cannot be undone.</p>
     </PlanConfirm>
   );
 }
 
-function What({ item, state }: { item: AsideItem; state: State }) {
+function Description({ item, state }: { item: AsideItem; state: State }) {
   const value = (item.value ?? {}) as { name?: string; size?: number; digest?: string };
   if (item.slice === MEMBERS) {
     const host = value.name ?? nameOf(state, item.key);
     return (
       <>
         Host <strong>{host}</strong>{' '}
-        {item.what === 'expelled' ? 'was taken out' : 'was admitted or changed'}
+        {item.what === 'expelled' ? 'was removed' : 'was admitted or changed'}
       </>
     );
   }
@@ -135,7 +135,7 @@ function What({ item, state }: { item: AsideItem; state: State }) {
   }
   return (
     <>
-      {item.value === null ? 'Removed ' : 'Written '}
+      {item.value === null ? 'Removed ' : 'Changed '}
       <code>
         {item.slice}/{item.key}
       </code>

@@ -8,7 +8,7 @@ import { needsRole, self, useStore } from '../../store';
 
 const after = () => refresh(['leader', 'link', 'hosts', 'content', 'sync']);
 
-/** On a leader whose group another host has taken over: follow it, or take over again. */
+/** Shown on a leader after another host has taken over its group. Offers to follow that host or take over again. */
 export function Challenged() {
   const challenge = useStore().leader?.challenge;
   return challenge ? <ChallengedBy challenge={challenge} /> : null;
@@ -16,7 +16,7 @@ export function Challenged() {
 
 function ChallengedBy({ challenge }: { challenge: Challenge }) {
   const state = useStore();
-  const [asked, ask] = useState<'yield' | 'takeover' | null>(null);
+  const [selected, select] = useState<'yield' | 'takeover' | null>(null);
   const { name, address, generation, following, members } = challenge;
   const notAdmin = needsRole(state, 'admin');
   const me = self(state)?.name ?? 'This host';
@@ -29,11 +29,11 @@ function ChallengedBy({ challenge }: { challenge: Challenge }) {
         </strong>
         <p>
           {state.leader?.cannotStart
-            ? 'This host accepts no changes until it follows or takes over.'
-            : `This host leads on. Follow ${name}, take over, or unlink ${name} below.`}
+            ? 'This host refuses changes until it follows the new leader or takes over.'
+            : `This host is still a leader. Follow ${name}, take over, or unlink ${name} below.`}
         </p>
         <p>
-          Follow {name} only if you know who took over: a leader can run programs on every host.
+          Follow {name} only if you trust whoever took over, because a leader can run programs on every host.
           Otherwise unlink {name} and revoke your join tokens.
         </p>
         <div class="notice-actions">
@@ -42,39 +42,44 @@ function ChallengedBy({ challenge }: { challenge: Challenge }) {
             icon="link"
             reason={notAdmin}
             reasonAs="note"
-            onClick={() => ask('yield')}
+            onClick={() => select('yield')}
           >{`Follow ${name}`}</Button>
-          <Button icon="flag" reason={notAdmin ?? state.leader?.cannotTakeOver} reasonAs="note" onClick={() => ask('takeover')}>
+          <Button
+            icon="flag"
+            reason={notAdmin ?? state.leader?.cannotTakeOver}
+            reasonAs="note"
+            onClick={() => select('takeover')}
+          >
             Take over
           </Button>
         </div>
       </Notice>
-      {asked === 'yield' && (
+      {selected === 'yield' && (
         <PlanConfirm
           title={`Follow ${name}?`}
           method="POST"
           path="/leader/yield"
           after={after}
-          onClose={() => ask(null)}
+          onClose={() => select(null)}
         >
           <p>
-            <strong>{me}</strong> stops leading and follows <strong>{name}</strong> ({address}).
-            What this host alone accepted is set aside and listed here.
+            <strong>{me}</strong> will become a follower of <strong>{name}</strong> ({address}).
+            Changes that only this host accepted will be set aside and listed on this page.
           </p>
         </PlanConfirm>
       )}
-      {asked === 'takeover' && (
+      {selected === 'takeover' && (
         <PlanConfirm
           title="Take over this group?"
           method="POST"
           path="/leader/takeover"
           danger
           after={after}
-          onClose={() => ask(null)}
+          onClose={() => select(null)}
         >
           <p>
-            <strong>{me}</strong> leads on in a generation above {generation}. The hosts that follow{' '}
-            <strong>{name}</strong> are asked to follow {me} again.
+            <strong>{me}</strong> will lead the group in a new generation (after {generation}). The hosts
+            that follow <strong>{name}</strong> will be asked to follow {me} again.
           </p>
         </PlanConfirm>
       )}

@@ -11,7 +11,7 @@ interface Props {
 
 const after = () => refresh(['hosts', 'leader', 'link']);
 
-/** Takes a follower out of the group, on the leader. */
+/** Unlinks a follower from the leader's side. */
 export function UnlinkHost({ host, onClose }: Props) {
   if (host.self) return <UnlinkThisHost onClose={onClose} />;
   return (
@@ -24,15 +24,15 @@ export function UnlinkHost({ host, onClose }: Props) {
       onClose={onClose}
     >
       <p>
-        <strong>{host.name}</strong> ({host.addresses[0]}) leaves the group. It keeps the content it
-        holds, and can then be linked to another host or be used alone.
+        <strong>{host.name}</strong> ({host.addresses[0]}) will leave the group and keep its content.
+        You can then link it to another host or use it as a standalone host.
       </p>
-      <p class="hint">The other hosts stay linked. To come back it needs a new token.</p>
+      <p class="hint">The other hosts stay linked. To rejoin, this host needs a new token.</p>
     </PlanConfirm>
   );
 }
 
-/** This follower leaves by itself, even if its leader is away. */
+/** Unlinks this follower, even if its leader is unreachable. */
 export function UnlinkThisHost({ onClose }: { onClose: () => void }) {
   const state = useStore();
   return (
@@ -45,15 +45,15 @@ export function UnlinkThisHost({ onClose }: { onClose: () => void }) {
       onClose={onClose}
     >
       <p>
-        This host leaves the group of <strong>{leaderOf(state)?.name ?? 'its leader'}</strong>. It
-        keeps the content it holds, and can then be linked to another host or be used alone.
+        This host will leave the group led by <strong>{leaderOf(state)?.name ?? 'its leader'}</strong> and
+        keep its content. You can then link it to another host or use it as a standalone host.
       </p>
-      <p class="hint">The other hosts stay linked. To come back it needs a new token.</p>
+      <p class="hint">The other hosts stay linked. To rejoin, this host needs a new token.</p>
     </PlanConfirm>
   );
 }
 
-/** A host that will never return is taken out of the table. */
+/** Removes a permanently lost host from the group. */
 export function ForgetHost({ host, onClose }: Props) {
   return (
     <PlanConfirm
@@ -65,13 +65,13 @@ export function ForgetHost({ host, onClose }: Props) {
       onClose={onClose}
     >
       <p>
-        <strong>{host.name}</strong> ({host.addresses[0]}) is taken out of the group for good, last
-        heard of {host.lastContact ? ago(host.lastContact) : 'before this host started'}. Forget it
-        only if it will not return.
+        <strong>{host.name}</strong> ({host.addresses[0]}) will be permanently removed from the group.
+        It was last seen {host.lastContact ? ago(host.lastContact) : 'before this host started'}. Forget
+        a host only if you do not expect it to return.
       </p>
       <p class="hint">
-        Should it return after all, it learns that it is out and never rejoins by itself; it needs a
-        new token.
+        If the host does return, it will not rejoin automatically. You must link it again with a new
+        token.
       </p>
     </PlanConfirm>
   );

@@ -10,7 +10,7 @@ import { ProblemNotice, Loading } from '../../parts/Notice';
 import { Steps } from '../../parts/Steps';
 import { self, useStore } from '../../store';
 
-/** Whether a host can be reached from this one now, address by address. */
+/** Tests the connection from this host to each address of another host. */
 export function HostCheckDialog({ host, onClose }: { host: HostRow; onClose: () => void }) {
   const [found, setFound] = useState<HostCheck | null>(null);
   const [busy, failed, check] = useAction(() => post<HostCheck>(`/hosts/${host.id}/check`).then(setFound));
@@ -18,7 +18,7 @@ export function HostCheckDialog({ host, onClose }: { host: HostRow; onClose: () 
   useEffect(check, []);
   return (
     <Dialog
-      title={`Check of ${host.name}`}
+      title={`Connection check for ${host.name}`}
       onClose={onClose}
       wide
       actions={
@@ -33,7 +33,7 @@ export function HostCheckDialog({ host, onClose }: { host: HostRow; onClose: () 
       }
     >
       <div class="progress" aria-live="polite">
-        {busy && <Loading text={`${here} is dialling ${host.name}`} />}
+        {busy && <Loading text={`Connecting from ${here} to ${host.name}`} />}
         <ProblemNotice problem={failed} />
         {!busy && !failed && found && <Found check={found} host={host} here={here} />}
       </div>
@@ -42,11 +42,11 @@ export function HostCheckDialog({ host, onClose }: { host: HostRow; onClose: () 
 }
 
 function Found({ check, host, here }: { check: HostCheck; host: HostRow; here: string }) {
-  const answered = check.tries.some((one) => !one.failed);
+  const responded = check.tries.some((one) => !one.failed);
   return (
     <>
       <p class="hint">
-        Dialled from {here}, address by address. {answered || `${host.name} did not answer.`}
+        Each address was tested from {here}. {responded || `${host.name} did not respond.`}
       </p>
       <Steps
         label="Addresses"
@@ -56,13 +56,13 @@ function Found({ check, host, here }: { check: HostCheck; host: HostRow; here: s
           status: one.failed ? 'failed' : 'completed',
           detail: one.failed
             ? `${one.failed.title}. ${sentence(one.failed.detail)} (After ${one.millis} ms.)`
-            : `answered in ${one.millis} ms`,
+            : `responded in ${one.millis} ms`,
           fix: one.failed?.fix,
         }))}
       />
       {check.standing && (
         <dl class="facts">
-          <Fact name="Where it stands">{check.standing}</Fact>
+          <Fact name="Reported state">{check.standing}</Fact>
         </dl>
       )}
     </>

@@ -4,7 +4,7 @@ import { ContentCell, HealthCell, StatusChip } from '../../parts/Chip';
 import { Dialog } from '../../parts/Dialog';
 import { Fact } from '../../parts/Fact';
 import { useStore } from '../../store';
-import { overWhat, useTransports } from '../../transports';
+import { describeTransports, useTransports } from '../../transports';
 import { HoldingCell } from '../content/HoldingCell';
 import { LastContact, Role } from './Row';
 
@@ -16,9 +16,9 @@ export function HostDetails({ host, onClose }: { host: HostRow; onClose: () => v
       <dl class="facts">
         <Fact name="IP addresses">{host.addresses.join(', ')}</Fact>
         {host.moved && (
-          <Fact name="Moved">
+          <Fact name="Address changed">
             {host.moved.from.join(', ')} → {host.moved.to.join(', ')} on {dateTime(host.moved.at)}
-            . Its key is the same, so it is trusted as before.
+            . The host’s key is unchanged, so it is still trusted.
           </Fact>
         )}
         <Fact name="Key fingerprint">
@@ -36,12 +36,12 @@ export function HostDetails({ host, onClose }: { host: HostRow; onClose: () => v
         <Fact name="Health">
           <HealthCell cell={host.health} lastContact={host.lastContact} />
         </Fact>
-        {!host.self && <Fact name="Connected over">{overWhat(transports, host.id)}</Fact>}
+        {!host.self && <Fact name="Connected over">{describeTransports(transports, host.id)}</Fact>}
         <Fact name="Agent version">{host.version}</Fact>
         <Fact name="Last contact">
           <LastContact host={host} />
         </Fact>
-        <Fact name="Clock">{host.clock ? `${host.clock.text} of the leader’s` : 'as the leader’s'}</Fact>
+        <Fact name="Clock">{host.clock?.text.replace(/ahead$/, 'ahead of') ?? 'in sync with'} the leader</Fact>
         {holdings.missingOn(host.id).map((row) => (
           <Fact name={content.find((item) => item.digest === row.digest)?.name ?? 'Content'}>
             <HoldingCell holding={row} />

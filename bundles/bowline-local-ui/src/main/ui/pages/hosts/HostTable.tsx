@@ -5,7 +5,7 @@ import { useNow, useStore } from '../../store';
 import { ForgetHost, UnlinkHost } from './HostActions';
 import { HostCheckDialog } from './HostCheckDialog';
 import { HostDetails } from './HostDetails';
-import { Row, type Ask } from './Row';
+import { Row, type HostAction } from './Row';
 
 const COLUMNS = [
   'IP address',
@@ -18,11 +18,11 @@ const COLUMNS = [
   'Last contact',
 ];
 
-/** The table of linked hosts, the same on every host. */
+/** The table of linked hosts, which is identical on every host. */
 export function HostTable({ title }: { title: string }) {
   useNow(5000);
   const { hosts } = useStore();
-  const [asked, ask] = useState<{ host: HostRow; what: Ask } | null>(null);
+  const [selected, select] = useState<{ host: HostRow; action: HostAction } | null>(null);
   return (
     <section class="card flush" aria-labelledby="hosts-title">
       <h2 id="hosts-title">
@@ -30,25 +30,25 @@ export function HostTable({ title }: { title: string }) {
       </h2>
       <Table label={title} columns={COLUMNS}>
         {hosts.map((host) => (
-          <Row key={host.id} host={host} ask={(what) => ask({ host, what })} />
+          <Row key={host.id} host={host} onAction={(action) => select({ host, action })} />
         ))}
       </Table>
-      {asked && <Asked host={asked.host} what={asked.what} onClose={() => ask(null)} />}
+      {selected && <HostDialog host={selected.host} action={selected.action} onClose={() => select(null)} />}
     </section>
   );
 }
 
-interface AskedProps {
+interface HostDialogProps {
   host: HostRow;
-  what: Ask;
+  action: HostAction;
   onClose: () => void;
 }
 
-function Asked({ host, what, onClose }: AskedProps) {
+function HostDialog({ host, action, onClose }: HostDialogProps) {
   const { hosts } = useStore();
   const now = hosts.find((row) => row.id === host.id) ?? host;
-  if (what === 'details') return <HostDetails host={now} onClose={onClose} />;
-  if (what === 'check') return <HostCheckDialog host={now} onClose={onClose} />;
-  if (what === 'unlink') return <UnlinkHost host={host} onClose={onClose} />;
+  if (action === 'details') return <HostDetails host={now} onClose={onClose} />;
+  if (action === 'check') return <HostCheckDialog host={now} onClose={onClose} />;
+  if (action === 'unlink') return <UnlinkHost host={host} onClose={onClose} />;
   return <ForgetHost host={host} onClose={onClose} />;
 }

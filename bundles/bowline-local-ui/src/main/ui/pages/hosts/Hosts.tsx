@@ -14,9 +14,9 @@ import { Standalone } from './Standalone';
 import { TokenCard } from './TokenCard';
 
 const INTRO = {
-  standalone: 'This host knows no other host yet. Lead a group, or join one.',
-  leader: 'This host leads: it makes the tokens, and what is uploaded here reaches every host.',
-  follower: 'The table is the same on every host of the group.',
+  standalone: 'This host is not linked to any other host.',
+  leader: 'This host is a leader. It generates tokens and syncs uploaded content to every linked host.',
+  follower: 'This host is a follower.',
 };
 
 export function Hosts() {
@@ -43,7 +43,7 @@ export function Hosts() {
       <HostTable title={where === 'standalone' ? 'This host' : 'Hosts'} />
       <AsideCard />
       <PastLinks />
-      {/* Here, so that it lives on while the host becomes a follower. */}
+      {/* Rendered here so that the dialog stays open when the host becomes a follower. */}
       {linking && <LinkDialog onClose={() => setLinking(false)} />}
     </>
   );
@@ -51,9 +51,9 @@ export function Hosts() {
 
 function UnlinkButton() {
   const state = useStore();
-  const closed = needsRole(state, 'operator') ?? state.link?.cannotUnlink;
+  const blocked = needsRole(state, 'operator') ?? state.link?.cannotUnlink;
   return (
-    <DialogButton icon="unlink" reason={closed} dialog={(close) => <UnlinkThisHost onClose={close} />}>
+    <DialogButton icon="unlink" reason={blocked} dialog={(close) => <UnlinkThisHost onClose={close} />}>
       Unlink
     </DialogButton>
   );

@@ -6,7 +6,7 @@ import { Disclose } from '../../parts/Disclose';
 import { Steps, checkRows } from '../../parts/Steps';
 import { useStore } from '../../store';
 
-/** Hosts that are linking with this leader, and those that just did or failed to. */
+/** Lists the current and recent attempts to link to this leader. */
 export function JoiningNow() {
   const { leader } = useStore();
   if (!leader?.joining.length) return null;
@@ -15,24 +15,24 @@ export function JoiningNow() {
       <h2 id="joining-title">Joining now</h2>
       <ul>
         {leader.joining.map((host) => (
-          <One key={host.host} host={host} />
+          <JoiningHost key={host.host} host={host} />
         ))}
       </ul>
     </section>
   );
 }
 
-function One({ host }: { host: Joining }) {
+function JoiningHost({ host }: { host: Joining }) {
   const [open, setOpen] = useState(false);
   return (
     <li>
       <strong>{host.name}</strong>
       <span class="hint">{host.address}</span>
       <ProgressChip status={host.status} />
-      {host.status === 'pending' && <span class="hint">only looked, not confirmed there yet</span>}
+      {host.status === 'pending' && <span class="hint">waiting for confirmation on that host</span>}
       {host.checks.length > 0 && <span class="hint">{tally(host.checks)}</span>}
       {host.checks.length > 0 && (
-        <Disclose open={open} onTurn={setOpen} label={`Checks of ${host.name}`}>
+        <Disclose open={open} onToggle={setOpen} label={`Checks of ${host.name}`}>
           Checks
         </Disclose>
       )}

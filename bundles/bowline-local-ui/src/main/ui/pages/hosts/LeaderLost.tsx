@@ -7,88 +7,88 @@ import { Notice } from '../../parts/Notice';
 import { PlanConfirm } from '../../parts/PlanConfirm';
 import { needsRole, leaderLost, leaderOf, majorityLost, self, useNow, useStore } from '../../store';
 
-const PATIENCE = 30; // seconds until a host may take over
+const TAKEOVER_DELAY = 30; // seconds before a host may take over
 
 /**
- * On a follower whose leader does not answer, and on a control-plane node that most others do not
- * answer: for how long, and what can be done about it.
+ * Shown on a follower whose leader is unreachable, and on a control-plane node that has lost quorum. Reports how long
+ * that has lasted and offers a takeover.
  */
 export function LeaderLost({ onFind }: { onFind: () => void }) {
   const state = useStore();
   const now = useNow();
   const lost = leaderLost(state);
-  const closed = state.leader?.cannotTakeOver ?? null;
+  const blocked = state.leader?.cannotTakeOver ?? null;
   useEffect(() => {
-    // When Take over opens is a matter of time alone, so it may come without news.
-    if (closed && lost >= PATIENCE && Math.floor(lost) % 5 === 0) {
+    // Poll, because Take over becomes available after a delay and no event announces that.
+    if (blocked && lost >= TAKEOVER_DELAY && Math.floor(lost) % 5 === 0) {
       void refresh(['leader', 'link']).catch(() => {});
     }
   }, [now]);
-  return lost === 0 ? null : <Lost seconds={lost} closed={closed} onFind={onFind} />;
+  return lost === 0 ? null : <Lost seconds={lost} blocked={blocked} onFind={onFind} />;
 }
 
 interface LostProps {
   seconds: number;
-  closed: Reason | null;
+  blocked: Reason | null;
   onFind: () => void;
 }
 
-function Lost({ seconds: lost, closed, onFind }: LostProps) {
+function Lost({ seconds: lost, blocked, onFind }: LostProps) {
   const state = useStore();
-  const [asked, ask] = useState(false);
+  const [selected, select] = useState(false);
   const notAdmin = needsRole(state, 'admin');
-  const decides = state.link?.follower === false;
+  const voter = state.link?.follower === false;
   const leader = leaderOf(state)?.name ?? 'the leader';
-  const missing = decides ? 'the majority of the control plane' : leader;
+  const missing = voter ? 'the control-plane majority' : leader;
   const me = self(state)?.name ?? 'This host';
-  const restored = !decides && self(state)?.leader; // only then does a leader follow
+  const restored = !voter && self(state)?.leader; // a leader acts as a follower only after a restore
   return (
     <>
       <Notice kind="warn">
         <strong>
-          {restored ? 'No leader has answered' : `${missing.replace(/^the /, 'The ')} has not answered`}{' '}
+          {restored ? 'No leader has responded' : `${missing.replace(/^the /, 'The ')} has been unreachable`}{' '}
           for <span role="timer">{seconds(lost)}</span>
         </strong>
         {restored ? (
           <p>
-            This host was restored, and leads again only after a takeover. If other hosts have kept
-            running, take over on one of them: they may have a newer state.
+            This host was restored from a backup and must take over before it can lead again. If other
+            hosts kept running, take over on one of them instead, because their state may be newer.
           </p>
         ) : (
           <p>
-            {majorityLost(state)} Meanwhile the group keeps its content and its table, but accepts
-            no changes here. If {missing} will not return soon, take over here.
-            {!decides && ' If its address has changed, paste its token.'}
+            {majorityLost(state)} Content and host status remain available, but changes are refused on
+            this host. If you do not expect {missing} to return soon, take over.
+            {!voter && ' If the leader’s address has changed, paste a new token from it.'}
           </p>
         )}
         <div class="notice-actions">
-          <Button kind="primary" icon="flag" reason={notAdmin ?? closed} reasonAs="note" onClick={() => ask(true)}>
+          <Button kind="primary" icon="flag" reason={notAdmin ?? blocked} reasonAs="note" onClick={() => select(true)}>
             Take over
           </Button>
-          {!decides && !restored && (
+          {!voter && !restored && (
             <Button icon="link" reason={notAdmin} reasonAs="note" onClick={onFind}>
-              Paste its token
+              Paste leader’s token
             </Button>
           )}
         </div>
       </Notice>
-      {asked && (
+      {selected && (
         <PlanConfirm
           title="Take over this group?"
           method="POST"
           path="/leader/takeover"
           danger
           after={() => refresh(['leader', 'link', 'hosts', 'content', 'sync'])}
-          onClose={() => ask(false)}
+          onClose={() => select(false)}
         >
           <p>
-            <strong>{me}</strong> becomes the leader of the same group, in its next generation. The
-            other hosts follow it as soon as they have lost{' '}
-            <strong>{restored ? 'their leader' : missing}</strong> too.
+            <strong>{me}</strong> will become the leader and start a new generation of this group. The
+            other hosts will follow it once they also cannot reach{' '}
+            <strong>{restored ? 'their leader' : missing}</strong>.
           </p>
           <p class="hint">
-            Who returns later becomes a follower; what was accepted there alone is set aside and
-            listed.
+            If a former leader returns, it becomes a follower. Changes that only it accepted are set aside
+            and listed.
           </p>
         </PlanConfirm>
       )}

@@ -1,8 +1,8 @@
 import { useEffect, useState } from 'preact/hooks';
-import { askAgain } from '../../again';
+import { pollWhile } from '../../polling';
 import type { LinkOperation, LinkPreview, Problem } from '../../api';
 import { call, post, problem } from '../../http';
-import { refresh, silent } from '../../live';
+import { refresh, isUnavailable } from '../../live';
 import { ActionDialog } from '../../parts/Dialog';
 import { ProblemNotice, Loading } from '../../parts/Notice';
 import { useNow, useStore } from '../../store';
@@ -11,13 +11,13 @@ import { Preview } from './Preview';
 
 const TITLE = 'Link this device to another';
 const FIND = 'Find the leader at its new address';
-const PAUSE_MS = 250; // a paste is one event, typing is many
+const PAUSE_MS = 250; // debounce typing
 
-type Looked = { preview: LinkPreview; ends: number } | { failed: Problem } | 'looking' | null;
+type PreviewState = { preview: LinkPreview; ends: number } | { failed: Problem } | 'looking' | null;
 
 /**
- * Paste, see what would happen, confirm, and watch it happen. On a follower a token of the leader
- * that it has lost says where that one is.
+ * The linking dialog: paste a token, review the preview, confirm, and follow the progress. On a follower that has lost
+ * its leader, the token supplies the leader's new address.
  */
 export function LinkDialog({ onClose }: { onClose: () => void }) {
   const [token, setToken] = useState('');
@@ -25,9 +25,9 @@ export function LinkDialog({ onClose }: { onClose: () => void }) {
   const [failed, setFailed] = useState<Problem | null>(null);
   const [busy, setBusy] = useState(false);
   const { link } = useStore();
-  const [title] = useState(link?.follower ? FIND : TITLE); // it may be a follower in the end
-  const looked = usePreview(token);
-  useNow(); // a token expires while it is looked at
+  const [title] = useState(link?.follower ? FIND : TITLE); // keep the title when linking makes this host a follower
+  const result = usePreview(token);
+  useNow(); // re-render every second, because the token may expire
   const paste = (text: string) => {
     setFailed(null);
     setToken(text);
@@ -51,18 +51,18 @@ export function LinkDialog({ onClose }: { onClose: () => void }) {
       wide
       title={title}
       verb="Confirm"
-      reason={whyNot(token, looked)}
+      reason={whyNot(token, result)}
       busy={busy}
       onAction={confirm}
       onClose={onClose}
     >
-      <TokenField token={token} wrong={isRefused(looked)} onInput={paste} />
-      {looked === 'looking' && <Loading text="Asking the leader" />}
-      {looked && looked !== 'looking' && 'preview' in looked && (
-        <Preview preview={looked.preview} ends={looked.ends} />
+      <TokenField token={token} wrong={isRefused(result)} onInput={paste} />
+      {result === 'looking' && <Loading text="Contacting the leader" />}
+      {result && result !== 'looking' && 'preview' in result && (
+        <Preview preview={result.preview} ends={result.ends} />
       )}
-      {looked && looked !== 'looking' && 'failed' in looked && (
-        <ProblemNotice problem={looked.failed} />
+      {result && result !== 'looking' && 'failed' in result && (
+        <ProblemNotice problem={result.failed} />
       )}
       <ProblemNotice problem={failed} />
     </ActionDialog>
@@ -91,34 +91,33 @@ function TokenField({ token, wrong, onInput }: FieldProps) {
         onInput={(event) => onInput(event.currentTarget.value)}
       />
       <p id="token-hint" class="hint">
-        Copy it from the leader’s Linked Edge Hosts page. It works once.
+        Copy the token from the leader’s Linked Edge Hosts page. Each token works once.
       </p>
     </div>
   );
 }
 
 /**
- * Has the agent read the token and ask its leader, and again while nobody answers, or while the
- * leader does not reach this host back. A refusal is final: the leader counts tokens that it does
- * not know.
+ * Asks the agent to check the token with its leader. Retries while either host cannot reach the other. A refusal is not
+ * retried, because the leader counts attempts with unknown tokens.
  */
-function usePreview(token: string): Looked {
-  const [looked, setLooked] = useState<Looked>(null);
+function usePreview(token: string): PreviewState {
+  const [result, setResult] = useState<PreviewState>(null);
   useEffect(() => {
-    setLooked(null);
+    setResult(null);
     if (token.trim() === '') return;
     const body = { token };
     let end = () => {};
     const timer = setTimeout(() => {
-      setLooked('looking');
-      end = askAgain(
+      setResult('looking');
+      end = pollWhile(
         async (more) => {
           const preview = await call<LinkPreview>('POST', '/link/preview', body, more);
           return { preview, ends: performance.now() + preview.leftSeconds * 1000 };
         },
         (found) => {
-          setLooked(found);
-          return 'failed' in found ? silent(found.failed) : isUnreached(found.preview);
+          setResult(found);
+          return 'failed' in found ? isUnavailable(found.failed) : isUnreachable(found.preview);
         },
       );
     }, PAUSE_MS);
@@ -127,21 +126,21 @@ function usePreview(token: string): Looked {
       end();
     };
   }, [token]);
-  return looked;
+  return result;
 }
 
-const isRefused = (looked: Looked) =>
-  looked !== null && looked !== 'looking' && 'failed' in looked;
+const isRefused = (result: PreviewState) =>
+  result !== null && result !== 'looking' && 'failed' in result;
 
-/** It has a few seconds for that, and a busy host may need more. */
-const isUnreached = ({ checks }: LinkPreview) =>
+/** Whether the leader failed to connect back. It waits only a few seconds, which may be too short for a busy host. */
+const isUnreachable = ({ checks }: LinkPreview) =>
   checks.some((check) => check.failed?.code === 'follower-unreachable');
 
-function whyNot(token: string, looked: Looked): string | null {
+function whyNot(token: string, result: PreviewState): string | null {
   if (token.trim() === '') return 'Paste a token first.';
-  if (looked === null || looked === 'looking') return 'The token is being checked.';
-  if ('failed' in looked) return `${looked.failed.title}.`;
-  if (looked.ends <= performance.now()) return 'The token has expired. Ask the leader for a new one.';
-  const missing = looked.preview.checks.find((check) => check.failed);
+  if (result === null || result === 'looking') return 'The token is being checked.';
+  if ('failed' in result) return `${result.failed.title}.`;
+  if (result.ends <= performance.now()) return 'The token has expired. Copy a new one from the leader.';
+  const missing = result.preview.checks.find((check) => check.failed);
   return missing?.failed ? `${missing.failed.title}. ${missing.failed.fix}` : null;
 }

@@ -6,7 +6,7 @@ import { Steps, type StepRow } from '../../parts/Steps';
 import { leaderOf, self, useStore, type State } from '../../store';
 import { stepRows } from './PastLinks';
 
-/** From this step on the token may be used up, and this host admitted. */
+/** Once this step has started, the token may have been used and this host may have been admitted. */
 const PROVE = 'Prove the one-time password';
 
 interface Props {
@@ -15,7 +15,7 @@ interface Props {
   onClose: () => void;
 }
 
-/** The link as it goes, until the group's content is here. */
+/** Shows the progress of linking, up to the end of the first content sync. */
 export function LinkProgress({ title, started, onClose }: Props) {
   const state = useStore();
   const operation = state.link?.operations.find((one) => one.id === started.id) ?? started;
@@ -36,16 +36,16 @@ export function LinkProgress({ title, started, onClose }: Props) {
         {operation.status === 'completed' && (
           <Notice kind="good">
             <strong>Linked to {leaderOf(state)?.name ?? 'the leader'}</strong>
-            <p>Both hosts now show the same table of Linked Edge Hosts.</p>
+            <p>Both hosts now show the same Linked Edge Hosts table.</p>
           </Notice>
         )}
         {operation.status === 'failed' && <ProblemNotice problem={operation.reason} />}
-        <Steps label="Steps of the link" lined rows={rows} />
+        <Steps label="Linking steps" lined rows={rows} />
         {operation.status === 'failed' && isUntouched(operation) && (
           <p class="hint">Nothing was changed on either host.</p>
         )}
         {(operation.status === 'pending' || operation.status === 'in-progress') && (
-          <p class="hint">You may close this box: the link goes on.</p>
+          <p class="hint">You can close this dialog. Linking continues in the background.</p>
         )}
       </div>
     </Dialog>

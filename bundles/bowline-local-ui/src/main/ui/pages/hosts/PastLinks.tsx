@@ -6,23 +6,23 @@ import { Disclose } from '../../parts/Disclose';
 import { Steps, type StepRow } from '../../parts/Steps';
 import { useStore } from '../../store';
 
-/** The links that this host made or tried since its start. */
+/** Lists this host's attempts to link since the agent started. */
 export function PastLinks() {
   const { link } = useStore();
   if (!link?.operations.length) return null;
   return (
     <section class="card joining" aria-labelledby="links-title">
-      <h2 id="links-title">Links of this host</h2>
+      <h2 id="links-title">Linking history</h2>
       <ul>
         {link.operations.map((operation) => (
-          <One key={operation.id} operation={operation} />
+          <LinkAttempt key={operation.id} operation={operation} />
         ))}
       </ul>
     </section>
   );
 }
 
-function One({ operation }: { operation: LinkOperation }) {
+function LinkAttempt({ operation }: { operation: LinkOperation }) {
   const [open, setOpen] = useState(false);
   const at = timeOf(operation);
   return (
@@ -30,7 +30,7 @@ function One({ operation }: { operation: LinkOperation }) {
       <strong>Link to {operation.leader}</strong>
       <span class="hint">{at && dateTime(at)}</span>
       <ProgressChip status={operation.status} />
-      <Disclose open={open} onTurn={setOpen} label={`Steps of the link to ${operation.leader}`}>
+      <Disclose open={open} onToggle={setOpen} label={`Steps of the link to ${operation.leader}`}>
         Steps
       </Disclose>
       {operation.reason && (
@@ -39,12 +39,12 @@ function One({ operation }: { operation: LinkOperation }) {
           <span class="fix"> {operation.reason.fix}</span>
         </span>
       )}
-      {open && <Steps label="Steps of the link" lined rows={stepRows(operation)} />}
+      {open && <Steps label="Linking steps" lined rows={stepRows(operation)} />}
     </li>
   );
 }
 
-/** When it came as far as it is; empty before its first step. */
+/** The time of the operation's latest progress, or an empty string if it has no steps. */
 export function timeOf(operation: LinkOperation): string {
   const taken = operation.steps.filter((step) => step.status !== 'pending');
   return taken[taken.length - 1]?.at ?? operation.steps[0]?.at ?? '';

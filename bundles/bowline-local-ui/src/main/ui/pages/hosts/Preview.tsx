@@ -3,7 +3,7 @@ import { fingerprint, many, seconds } from '../../format';
 import { Fact } from '../../parts/Fact';
 import { Steps, checkRows } from '../../parts/Steps';
 
-/** What Confirm would do: the guard against a foreign token. Its dialog shows it anew each second. */
+/** Previews the link, so that the user can spot a token from the wrong leader. Re-rendered every second. */
 export function Preview({ preview, ends }: { preview: LinkPreview; ends: number }) {
   const left = (ends - performance.now()) / 1000;
   return (
@@ -12,22 +12,22 @@ export function Preview({ preview, ends }: { preview: LinkPreview; ends: number 
         <Fact name="Leader">
           <strong>{preview.leaderName}</strong> at {preview.leaderAddress}
         </Fact>
-        <Fact name="Its key">
+        <Fact name="Key fingerprint">
           <code>{fingerprint(preview.leader)}</code>
         </Fact>
-        <Fact name="Group">{many(preview.members, 'host')} now</Fact>
+        <Fact name="Group">{many(preview.members, 'host')}</Fact>
         <Fact name="Token">
           <span role="timer">
             {left > 0
               ? `${seconds(left)} left`
-              : `expired ${seconds(-left)} ago. Use the token that the leader shows now.`}
+              : `expired ${seconds(-left)} ago. Copy the current token from the leader.`}
           </span>
         </Fact>
       </dl>
       <h3>Checks</h3>
       <Steps label="Checks" lined rows={checkRows(preview.checks)} />
-      <Lines title="This host brings into the group" lines={preview.brings} />
-      <Lines title="Gives way to the group’s" lines={preview.givesWay} />
+      <Lines title="Added to the group from this host" lines={preview.brings} />
+      <Lines title="Overridden by the group" lines={preview.givesWay} />
     </div>
   );
 }
@@ -37,7 +37,7 @@ function Lines({ title, lines }: { title: string; lines: string[] }) {
     <>
       <h3>{title}</h3>
       {lines.length === 0 ? (
-        <p class="hint">Nothing.</p>
+        <p class="hint">None</p>
       ) : (
         <ul class="lines">
           {lines.map((line) => (

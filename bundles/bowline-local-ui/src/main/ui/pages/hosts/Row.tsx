@@ -5,22 +5,22 @@ import { Icon } from '../../parts/Icon';
 import { Menu, type Entry } from '../../parts/Menu';
 import { needsRole, self, useStore } from '../../store';
 
-/** What the menu beside the IP address asks for. */
-export type Ask = 'details' | 'check' | 'unlink' | 'forget';
+/** The actions in the menu beside a host's IP address. */
+export type HostAction = 'details' | 'check' | 'unlink' | 'forget';
 
-/** One host; what is not green says why and what to do. */
-export function Row({ host, ask }: { host: HostRow; ask: (what: Ask) => void }) {
+/** A row of the host table. A host with a problem shows the cause and the fix. */
+export function Row({ host, onAction }: { host: HostRow; onAction: (action: HostAction) => void }) {
   return (
     <tr class={host.self ? 'mine' : undefined}>
       <td class="address">
         <span>
           <Address host={host} />
-          <Menu label={`Actions for ${host.name}`} entries={useEntries(host, ask)}>
+          <Menu label={`Actions for ${host.name}`} entries={useEntries(host, onAction)}>
             <Icon name="dots" />
           </Menu>
         </span>{' '}
         {host.moved && (
-          <small title={dateTime(host.moved.at)}>moved {ago(host.moved.at)}, same key</small>
+          <small title={dateTime(host.moved.at)}>changed {ago(host.moved.at)}, same key</small>
         )}
       </td>
       <th scope="row">
@@ -45,13 +45,13 @@ export function Row({ host, ask }: { host: HostRow; ask: (what: Ask) => void }) 
         <span class="number">
           <LastContact host={host} />
         </span>{' '}
-        {host.clock && <small>its clock is {host.clock.text}</small>}
+        {host.clock && <small>clock is {host.clock.text}</small>}
       </td>
     </tr>
   );
 }
 
-/** Old and new, where a host moved behind Bowline's back. */
+/** Shows the host's address, or both the old and the new one if it was changed outside Bowline. */
 export function Address({ host }: { host: HostRow }) {
   const { moved } = host;
   if (!moved) return <>{host.addresses[0]}</>;
@@ -66,33 +66,33 @@ export function Address({ host }: { host: HostRow }) {
 
 export function LastContact({ host }: { host: HostRow }) {
   if (host.self) return <>now</>;
-  if (!host.lastContact) return <>not since the start</>;
+  if (!host.lastContact) return <>none since startup</>;
   return <time title={dateTime(host.lastContact)}>{ago(host.lastContact)}</time>;
 }
 
-function useEntries(host: HostRow, ask: (what: Ask) => void): Entry[] {
+function useEntries(host: HostRow, onAction: (action: HostAction) => void): Entry[] {
   const viewer = needsRole(useStore(), 'operator');
   return [
-    { text: 'Open its Local UI', icon: 'external', href: at(host.addresses[0], host.uiPort) },
-    { text: 'Details', icon: 'info', action: () => ask('details') },
+    { text: 'Open Local UI', icon: 'external', href: at(host.addresses[0], host.uiPort) },
+    { text: 'Details', icon: 'info', action: () => onAction('details') },
     {
       text: 'Run check',
       icon: 'pulse',
-      action: () => ask('check'),
-      reason: host.self ? 'This page comes from this very host.' : viewer,
+      action: () => onAction('check'),
+      reason: host.self ? 'You are already connected to this host.' : viewer,
     },
     {
       text: 'Unlink',
       icon: 'unlink',
       danger: true,
-      action: () => ask('unlink'),
+      action: () => onAction('unlink'),
       reason: viewer ?? host.cannotUnlink,
     },
     {
       text: 'Forget',
       icon: 'trash',
       danger: true,
-      action: () => ask('forget'),
+      action: () => onAction('forget'),
       reason: viewer ?? host.cannotForget,
     },
   ];
@@ -115,7 +115,7 @@ function Version({ host }: { host: HostRow }) {
       <Why
         cell={{
           reason: `This host runs ${mine}.`,
-          fix: 'Bring both agents to the same release.',
+          fix: 'Update both agents to the same release.',
         }}
       />
     </span>

@@ -6,7 +6,7 @@ import { Icon } from '../../parts/Icon';
 import { ProblemNotice } from '../../parts/Notice';
 import { needsRole, useStore } from '../../store';
 
-/** What a host that is not linked can become. */
+/** The two options for a standalone host: lead a group or join one. */
 export function Standalone({ onLink }: { onLink: () => void }) {
   return (
     <div class="pair">
@@ -18,7 +18,7 @@ export function Standalone({ onLink }: { onLink: () => void }) {
 
 function LeadCard() {
   const state = useStore();
-  const closed = needsRole(state, 'operator') ?? state.leader?.cannotStart;
+  const blocked = needsRole(state, 'operator') ?? state.leader?.cannotStart;
   const [busy, failed, lead] = useAction(() => post('/leader').then(() => refresh(['leader', 'hosts', 'link'])));
   return (
     <section class="card choice">
@@ -28,10 +28,10 @@ function LeadCard() {
       <h2>Lead a group</h2>
       <p>
         Generate tokens here and paste them on the other hosts. Content uploaded and settings
-        changed on this host then reach all of them.
+        changed on this host are then synced to all of them.
       </p>
       <ProblemNotice problem={failed} />
-      <Button kind="primary" busy={busy} reason={closed} reasonAs="note" onClick={lead}>
+      <Button kind="primary" busy={busy} reason={blocked} reasonAs="note" onClick={lead}>
         Generate token
       </Button>
     </section>
@@ -41,7 +41,7 @@ function LeadCard() {
 function JoinCard({ onLink }: { onLink: () => void }) {
   const state = useStore();
   const { link } = state;
-  const closed = needsRole(state, 'admin') ?? link?.cannotLink;
+  const blocked = needsRole(state, 'admin') ?? link?.cannotLink;
   return (
     <section class="card choice">
       <span class="emblem">
@@ -49,11 +49,11 @@ function JoinCard({ onLink }: { onLink: () => void }) {
       </span>
       <h2>Join a group</h2>
       <p>
-        Paste a token that a leader shows. You see what this host is about to join, and what it
-        brings, before anything changes.
+        Paste a token from the group’s leader. Before anything changes, you can review the group and
+        the content that this host will add to it.
       </p>
       {link?.last?.status === 'failed' && <ProblemNotice problem={link.last.reason} />}
-      <Button kind="primary" icon="link" reason={closed} reasonAs="note" onClick={onLink}>
+      <Button kind="primary" icon="link" reason={blocked} reasonAs="note" onClick={onLink}>
         Link this device to another
       </Button>
     </section>

@@ -11,11 +11,11 @@ import { PlanConfirm } from '../../parts/PlanConfirm';
 import { Ring } from '../../parts/Ring';
 import { needsRole, leaderLost, self, useNow, useStore } from '../../store';
 
-const LIFE = 120; // seconds
-const TO_PASTE = 30; // seconds; with less left the agent hands out a fresh one
+const LIFETIME = 120; // the lifetime of a token, in seconds
+const MIN_TIME_TO_PASTE = 30; // with fewer seconds left, Copy requests a fresh token
 const JOIN = 'bin/bowline link:join';
 
-/** The token that is good now, with all that an operator needs to carry it over. */
+/** Shows the current pairing token as text and as a QR code, with its remaining time. */
 export function TokenCard() {
   const state = useStore();
   const { leader, session, tokenEnds } = state;
@@ -28,24 +28,24 @@ export function TokenCard() {
         <div>
           <h2 id="token-title">Token</h2>
           <p class="hint">
-            On the other host open <b>Linked Edge Hosts</b>, click{' '}
-            <b>Link this device to another</b>, paste this and click <b>Confirm</b>.
+            On the other host, open <b>Linked Edge Hosts</b>, click{' '}
+            <b>Link this device to another</b>, paste this token and click <b>Confirm</b>.
           </p>
         </div>
         <StopLeading />
       </header>
       {session?.role === 'viewer' ? (
-        <p class="hint">The token is a secret: only operators and admins see it.</p>
+        <p class="hint">The token is a secret, so viewers cannot see it.</p>
       ) : leader?.challenge && leader.cannotStart ? (
-        <p class="hint">No tokens are made until this host follows or takes over.</p>
+        <p class="hint">Token generation is paused until this host follows the new leader or takes over.</p>
       ) : leaderLost(state) > 0 ? (
         <p class="hint">
-          No tokens are made until most control-plane nodes answer again, or this host takes over.
+          Token generation is paused until quorum is restored or this host takes over.
         </p>
       ) : leader?.cannotStart ? (
         <ProblemNotice problem={leader.cannotStart} />
       ) : !token || left <= 0 ? (
-        <Loading text="The next token is being made" />
+        <Loading text="Generating the next token" />
       ) : (
         <div class="token-body">
           <div class="token-main">
@@ -53,22 +53,22 @@ export function TokenCard() {
               {token.text}
             </code>
             <div class="token-line">
-              <Copy text={left < TO_PASTE ? fresh : token.text} kind="primary" />
+              <Copy text={left < MIN_TIME_TO_PASTE ? fresh : token.text} kind="primary" />
               <Chip tone="calm" icon="key" text="works once" />
-              <span class="hint">holds {token.addresses.join(', ')} and a one-time password</span>
+              <span class="hint">contains {token.addresses.join(', ')} and a one-time password</span>
             </div>
             <div class="command">
               <Icon name="terminal" />
               <code>{JOIN}</code>
-              <span class="hint">or on its command line; it asks for the token</span>
+              <span class="hint">or run this on the other host and paste the token</span>
               <Copy text={JOIN} label="Copy the command" />
             </div>
           </div>
           <div class="token-side">
-            <Ring left={left} of={LIFE} />
+            <Ring left={left} of={LIFETIME} />
             <p>
               expires <b>{clock(Date.parse(token.expiresAt))}</b>
-              <small>then another one follows by itself</small>
+              <small>a new token is generated automatically</small>
             </p>
             <img
               class="qr"
@@ -100,10 +100,10 @@ function StopLeading() {
       onClose={close}
     >
       <p>
-        <strong>{self(state)?.name}</strong> stops being a leader, and the token shown now dies
-        at once. Content and settings of this host stay.
+        <strong>{self(state)?.name}</strong> will stop being a leader, and the current token will become
+        invalid immediately. The host keeps its content and settings.
       </p>
-      <p class="hint">Afterwards it can be linked to another host as a follower.</p>
+      <p class="hint">You can then link it to another host as a follower.</p>
     </PlanConfirm>
   );
   return (

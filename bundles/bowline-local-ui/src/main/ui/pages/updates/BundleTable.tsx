@@ -5,11 +5,11 @@ import { Disclose } from '../../parts/Disclose';
 import { Table } from '../../parts/Table';
 import type { BundleRow, ComponentRow } from '../../updates';
 
-const COLUMNS = ['Id', 'Bundle', 'Version', 'State', 'Components'];
+const COLUMNS = ['ID', 'Name', 'Version', 'State', 'Components'];
 
 export function BundleTable({ bundles }: { bundles: BundleRow[] }) {
   return (
-    <Table label="Bundles" class="osgi" columns={COLUMNS}>
+    <Table label="OSGi bundles" class="osgi" columns={COLUMNS}>
       {bundles.map((bundle) => (
         <Row key={bundle.id} bundle={bundle} />
       ))}
@@ -37,12 +37,12 @@ function Row({ bundle }: { bundle: BundleRow }) {
 
 const RUNS = ['active', 'starting'];
 
-/** Fragments of the platform stay resolved for good; ours are none. */
-export const ill = (bundle: BundleRow) =>
+/** Whether an OSGi bundle has a problem. Platform fragments always stay resolved, but Bowline's modules must run. */
+export const hasProblem = (bundle: BundleRow) =>
   (bundle.ours ? !RUNS.includes(bundle.state) : bundle.state === 'installed') ||
-  bundle.components.some(amiss);
+  bundle.components.some(isDown);
 
-const amiss = (component: ComponentRow) =>
+const isDown = (component: ComponentRow) =>
   component.state !== 'active' && component.state !== 'satisfied';
 
 function BundleState({ bundle }: { bundle: BundleRow }) {
@@ -50,29 +50,29 @@ function BundleState({ bundle }: { bundle: BundleRow }) {
   if (state === 'active') return <Chip tone="good" icon="check" text="active" />;
   if (state === 'starting') {
     return (
-      <Told tone="calm" text={state} reason="It starts when one of its classes is needed." fix="" />
+      <StateWithReason tone="calm" text={state} reason="Starts when one of its classes is first used." fix="" />
     );
   }
   if (state === 'resolved' && !ours) {
     return (
-      <Told tone="calm" text={state} reason="A part of another bundle, or not started." fix="" />
+      <StateWithReason tone="calm" text={state} reason="A fragment of another OSGi bundle, or not started." fix="" />
     );
   }
   return (
-    <Told
+    <StateWithReason
       tone="bad"
       text={state}
       reason={
         state === 'installed'
-          ? 'A package or service that it needs is not there.'
-          : 'It does not run.'
+          ? 'A required package or service is missing.'
+          : 'The module is not running.'
       }
-      fix="Roll back if it came with a release; else look at the log of the host."
+      fix="If a release caused this, roll it back. Otherwise, check the host’s log."
     />
   );
 }
 
-function Told(props: { tone: Tone; text: string; reason: string; fix: string }) {
+function StateWithReason(props: { tone: Tone; text: string; reason: string; fix: string }) {
   const { tone, text, reason, fix } = props;
   return (
     <span class="cell">
@@ -82,12 +82,12 @@ function Told(props: { tone: Tone; text: string; reason: string; fix: string }) 
   );
 }
 
-/** Shows components that do not run at once, the others on demand. */
+/** Always lists the components that are not running, and the others on demand. */
 function Components({ bundle }: { bundle: BundleRow }) {
   const [open, setOpen] = useState(false);
   const { components } = bundle;
   if (components.length === 0) return <small>none</small>;
-  const wrong = components.filter(amiss);
+  const wrong = components.filter(isDown);
   const shown = open ? components : wrong;
   return (
     <>
@@ -95,11 +95,11 @@ function Components({ bundle }: { bundle: BundleRow }) {
         {wrong.length === 0 ? (
           <Chip tone="good" icon="check" text={many(components.length, 'component')} />
         ) : (
-          <Chip tone="bad" icon="alert" text={`${wrong.length} of ${components.length} amiss`} />
+          <Chip tone="bad" icon="alert" text={`${wrong.length} of ${components.length} not running`} />
         )}
         <Disclose
           open={open}
-          onTurn={setOpen}
+          onToggle={setOpen}
           label={`All components of ${bundle.symbolicName}`}
         >
           {open ? 'Hide' : 'Show'}
@@ -125,9 +125,9 @@ const TONES: Record<ComponentRow['state'], Tone> = {
 };
 
 const FIXES: Partial<Record<ComponentRow['state'], string>> = {
-  unsatisfied: 'It starts by itself once that is there.',
-  failed: 'Look at the log of the host; roll back if it came with a release.',
-  disabled: 'Nothing enables it.',
+  unsatisfied: 'The component starts automatically when its dependencies are available.',
+  failed: 'Check the host’s log. If a release caused this, roll it back.',
+  disabled: 'The component has not been enabled.',
 };
 
 function Component({ component, prefix }: { component: ComponentRow; prefix: string }) {
@@ -136,7 +136,7 @@ function Component({ component, prefix }: { component: ComponentRow; prefix: str
     <li>
       <span title={name}>{name.startsWith(prefix) ? name.slice(prefix.length) : name}</span>{' '}
       <Chip tone={TONES[state]} text={state} />
-      {amiss(component) && <Why cell={{ reason: sentence(reason), fix: FIXES[state] ?? '' }} />}
+      {isDown(component) && <Why cell={{ reason: sentence(reason), fix: FIXES[state] ?? '' }} />}
     </li>
   );
 }

@@ -8,14 +8,14 @@ import { ProblemNotice } from '../../parts/Notice';
 import { Pick } from '../../parts/Pick';
 import { self, useStore } from '../../store';
 import type { BundleRow, Inventory } from '../../updates';
-import { BundleTable, ill } from './BundleTable';
+import { BundleTable, hasProblem } from './BundleTable';
 
-type Which = 'ours' | 'ill' | 'all';
+type Which = 'ours' | 'problems' | 'all';
 
 const WHICH: [Which, string][] = [
   ['ours', 'Bowline and plug-ins'],
-  ['ill', 'What does not run'],
-  ['all', 'All bundles'],
+  ['problems', 'Problems only'],
+  ['all', 'All OSGi bundles'],
 ];
 
 /** Every OSGi bundle of a host with its Declarative Services components. */
@@ -27,7 +27,7 @@ export function Bundles() {
   const [found, failed, reload] = useGet<Inventory>(`/hosts/${host}/bundles`);
   const [busy, , load] = useAction(reload);
   const shown = (found?.bundles ?? []).filter(
-    (bundle) => fits(bundle, which) && named(bundle, words),
+    (bundle) => matches(bundle, which) && named(bundle, words),
   );
   return (
     <div class="bundles">
@@ -56,7 +56,7 @@ export function Bundles() {
       )}
       {!found && !failed && (
         <p class="loading inset" role="status">
-          <Icon name="sync" spin /> Asking the host …
+          <Icon name="sync" spin /> Loading …
         </p>
       )}
       {found && <Summary found={found} shown={shown.length} />}
@@ -67,23 +67,23 @@ export function Bundles() {
 
 function Summary({ found, shown }: { found: Inventory; shown: number }) {
   const components = found.bundles.flatMap((bundle) => bundle.components);
-  const amiss = found.bundles.filter(ill).length;
+  const failing = found.bundles.filter(hasProblem).length;
   return (
     <p class="hint inset" role="status">
-      {many(found.bundles.length, 'bundle')} with {many(components.length, 'component')},{' '}
-      {amiss === 0 ? 'all in order' : `${amiss} not in order`}; {shown} shown.
+      {many(found.bundles.length, 'OSGi bundle')} with {many(components.length, 'component')},{' '}
+      {failing === 0 ? 'no problems' : `${failing} with problems`}; {shown} shown.
     </p>
   );
 }
 
-function fits(bundle: BundleRow, which: Which): boolean {
+function matches(bundle: BundleRow, which: Which): boolean {
   if (which === 'all') return true;
-  return which === 'ours' ? bundle.ours : ill(bundle);
+  return which === 'ours' ? bundle.ours : hasProblem(bundle);
 }
 
 function named(bundle: BundleRow, words: string): boolean {
-  const wanted = words.trim().toLowerCase();
+  const search = words.trim().toLowerCase();
   return [bundle.symbolicName, ...bundle.components.map((component) => component.name)].some(
-    (name) => name.toLowerCase().includes(wanted),
+    (name) => name.toLowerCase().includes(search),
   );
 }

@@ -8,7 +8,7 @@ import { actorName, useStore } from '../../store';
 import type { Freeze } from '../../updates';
 import { cannotFreeze, freeze, unfreeze } from './actions';
 
-/** Forbids rollouts, with the reason that everybody will be shown. */
+/** Blocks rollouts, with a reason that all users can see. */
 export function FreezeButton() {
   const state = useStore();
   if (state.updates?.frozen) return null;
@@ -24,13 +24,13 @@ function FreezeDialog({ onClose }: { onClose: () => void }) {
   return (
     <Confirm
       title="Freeze updates?"
-      reason={reason.trim() === '' ? 'Say why, so that others know.' : null}
+      reason={reason.trim() === '' ? 'Enter a reason.' : null}
       action={() => freeze(reason.trim())}
       onClose={onClose}
     >
       <p>
-        No rollout may begin or go on in the whole group until somebody unfreezes it. Hosts that
-        have begun end what they do. Content goes on to be synced.
+        No rollout can start or continue in this group until an admin unfreezes updates. Hosts that
+        are already updating will finish. Content continues to sync.
       </p>
       <Field
         label="Reason"
@@ -43,7 +43,7 @@ function FreezeDialog({ onClose }: { onClose: () => void }) {
   );
 }
 
-/** Who forbade rollouts and why, for as long as that holds. */
+/** Shows who froze updates and why, for as long as they are frozen. */
 export function Frozen() {
   const frozen = useStore().updates?.frozen;
   return frozen ? <FrozenBy frozen={frozen} /> : null;
@@ -51,25 +51,25 @@ export function Frozen() {
 
 function FrozenBy({ frozen }: { frozen: Freeze }) {
   const state = useStore();
-  const [asked, ask] = useState(false);
+  const [selected, select] = useState(false);
   const who = actorName(state, frozen.by.name);
   return (
     <>
       <Notice kind="warn">
         <strong>Updates are frozen: {frozen.reason}</strong>
         <p>
-          By {who} ({frozen.by.via}) on {dateTime(frozen.at)}. No rollout begins or goes on.
+          Frozen by {who} ({frozen.by.via}) on {dateTime(frozen.at)}. No rollout can start or continue.
         </p>
         <div class="notice-actions">
-          <Button icon="play" reason={cannotFreeze(state)} reasonAs="note" onClick={() => ask(true)}>
+          <Button icon="play" reason={cannotFreeze(state)} reasonAs="note" onClick={() => select(true)}>
             Unfreeze
           </Button>
         </div>
       </Notice>
-      {asked && (
-        <Confirm title="Unfreeze updates?" action={unfreeze} onClose={() => ask(false)}>
+      {selected && (
+        <Confirm title="Unfreeze updates?" action={unfreeze} onClose={() => select(false)}>
           <p>
-            Rollouts may begin and go on again in the whole group. {who} froze them:{' '}
+            Rollouts will be allowed again in this group. {who} froze updates for this reason:{' '}
             <strong>{frozen.reason}</strong>
           </p>
         </Confirm>

@@ -6,9 +6,9 @@ import type { Updates } from '../../updates';
 import { KeyName } from './Releases';
 import { RolloutChip } from './RolloutCard';
 
-const COLUMNS = ['Number', 'What', 'Signed by', 'Ordered by', 'When', 'Outcome'];
+const COLUMNS = ['Number', 'Rollout', 'Signed by', 'Started by', 'Time', 'Outcome'];
 
-/** Who signed each release, and who ordered its rollout. */
+/** Lists past rollouts, with who signed each release and who started its rollout. */
 export function History({ updates }: { updates: Updates }) {
   const state = useStore();
   const { rollout } = updates;
@@ -16,7 +16,7 @@ export function History({ updates }: { updates: Updates }) {
     return (
       <div class="empty small">
         <Icon name="activity" />
-        <p>Nothing was ever rolled out in this group.</p>
+        <p>No rollouts yet.</p>
       </div>
     );
   }
@@ -30,7 +30,7 @@ export function History({ updates }: { updates: Updates }) {
           <th scope="row">{line.title}</th>
           <td data-label="Signed by">
             {line.signedBy.length === 0 && (
-              <span class="hint">led back, needs no signature</span>
+              <span class="hint">no signature required</span>
             )}
             {line.signedBy.map((key) => (
               <div>
@@ -38,10 +38,10 @@ export function History({ updates }: { updates: Updates }) {
               </div>
             ))}
           </td>
-          <td data-label="Ordered by">
+          <td data-label="Started by">
             {actorName(state, line.orderedBy.name)} <small>{line.orderedBy.via}</small>
           </td>
-          <td class="number" data-label="When">
+          <td class="number" data-label="Time">
             {dateTime(line.at)}
           </td>
           <td data-label="Outcome">

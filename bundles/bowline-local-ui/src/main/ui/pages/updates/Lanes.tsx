@@ -5,96 +5,96 @@ import { useStore } from '../../store';
 import type { Lane, LaneState, Rollout } from '../../updates';
 import { waveName, waves } from './PlanDialog';
 
-interface Look {
+interface StateStyle {
   tone: Tone;
   icon: IconName;
   word: string;
-  /** How far on the way: staging, installing, done. */
-  far: number;
-  /** What it means, where the lane gives no reason. */
-  means: string;
+  /** The position on the progress track: staging, installing, done. */
+  progress: number;
+  /** The explanation to show if the host reports no reason. */
+  description: string;
   fix: string;
 }
 
-const LOOKS: Record<LaneState, Look> = {
+const STYLES: Record<LaneState, StateStyle> = {
   waiting: {
     tone: 'calm',
     icon: 'clock',
     word: 'Waiting',
-    far: 0,
-    means: 'Its wave has not begun.',
+    progress: 0,
+    description: 'This host’s wave has not started yet.',
     fix: '',
   },
   away: {
     tone: 'bad',
     icon: 'off',
-    word: 'Away',
-    far: 0,
-    means: 'It cannot be reached; it gets the release when it returns.',
-    fix: 'Check that it runs, and the network in between.',
+    word: 'Unreachable',
+    progress: 0,
+    description: 'The host will install the release when it reconnects.',
+    fix: 'Check that the host is running and that the network is up.',
   },
   staging: {
     tone: 'busy',
     icon: 'sync',
     word: 'Staging',
-    far: 1,
-    means: 'It gets the release, verifies it and lays it ready.',
+    progress: 1,
+    description: 'The host is fetching and verifying the release.',
     fix: '',
   },
   installing: {
     tone: 'busy',
     icon: 'sync',
     word: 'Installing',
-    far: 2,
-    means: 'It replaces its bundles and looks whether all of them run.',
+    progress: 2,
+    description: 'The host is replacing its modules and checking that they start.',
     fix: '',
   },
-  done: { tone: 'good', icon: 'check', word: 'Done', far: 3, means: '', fix: '' },
+  done: { tone: 'good', icon: 'check', word: 'Done', progress: 3, description: '', fix: '' },
   returned: {
     tone: 'bad',
     icon: 'undo',
-    word: 'Went back',
-    far: 2,
-    means: 'It did not hold, so this host runs what it had before.',
-    fix: 'Resume tries it once more; Roll back ends the rollout.',
+    word: 'Rolled back',
+    progress: 2,
+    description: 'The release failed, so this host returned to its previous version.',
+    fix: 'Click Resume to retry, or Roll back to end the rollout.',
   },
   refused: {
     tone: 'bad',
     icon: 'cross',
     word: 'Refused',
-    far: 1,
-    means: 'This host did not install anything.',
-    fix: 'Mend what it names and press Resume, or roll back.',
+    progress: 1,
+    description: 'This host did not install anything.',
+    fix: 'Fix the problem and click Resume, or roll back.',
   },
 };
 
-/** What is left to do when no host begins any more. */
-const AFTERWARDS: Partial<Record<LaneState, string>> = {
-  returned: 'Order a release that mends it, or mend the host and order this one again.',
-  refused: 'Mend what it names, then order the release again.',
+/** The fixes that apply after the rollout has finished. */
+const FIXES_AFTER_ROLLOUT: Partial<Record<LaneState, string>> = {
+  returned: 'Roll out a corrected release, or fix the host and roll out this release again.',
+  refused: 'Fix the problem, then roll out the release again.',
 };
 
 const isOver = ({ state }: Rollout) => state === 'ended' || state === 'done';
 
-/** What people do about a lane that is not done. */
+/** Returns the suggested fix for a host that has not completed the rollout. */
 export function fixOf({ state }: Lane, rollout: Rollout): string {
-  const { fix } = LOOKS[state];
+  const { fix } = STYLES[state];
   if (state === 'returned' && isOver(rollout) && !rollout.release) {
-    return 'Mend the host; the next order tries there again.';
+    return 'Fix the host. The next rollout will retry it.';
   }
-  return isOver(rollout) ? (AFTERWARDS[state] ?? fix) : fix;
+  return isOver(rollout) ? (FIXES_AFTER_ROLLOUT[state] ?? fix) : fix;
 }
 
-/** One lane for each host, wave by wave. */
+/** Shows a progress lane for each host, grouped by wave. */
 export function Lanes({ rollout }: { rollout: Rollout }) {
   return (
-    <ol class="lanes" aria-label="Hosts of the rollout">
+    <ol class="lanes" aria-label="Hosts in the rollout">
       {waves(rollout.lanes).map(([wave, rows]) => (
         <li key={wave}>
           <h3>{waveName(wave)}</h3>
           <ol>
             {rows.map((lane) => (
-              <OneLane key={lane.host} lane={lane} rollout={rollout} />
+              <HostLane key={lane.host} lane={lane} rollout={rollout} />
             ))}
           </ol>
         </li>
@@ -103,14 +103,14 @@ export function Lanes({ rollout }: { rollout: Rollout }) {
   );
 }
 
-function OneLane({ lane, rollout }: { lane: Lane; rollout: Rollout }) {
+function HostLane({ lane, rollout }: { lane: Lane; rollout: Rollout }) {
   const { hosts } = useStore();
-  const look = LOOKS[lane.state];
+  const style = STYLES[lane.state];
   const passed = isOver(rollout) && lane.state === 'waiting';
-  const means = passed ? 'Its wave did not begin.' : look.means;
+  const description = passed ? 'This host’s wave never started.' : style.description;
   const fix = fixOf(lane, rollout);
   const row = hosts.find((host) => host.id === lane.host);
-  const why = lane.reason ? sentence(lane.reason) : means;
+  const why = lane.reason ? sentence(lane.reason) : description;
   return (
     <li class={`lane ${lane.state}`}>
       <span class="lane-host">
@@ -119,11 +119,11 @@ function OneLane({ lane, rollout }: { lane: Lane; rollout: Rollout }) {
       </span>
       <span class="track" aria-hidden="true">
         {[1, 2, 3].map((step) => (
-          <i class={step < look.far ? 'past' : step === look.far ? 'now' : ''} />
+          <i class={step < style.progress ? 'past' : step === style.progress ? 'now' : ''} />
         ))}
       </span>
       <span class="lane-state">
-        <Chip tone={look.tone} icon={look.icon} text={look.word} />
+        <Chip tone={style.tone} icon={style.icon} text={style.word} />
         {lane.state !== 'waiting' && Date.parse(lane.since) > 0 && (
           <small>{since(lane.since)}</small>
         )}

@@ -4,29 +4,29 @@ import { Chip, type Tone } from '../../parts/Chip';
 import { Disclose } from '../../parts/Disclose';
 import type { Grade, Part } from '../../updates';
 
-interface Look {
+interface StateStyle {
   tone: Tone;
-  /** What one part of that grade does to the host. */
+  /** The effect of updating one part with this grade. */
   part: string;
-  /** What a whole release does, whose highest grade it is. */
+  /** The effect of a release whose highest grade is this one. */
   release: string;
 }
 
-const GRADES: Record<Grade, Look> = {
+const GRADES: Record<Grade, StateStyle> = {
   hot: {
     tone: 'good',
-    part: 'Its neighbours keep running.',
-    release: 'On each host everything else keeps running.',
+    part: 'Other modules keep running.',
+    release: 'All other modules keep running.',
   },
   warm: {
     tone: 'busy',
-    part: 'What stands on it starts again by itself, within seconds.',
-    release: 'On each host what stands on a warm part starts again by itself, within seconds.',
+    part: 'Dependent modules restart automatically within seconds.',
+    release: 'Modules that depend on a warm part restart automatically within seconds.',
   },
   cold: {
     tone: 'warn',
-    part: 'The agent starts again, on trial.',
-    release: 'The agent of each host starts again, on trial.',
+    part: 'The agent restarts, and rolls back if the new version fails.',
+    release: 'The agent on each host restarts, and rolls back if the new version fails.',
   },
 };
 
@@ -42,19 +42,19 @@ export function GradeChip({ grade }: { grade: Grade }) {
 
 export const shortFeature = (feature: string) => feature.replace(/^bowline-/, '');
 
-/** Old and new, or whose place it takes. */
+/** Shows the old and new version of a part, or the part that it replaces. */
 export function Change({ part }: { part: Part }) {
   if (part.replaces) {
     return (
       <span class="change number">
-        <b>{part.version}</b> in the place of {shortFeature(part.replaces)}
+        <b>{part.version}</b> replaces {shortFeature(part.replaces)}
       </span>
     );
   }
   return (
     <span class="change number">
       {part.now === part.version ? (
-        <>{part.version}, as now</>
+        <>{part.version} (unchanged)</>
       ) : (
         <>
           {part.now ?? 'new'} → <b>{part.version || 'removed'}</b>
@@ -66,7 +66,7 @@ export function Change({ part }: { part: Part }) {
 
 const FEW = 3;
 
-/** The features of a release; the first few of them where there are many. */
+/** Lists the features of a release. A long list is collapsed to its first few entries. */
 export function PartList({ parts, of }: { parts: Part[]; of: string }) {
   const [open, setOpen] = useState(false);
   const shown = open ? parts : parts.slice(0, FEW);
@@ -81,8 +81,8 @@ export function PartList({ parts, of }: { parts: Part[]; of: string }) {
         ))}
       </ul>
       {parts.length > FEW && (
-        <Disclose open={open} onTurn={setOpen} label={`All parts of ${of}`}>
-          {open ? 'Fewer' : `and ${many(parts.length - FEW, 'more', 'more')}`}
+        <Disclose open={open} onToggle={setOpen} label={`All parts of ${of}`}>
+          {open ? 'Show fewer' : `and ${many(parts.length - FEW, 'more', 'more')}`}
         </Disclose>
       )}
     </>

@@ -3,53 +3,53 @@ import { many } from '../../format';
 import { Confirm } from '../../parts/Dialog';
 import { Choice, Field } from '../../parts/Field';
 import { ProblemNotice, Loading } from '../../parts/Notice';
-import { useLook, whyNot, type Look } from '../../parts/Planned';
+import { useDryRun, whyNot, type DryRun } from '../../parts/Planned';
 import { useStore } from '../../store';
 import type { UpdatePlan } from '../../updates';
-import { order, plan, type Asked } from './actions';
+import { start, plan, type RolloutRequest } from './actions';
 import { Change, effectOf, GradeChip, shortFeature } from './Parts';
 
 interface Props {
-  asked: Asked;
-  /** What is rolled out or removed. What is gone back from the plan tells: not always the newest rollout. */
+  request: RolloutRequest;
+  /** The release or plug-in name. A rollback uses the plan's title, since it may not undo the newest rollout. */
   title?: string;
   onClose: () => void;
 }
 
-/** What a rollout will change, in which order of hosts, and what stays; Confirm orders it. */
-export function PlanDialog({ asked: given, title, onClose }: Props) {
+/** Previews a rollout: what will change, the order of the hosts, and what is kept. Confirm starts the rollout. */
+export function PlanDialog({ request: given, title, onClose }: Props) {
   const [first, setFirst] = useState('');
-  const asked = 'release' in given && first ? { ...given, first: [first] } : given;
-  const planned = useLook<UpdatePlan>(JSON.stringify(asked), (more) => plan(asked, more));
-  const forward = 'release' in asked;
+  const request = 'release' in given && first ? { ...given, first: [first] } : given;
+  const planned = useDryRun<UpdatePlan>(JSON.stringify(request), (more) => plan(request, more));
+  const forward = 'release' in request;
   const [failures, setFailures] = useState('0');
-  const unclear = /^\d{1,6}$/.test(failures) ? null : 'Say on how many hosts it may fail.';
+  const invalid = /^\d{1,6}$/.test(failures) ? null : 'Enter the number of hosts that may fail.';
   return (
     <Confirm
-      title={'back' in asked ? backFrom(planned) : `${forward ? 'Roll out' : 'Remove'} ${title}?`}
+      title={'back' in request ? backFrom(planned) : `${forward ? 'Roll out' : 'Remove'} ${title}?`}
       danger={!forward}
-      reason={whyNot(planned, unclear)}
-      action={() => order(forward ? { ...asked, maxFailures: Number(failures) } : asked)}
+      reason={whyNot(planned, invalid)}
+      action={() => start(forward ? { ...request, maxFailures: Number(failures) } : request)}
       onClose={onClose}
       wide
     >
-      {planned === null && <Loading text="Looking at what would change" />}
+      {planned === null && <Loading text="Calculating the changes" />}
       {planned && 'failed' in planned && <ProblemNotice problem={planned.failed} />}
-      {planned && 'steps' in planned && <Rows plan={planned} asked={asked} />}
+      {planned && 'steps' in planned && <Rows plan={planned} request={request} />}
       {forward && <FirstHost value={first} onChange={setFirst} />}
       {forward && (
         <Field
           label="Hosts that may fail"
           value={failures}
           onInput={setFailures}
-          hint="Each goes back by itself. One more than that stops the rollout."
+          hint="A host that fails rolls back automatically. If more hosts fail, the rollout stops."
         />
       )}
     </Confirm>
   );
 }
 
-function backFrom(planned: Look<UpdatePlan>): string {
+function backFrom(planned: DryRun<UpdatePlan>): string {
   if (!planned || 'failed' in planned) return 'Roll back?';
   return `Roll back “${planned.title.replace(/^back from /, '')}”?`;
 }
@@ -60,24 +60,24 @@ function FirstHost({ value, onChange }: { value: string; onChange: (id: string) 
   return <Choice label="First host" value={value} options={options} onPick={onChange} />;
 }
 
-function summary(plan: UpdatePlan, asked: Asked): string {
+function summary(plan: UpdatePlan, request: RolloutRequest): string {
   const hosts = many(plan.steps.length, 'host');
-  if ('back' in asked) return `All ${hosts} of the group go back to what they had before. `;
-  if ('remove' in asked) return `${asked.remove} is taken off ${hosts}. `;
-  return `${plan.title} goes to ${hosts}. `;
+  if ('back' in request) return `${hosts} will return to the previous release. `;
+  if ('remove' in request) return `${request.remove} will be removed from ${hosts}. `;
+  return `${plan.title} will be installed on ${hosts}. `;
 }
 
-function Rows({ plan, asked }: { plan: UpdatePlan; asked: Asked }) {
+function Rows({ plan, request }: { plan: UpdatePlan; request: RolloutRequest }) {
   return (
     <div class="plan">
       <ProblemNotice problem={plan.refused} />
       <p>
-        {summary(plan, asked)}
+        {summary(plan, request)}
         {plan.parts.length > 0 && effectOf(plan.grade)}
       </p>
       {plan.parts.length > 0 && (
         <>
-          <h3>What changes</h3>
+          <h3>Planned changes</h3>
           <ul class="parts boxed">
             {plan.parts.map((part) => (
               <li key={part.feature}>
@@ -93,7 +93,7 @@ function Rows({ plan, asked }: { plan: UpdatePlan; asked: Asked }) {
       )}
       {plan.steps.length > 0 && (
         <>
-          <h3>In this order</h3>
+          <h3>Rollout order</h3>
           <ol class="waves">
             {waves(plan.steps).map(([wave, steps]) => (
               <li>
@@ -113,7 +113,7 @@ function Rows({ plan, asked }: { plan: UpdatePlan; asked: Asked }) {
       )}
       {plan.stays.length > 0 && (
         <>
-          <h3>What stays</h3>
+          <h3>Not affected</h3>
           <ul class="lines">
             {plan.stays.map((line) => (
               <li>{line}</li>
@@ -127,7 +127,7 @@ function Rows({ plan, asked }: { plan: UpdatePlan; asked: Asked }) {
 
 export const waveName = (wave: number) => (wave === 0 ? 'Canary' : `Wave ${wave}`);
 
-/** In the order of the waves; hosts of one wave go at the same time. */
+/** Groups the rows by wave, in order. The hosts in one wave update at the same time. */
 export function waves<T extends { wave: number }>(rows: T[]): [number, T[]][] {
   const found = new Map<number, T[]>();
   rows.forEach((row) => {

@@ -6,25 +6,25 @@ import { Icon } from '../../parts/Icon';
 import { Table } from '../../parts/Table';
 import { useStore, type State } from '../../store';
 import type { Publisher, Release, Updates } from '../../updates';
-import { notYours } from './actions';
+import { missingRole } from './actions';
 import { PartList } from './Parts';
 import { PlanDialog } from './PlanDialog';
 
 /** The name of Bowline's own releases; all others are plug-ins. */
-const PRODUCT_LINE = 'bowline';
-const COLUMNS = ['Release', 'Brings', 'Signed by', 'State'];
+const BOWLINE_RELEASE = 'bowline';
+const COLUMNS = ['Release', 'Contents', 'Signed by', 'State'];
 
-/** The releases among the group's content, and whether this host accepts them. */
+/** Lists the releases in the group's catalog, and whether this host accepts them. */
 export function Releases({ updates }: { updates: Updates }) {
   const state = useStore();
-  const [asked, ask] = useState<Release | null>(null);
+  const [selected, select] = useState<Release | null>(null);
   if (updates.releases.length === 0) {
     return (
       <div class="empty small">
         <Icon name="updates" />
         <p>
-          No release is here yet. Make one with <code>bin/bowline release</code>, sign it with{' '}
-          <code>bin/bowline sign</code>, and drop the file on this page of the leader.
+          No releases yet. Build one with <code>bin/bowline release</code>, sign it with{' '}
+          <code>bin/bowline sign</code>, and drop the file on this page on the leader.
         </p>
       </div>
     );
@@ -37,16 +37,16 @@ export function Releases({ updates }: { updates: Updates }) {
             key={release.digest}
             release={release}
             updates={updates}
-            onPlan={() => ask(release)}
+            onPlan={() => select(release)}
           />
         ))}
       </Table>
       <Trusted publishers={updates.publishers} />
-      {asked && (
+      {selected && (
         <PlanDialog
-          asked={{ release: asked.digest }}
-          title={titleOf(asked, state)}
-          onClose={() => ask(null)}
+          request={{ release: selected.digest }}
+          title={titleOf(selected, state)}
+          onClose={() => select(null)}
         />
       )}
     </>
@@ -62,52 +62,52 @@ interface RowProps {
 function Row({ release, updates, onPlan }: RowProps) {
   const state = useStore();
   const title = titleOf(release, state);
-  const coming = isComing(release);
+  const syncing = isSyncing(release);
   return (
     <tr>
       <th scope="row" class="release">
-        {title} {!release.wayBack && <span class="tag">no way back</span>}
+        {title} {!release.wayBack && <span class="tag">no rollback</span>}
         <small class="digest" title={release.digest}>
           {shortDigest(release.digest)}
         </small>
-        {!coming && <small>number {release.sequence} of its line</small>}
+        {!syncing && <small>sequence number {release.sequence}</small>}
       </th>
       <td>
         <PartList parts={release.parts} of={title} />
       </td>
-      <td data-label="Signed by">{!coming && <Signed release={release} />}</td>
+      <td data-label="Signed by">{!syncing && <Signed release={release} />}</td>
       <td>
         <ReleaseState release={release} updates={updates} />
       </td>
       <td class="end">
         <Button
-          kind={updates.cannotOrder || isWanted(release) ? 'plain' : 'primary'}
+          kind={updates.cannotOrder || isCurrent(release) ? 'plain' : 'primary'}
           label={`Roll out ${title}`}
-          reason={notYours(state) ?? release.refused}
+          reason={missingRole(state) ?? release.refused}
           onClick={onPlan}
         >
           Roll out
         </Button>
-        {isWanted(release) && release.name !== PRODUCT_LINE && <RemoveButton name={release.name} />}
+        {isCurrent(release) && release.name !== BOWLINE_RELEASE && <RemoveButton name={release.name} />}
       </td>
     </tr>
   );
 }
 
 function RemoveButton({ name }: { name: string }) {
-  const [asked, ask] = useState(false);
+  const [selected, select] = useState(false);
   return (
     <>
       {' '}
-      <Button label={`Remove ${name}`} reason={notYours(useStore())} onClick={() => ask(true)}>
+      <Button label={`Remove ${name}`} reason={missingRole(useStore())} onClick={() => select(true)}>
         Remove
       </Button>
-      {asked && <PlanDialog asked={{ remove: name }} title={name} onClose={() => ask(false)} />}
+      {selected && <PlanDialog request={{ remove: name }} title={name} onClose={() => select(false)} />}
     </>
   );
 }
 
-/** Whose signatures count here: installed by the operator, never delivered by the group. */
+/** Lists the publishers that this host trusts. An operator installs their keys; the group never delivers them. */
 function Trusted({ publishers }: { publishers: Publisher[] }) {
   if (publishers.length === 0) return null;
   return (
@@ -124,14 +124,14 @@ function Trusted({ publishers }: { publishers: Publisher[] }) {
   );
 }
 
-/** Its file's name until its manifest can be read. */
+/** Returns the release's name and version, or its file name until its manifest can be read. */
 function titleOf(release: Release, { content }: State): string {
   if (release.name) return `${release.name} ${release.version}`;
   const item = content.find((one) => one.digest === release.digest);
   return item?.name ?? shortDigest(release.digest);
 }
 
-/** A key by the name of its publisher on this host, else by its first digits. */
+/** Shows the name of a key's publisher, or the start of the key if this host does not know it. */
 export function KeyName({ id, publishers }: { id: string; publishers: Publisher[] }) {
   const known = publishers.find((publisher) => publisher.key === id);
   return known ? (
@@ -146,9 +146,9 @@ function Signed({ release }: { release: Release }) {
   if (release.signedBy) return <Chip tone="good" icon="shield" text={release.signedBy} />;
   return (
     <span class="cell">
-      <Chip tone="bad" icon="cross" text={release.keys.length ? 'Nobody known' : 'Nobody'} />
+      <Chip tone="bad" icon="cross" text={release.keys.length ? 'Unknown publisher' : 'Unsigned'} />
       <span class="cell-why">
-        {release.keys.length > 0 ? 'Key ' : 'It has no signature.'}
+        {release.keys.length > 0 ? 'Key ' : 'The release has no signature.'}
         {release.keys.map((key) => (
           <>
             <KeyName id={key} publishers={updates?.publishers ?? []} />{' '}
@@ -165,8 +165,8 @@ function ReleaseState({ release, updates }: { release: Release; updates: Updates
     const reason = [refused.title, refused.detail].map(sentence).join(' ').trim();
     return (
       <span class="cell">
-        {isComing(release) ? (
-          <Chip tone="busy" icon="sync" text="On its way" />
+        {isSyncing(release) ? (
+          <Chip tone="busy" icon="sync" text="Syncing" />
         ) : (
           <Chip tone="bad" icon="alert" text="Refused" />
         )}
@@ -174,22 +174,22 @@ function ReleaseState({ release, updates }: { release: Release; updates: Updates
       </span>
     );
   }
-  if (isWanted(release)) {
-    return <Chip tone="good" icon="check" text="The group’s release" />;
+  if (isCurrent(release)) {
+    return <Chip tone="good" icon="check" text="Current release" />;
   }
-  const closed = updates.cannotOrder;
-  if (closed) {
+  const blocked = updates.cannotOrder;
+  if (blocked) {
     return (
       <span class="cell">
-        <Chip tone="calm" icon="clock" text="Not now" />
-        <span class="cell-why">{because(closed)}</span>
+        <Chip tone="calm" icon="clock" text="Blocked" />
+        <span class="cell-why">{because(blocked)}</span>
       </span>
     );
   }
-  return <Chip tone="accent" icon="flag" text="Can be rolled out" />;
+  return <Chip tone="accent" icon="flag" text="Ready to roll out" />;
 }
 
-const isComing = (release: Release) => release.refused?.code === 'content-not-here';
+const isSyncing = (release: Release) => release.refused?.code === 'content-not-here';
 
-const isWanted = (release: Release) =>
+const isCurrent = (release: Release) =>
   release.parts.length > 0 && release.parts.every((part) => part.now === part.version);

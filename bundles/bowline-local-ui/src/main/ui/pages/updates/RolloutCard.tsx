@@ -8,11 +8,11 @@ import type { IconName } from '../../parts/Icon';
 import { Notice, ProblemNotice } from '../../parts/Notice';
 import { actorName, useStore, type State } from '../../store';
 import { hasFailed, hostsDone, type Rollout, type RolloutState } from '../../updates';
-import { closedTo, pause, resume } from './actions';
+import { cannotControl, pause, resume } from './actions';
 import { Lanes } from './Lanes';
 import { PlanDialog } from './PlanDialog';
 
-const LOOKS: Record<RolloutState, [Tone, IconName, string]> = {
+const STYLES: Record<RolloutState, [Tone, IconName, string]> = {
   running: ['busy', 'sync', 'Running'],
   paused: ['warn', 'pause', 'Paused'],
   stopped: ['bad', 'alert', 'Stopped'],
@@ -20,22 +20,22 @@ const LOOKS: Record<RolloutState, [Tone, IconName, string]> = {
   ended: ['bad', 'undo', 'Ended'],
 };
 
-const MEANS: Partial<Record<RolloutState, string>> = {
-  paused: 'Hosts that have begun end what they do; no other begins. Resume lets it go on.',
-  stopped: 'No further host begins. Resume tries again where it went back; Roll back ends it.',
-  ended: 'All hosts run what they had before.',
+const DESCRIPTIONS: Partial<Record<RolloutState, string>> = {
+  paused: 'Hosts that are already updating will finish, but no others will start. Click Resume to continue.',
+  stopped: 'No more hosts will be updated. Click Resume to retry the failed hosts, or Roll back to end the rollout.',
+  ended: 'All hosts are running their previous release.',
 };
 
 export function RolloutChip({ state }: { state: RolloutState }) {
-  const [tone, icon, word] = LOOKS[state];
+  const [tone, icon, word] = STYLES[state];
   return <Chip tone={tone} icon={icon} text={word} />;
 }
 
-/** The rollout under way, or the last one, host by host. */
+/** Shows the current or most recent rollout, host by host. */
 export function RolloutCard({ rollout }: { rollout: Rollout }) {
   const state = useStore();
-  const [, , word] = LOOKS[rollout.state];
-  const there = hostsDone(rollout);
+  const [, , word] = STYLES[rollout.state];
+  const done = hostsDone(rollout);
   const all = rollout.lanes.length;
   return (
     <section class="card rollout" aria-labelledby="rollout-title">
@@ -45,17 +45,17 @@ export function RolloutCard({ rollout }: { rollout: Rollout }) {
             {rollout.title} <RolloutChip state={rollout.state} />
           </h2>
           <p class="hint">
-            Ordered by {actorName(state, rollout.orderedBy.name)} ({rollout.orderedBy.via}){' '}
-            {since(rollout.orderedAt)} · {there} of {many(all, 'host')} done
+            Started by {actorName(state, rollout.orderedBy.name)} ({rollout.orderedBy.via}){' '}
+            {since(rollout.orderedAt)} · {done} of {many(all, 'host')} done
           </p>
         </div>
         <Actions rollout={rollout} />
       </header>
-      <Bar percent={all ? Math.round((100 * there) / all) : 100} label="Hosts that are done" />
-      {(rollout.reason || MEANS[rollout.state]) && (
+      <Bar percent={all ? Math.round((100 * done) / all) : 100} label="Rollout progress" />
+      {(rollout.reason || DESCRIPTIONS[rollout.state]) && (
         <Notice kind={rollout.state === 'stopped' ? 'bad' : 'warn'}>
           <strong>{rollout.reason ? sentence(rollout.reason) : word}</strong>
-          <p>{MEANS[rollout.state]}</p>
+          <p>{DESCRIPTIONS[rollout.state]}</p>
         </Notice>
       )}
       <Lanes rollout={rollout} />
@@ -65,13 +65,13 @@ export function RolloutCard({ rollout }: { rollout: Rollout }) {
 
 function Actions({ rollout }: { rollout: Rollout }) {
   const state = useStore();
-  const [asked, ask] = useState<string | null>(null); // another one may begin meanwhile
+  const [selected, select] = useState<string | null>(null); // keep the ID, because another rollout may start
   const [busy, setBusy] = useState(false);
   const [failed, setFailed] = useState<Problem | null>(null);
   useEffect(() => {
     setFailed(null);
-    const wentBack = rollout.state === 'done' && !rollout.release;
-    if (rollout.state === 'ended' || wentBack) ask(null); // the way back would lead from another one now
+    const rolledBack = rollout.state === 'done' && !rollout.release;
+    if (rollout.state === 'ended' || rolledBack) select(null); // a rollback would now undo an earlier rollout
   }, [rollout.id, rollout.state]);
   const action = async (what: () => Promise<void>) => {
     setBusy(true);
@@ -83,20 +83,20 @@ function Actions({ rollout }: { rollout: Rollout }) {
     }
     setBusy(false);
   };
-  const closed = closedTo(state);
+  const blocked = cannotControl(state);
   const running = rollout.state === 'running';
   return (
     <div class="rollout-actions">
       <div class="head-actions">
         {running ? (
-          <Button icon="pause" busy={busy} reason={closed} onClick={() => void action(() => pause(rollout.id))}>
+          <Button icon="pause" busy={busy} reason={blocked} onClick={() => void action(() => pause(rollout.id))}>
             Pause
           </Button>
         ) : (
           <Button
             icon="play"
             busy={busy}
-            reason={closed ?? cannotResume(rollout, state)}
+            reason={blocked ?? cannotResume(rollout, state)}
             onClick={() => void action(() => resume(rollout.id))}
           >
             Resume
@@ -105,32 +105,32 @@ function Actions({ rollout }: { rollout: Rollout }) {
         <Button
           icon="undo"
           kind={rollout.state === 'stopped' ? 'danger' : 'plain'}
-          reason={closed ?? cannotBegin(state)}
-          onClick={() => ask(rollout.id)}
+          reason={blocked ?? cannotBegin(state)}
+          onClick={() => select(rollout.id)}
         >
           Roll back
         </Button>
       </div>
       <ProblemNotice problem={failed} />
-      {asked && <PlanDialog asked={{ back: asked }} onClose={() => ask(null)} />}
+      {selected && <PlanDialog request={{ back: selected }} onClose={() => select(null)} />}
     </div>
   );
 }
 
 function cannotResume(rollout: Rollout, state: State): Reason | string | null {
   if (rollout.state === 'done') return whereDone(rollout);
-  if (rollout.state === 'ended') return 'It has ended; order the release again.';
+  if (rollout.state === 'ended') return 'The rollout has ended. Roll out the release again.';
   return cannotBegin(state);
 }
 
 function whereDone({ lanes, release }: Rollout): string {
   const missed = lanes.filter(hasFailed);
-  if (!missed.length) return 'It is done on every host that could be reached.';
+  if (!missed.length) return 'The rollout has finished on every reachable host.';
   const names = missed.map((lane) => lane.name).join(', ');
   const again = release
-    ? 'Mend what stands there, then order the release again.'
-    : 'The next order tries there again.';
-  return `It is done, but not on ${names}. ${again}`;
+    ? 'Fix the reported problems, then roll out the release again.'
+    : 'The next rollout will retry the failed hosts.';
+  return `The rollout has finished, but it failed on ${names}. ${again}`;
 }
 
 function cannotBegin(state: State): string | null {

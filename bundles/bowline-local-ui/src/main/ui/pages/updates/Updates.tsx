@@ -6,7 +6,7 @@ import { PageHead } from '../../parts/PageHead';
 import { Views, type View } from '../../parts/Views';
 import { useSubject } from '../../topic';
 import { useStore } from '../../store';
-import { AGENT, featuresWanted, type Updates as UpdatesView } from '../../updates';
+import { AGENT, desiredFeatures, type Updates as UpdatesView } from '../../updates';
 import { cannotUpload } from '../content/actions';
 import { DropZone } from '../content/DropZone';
 import { UploadButton } from '../content/UploadButton';
@@ -18,27 +18,27 @@ import { Releases } from './Releases';
 import { RolloutCard } from './RolloutCard';
 import { Versions } from './Versions';
 
-type Way = 'releases' | 'versions' | 'bundles' | 'history';
+type ViewName = 'releases' | 'versions' | 'bundles' | 'history';
 
-const VIEWS: View<Way>[] = [
+const VIEWS: View<ViewName>[] = [
   ['releases', 'Releases', 'updates'],
   ['versions', 'Versions', 'table'],
-  ['bundles', 'Bundles', 'grid'],
+  ['bundles', 'OSGi bundles', 'grid'],
   ['history', 'History', 'activity'],
 ];
 
-/** What code runs on which host, and how it is replaced. */
+/** The Updates page: releases, rollouts, and the versions that each host runs. */
 export function Updates() {
   const state = useStore();
   const { updates } = state;
-  const [view, setView] = useState<Way>('releases');
+  const [view, setView] = useState<ViewName>('releases');
   const failed = useSubject('updates', updates !== null);
-  const closed = cannotUpload(state);
+  const blocked = cannotUpload(state);
   return (
-    <DropZone closed={closed}>
-      <PageHead title="Updates" lead={updates ? summary(updates) : 'What code runs on which host.'}>
+    <DropZone blocked={blocked}>
+      <PageHead title="Updates" lead={updates && summary(updates)}>
         {updates && <FreezeButton />}
-        {updates && <UploadButton text="Add release" closed={closed} />}
+        {updates && <UploadButton text="Add release" blocked={blocked} />}
       </PageHead>
       {!updates && <ProblemNotice problem={failed} />}
       <Frozen />
@@ -46,7 +46,7 @@ export function Updates() {
       {updates?.rollout && <RolloutCard rollout={updates.rollout} />}
       <UploadList />
       {updates && (
-        <section class="card flush" aria-label="Code of the group">
+        <section class="card flush" aria-label="Releases and versions">
           <Views views={VIEWS} view={view} onView={setView} />
           {view === 'releases' && <Releases updates={updates} />}
           {view === 'versions' && <Versions updates={updates} />}
@@ -60,41 +60,40 @@ export function Updates() {
 
 function summary(updates: UpdatesView): string {
   const { rollout, hosts } = updates;
-  if (rollout?.state === 'running') return `${rollout.title} is on its way to the hosts.`;
+  if (rollout?.state === 'running') return `${rollout.title} is being rolled out.`;
   const have = hosts.filter((host) => host.upToDate).length;
-  const those = `${have} of ${many(hosts.length, 'host')} ${have === 1 ? 'does' : 'do'}`;
-  return `The hosts shall run ${wanted(updates)}; ${those}.`;
+  return `${have} of ${many(hosts.length, 'host')} ${have === 1 ? 'is' : 'are'} up to date${desired(updates)}.`;
 }
 
-function wanted(updates: UpdatesView): string {
+function desired(updates: UpdatesView): string {
   const agent = updates.wanted[AGENT];
-  const count = featuresWanted(updates).length;
-  if (count === 0) return agent ? `the agent ${agent}` : 'their product as it was unpacked';
-  const beyond = `${many(count, 'feature')} beyond`;
-  return agent ? `the agent ${agent} and ${beyond} it` : `${beyond} their product`;
+  const count = desiredFeatures(updates).length;
+  const features = count > 0 && many(count, 'updated or added feature');
+  const parts = [agent && `agent ${agent}`, features].filter(Boolean);
+  return parts.length > 0 ? ` (${parts.join(', ')})` : '';
 }
 
 function NoPublisher({ updates }: { updates: UpdatesView }) {
   const { config } = useStore();
   if (updates.publishers.length > 0) return null;
-  const why = updates.cannotOrder; // anything else that forbids orders hides these two
-  const barred = why?.code === 'publisher-unknown' ? why.detail : null;
+  const refusal = updates.cannotOrder; // any other reason to block rollouts takes precedence over these two
+  const barred = refusal?.code === 'publisher-unknown' ? refusal.detail : null;
   const narrowed = valuesOf(config, 'bowline.publishers', 'keys').length > 0;
-  if (barred || (narrowed && why?.code !== 'no-publisher-key')) {
+  if (barred || (narrowed && refusal?.code !== 'no-publisher-key')) {
     return (
       <Notice kind="warn">
-        <strong>The group trusts no publisher whose key this host has</strong>
-        <p>{sentence(barred ?? 'This host has none of the keys that the group’s settings name')}</p>
-        <p class="fix">Look at Trusted publishers on the Configuration page.</p>
+        <strong>This host has no key of a publisher that the group trusts</strong>
+        <p>{sentence(barred ?? 'This host has none of the keys listed in the group’s settings')}</p>
+        <p class="fix">Check Trusted publishers on the Configuration page.</p>
       </Notice>
     );
   }
   return (
     <Notice kind="info">
-      <strong>This host trusts no publisher yet, so it installs no release</strong>
-      <p>A release must be signed by a publisher whose key the operator put on every host.</p>
+      <strong>This host has no trusted publisher, so it cannot install releases</strong>
+      <p>A release must be signed by a publisher whose key is installed on every host.</p>
       <p class="fix">
-        Copy the publisher’s public key to <code>etc/publishers/NAME.pem</code> in the folder of
+        Copy the publisher’s public key to <code>etc/publishers/NAME.pem</code> in the base directory of
         each agent.
       </p>
     </Notice>

@@ -1,13 +1,13 @@
 import { sentence } from '../../format';
 import { Chip, Why } from '../../parts/Chip';
 import { useStore } from '../../store';
-import { AGENT, featuresWanted, hasFailed, type HostState, type Updates } from '../../updates';
+import { AGENT, desiredFeatures, hasFailed, type HostState, type Updates } from '../../updates';
 import { fixOf } from './Lanes';
 import { shortFeature } from './Parts';
 
-const PRODUCT = 'product’s';
+const BUILT_IN = 'built-in';
 
-/** Hosts down, features across: what each host says it has. */
+/** A table of the version of each feature that each host reports. */
 export function Versions({ updates }: { updates: Updates }) {
   const { hosts } = useStore();
   const features = beyond(updates);
@@ -20,13 +20,13 @@ export function Versions({ updates }: { updates: Updates }) {
             <th scope="col">Host</th>
             <th scope="col">State</th>
             <th scope="col">
-              Product
-              {updates.wanted[AGENT] && <small>wanted {updates.wanted[AGENT]}</small>}
+              Agent
+              {updates.wanted[AGENT] && <small>desired {updates.wanted[AGENT]}</small>}
             </th>
             {features.map((feature) => (
               <th scope="col" title={feature}>
                 {shortFeature(feature)}
-                <small>wanted {updates.wanted[feature] ?? PRODUCT}</small>
+                <small>desired {updates.wanted[feature] ?? BUILT_IN}</small>
               </th>
             ))}
           </tr>
@@ -40,12 +40,12 @@ export function Versions({ updates }: { updates: Updates }) {
               <td>
                 <UpToDate host={host} updates={updates} />
               </td>
-              <td class="number" data-label="Product">
+              <td class="number" data-label="Agent">
                 {host.product || 'unknown'}
               </td>
               {features.map((feature) => (
                 <td class="number" data-label={shortFeature(feature)}>
-                  <Version host={host} feature={feature} wanted={updates.wanted[feature]} />
+                  <Version host={host} feature={feature} desired={updates.wanted[feature]} />
                 </td>
               ))}
             </tr>
@@ -56,9 +56,9 @@ export function Versions({ updates }: { updates: Updates }) {
   );
 }
 
-/** Every feature that some host has, or should have, in another version than its product's. */
+/** Returns the features whose actual or desired version differs from the agent's built-in version on any host. */
 function beyond(updates: Updates): string[] {
-  const found = new Set(featuresWanted(updates));
+  const found = new Set(desiredFeatures(updates));
   updates.hosts.forEach((host) => Object.keys(host.beyond).forEach((feature) => found.add(feature)));
   return Array.from(found).sort();
 }
@@ -68,11 +68,11 @@ function UpToDate({ host, updates }: { host: HostState; updates: Updates }) {
   if (host.upToDate === null) {
     return (
       <span class="cell">
-        <Chip tone="calm" icon="clock" text="Not known" />
+        <Chip tone="calm" icon="clock" text="Unknown" />
         <Why
           cell={{
-            reason: host.reason ? sentence(host.reason) : 'Nothing was heard of it yet.',
-            fix: 'Check that it runs, and the network in between.',
+            reason: host.reason ? sentence(host.reason) : 'The host has not reported its versions yet.',
+            fix: 'Check that the host is running and that the network is up.',
           }}
         />
       </span>
@@ -80,10 +80,10 @@ function UpToDate({ host, updates }: { host: HostState; updates: Updates }) {
   }
   return (
     <span class="cell">
-      <Chip tone="warn" icon="warn" text="Behind" />
+      <Chip tone="warn" icon="warn" text="Out of date" />
       <Why
         cell={{
-          reason: host.reason ? sentence(host.reason) : 'It does not have what the group wants.',
+          reason: host.reason ? sentence(host.reason) : 'The host does not run the desired versions.',
           fix: whatToDo(host, updates),
         }}
       />
@@ -91,24 +91,24 @@ function UpToDate({ host, updates }: { host: HostState; updates: Updates }) {
   );
 }
 
-/** What went wrong on a host it does not try again while nothing has changed. */
+/** Returns the suggested fix. A host does not retry a failed update until something changes. */
 function whatToDo({ host }: HostState, { rollout }: Updates): string {
   const lane = rollout?.lanes.find((one) => one.host === host);
   return rollout && lane && hasFailed(lane)
     ? fixOf(lane, rollout)
-    : 'It comes to it by itself; look at its lane if it stays.';
+    : 'The host will update automatically. If it does not, check its status in the rollout.';
 }
 
 interface VersionProps {
   host: HostState;
   feature: string;
-  wanted: string | undefined;
+  desired: string | undefined;
 }
 
-/** A host that the rollout has reached is ahead of what the group wants so far. */
-function Version({ host, feature, wanted }: VersionProps) {
+/** A host that the rollout has already updated is ahead of the group's desired version, which is not an error. */
+function Version({ host, feature, desired }: VersionProps) {
   const has = host.beyond[feature];
-  if (has === wanted) return <>{has ?? PRODUCT}</>;
-  if (host.upToDate) return <Chip tone="busy" icon="updates" text={has ?? PRODUCT} />;
-  return <Chip tone="warn" icon="warn" text={has ?? PRODUCT} />;
+  if (has === desired) return <>{has ?? BUILT_IN}</>;
+  if (host.upToDate) return <Chip tone="busy" icon="updates" text={has ?? BUILT_IN} />;
+  return <Chip tone="warn" icon="warn" text={has ?? BUILT_IN} />;
 }

@@ -8,52 +8,52 @@ const ROOT = '/updates';
 const DRY = '?dryRun=true';
 
 /**
- * What is ordered: a release, by its digest, with the hosts that go first and the number that may
- * fail; the way back from a rollout, by its id; or the removal of a plug-in, by its name.
+ * A request to roll out a release (by digest, with the hosts to update first and the number that may fail), to roll
+ * back a rollout (by ID), or to remove a plug-in (by name).
  */
-export type Asked =
+export type RolloutRequest =
   | { release: string; first?: string[]; maxFailures?: number }
   | { back: string }
   | { remove: string };
 
-function ask<T>(asked: Asked, how: string, more?: Record<string, string>) {
-  if ('back' in asked) return call<T>('POST', `${ROOT}/${asked.back}/rollback${how}`, {}, more);
-  if ('release' in asked) return call<T>('POST', `${ROOT}${how}`, asked, more);
-  return call<T>('DELETE', `${ROOT}/plugins/${asked.remove}${how}`, undefined, more);
+function send<T>(request: RolloutRequest, query: string, more?: Record<string, string>) {
+  if ('back' in request) return call<T>('POST', `${ROOT}/${request.back}/rollback${query}`, {}, more);
+  if ('release' in request) return call<T>('POST', `${ROOT}${query}`, request, more);
+  return call<T>('DELETE', `${ROOT}/plugins/${request.remove}${query}`, undefined, more);
 }
 
-export const plan = (asked: Asked, more: Record<string, string>) =>
-  ask<UpdatePlan>(asked, DRY, more);
-export const order = (asked: Asked) => then(ask(asked, ''));
+export const plan = (request: RolloutRequest, more: Record<string, string>) =>
+  send<UpdatePlan>(request, DRY, more);
+export const start = (request: RolloutRequest) => then(send(request, ''));
 export const pause = (rollout: string) => then(post(`${ROOT}/${rollout}/pause`));
 export const resume = (rollout: string) => then(post(`${ROOT}/${rollout}/resume`));
 export const freeze = (reason: string) => then(post(`${ROOT}/freeze`, { reason }));
 export const unfreeze = () => then(remove(`${ROOT}/freeze`));
 
-/** An action is done even if the page cannot be told at once: the module may be restarting. */
+/** Runs an action, then refreshes the page. A failed refresh is ignored, because the module may be restarting. */
 async function then(action: Promise<unknown>) {
   await action;
   await refresh(['updates']).catch(() => {});
 }
 
-/** Who may bring code in; others are told so where they would. */
-export function notYours(state: State): string | null {
+/** Returns why the user may not deploy releases, or null if they may. */
+export function missingRole(state: State): string | null {
   if (mayDeploy(state)) return null;
-  return `The role ${state.session?.role ?? ''} may not bring code in. Ask a deployer or an admin.`;
+  return `The ${state.session?.role ?? ''} role cannot deploy releases. Ask a deployer or an admin.`;
 }
 
 /** Reasons that prevent a new rollout, but not the one in progress. */
-const OF_NEW_ONES = ['rollout-under-way', 'updates-frozen', 'no-publisher-key', 'publisher-unknown'];
+const BLOCK_NEW_ROLLOUTS = ['rollout-under-way', 'updates-frozen', 'no-publisher-key', 'publisher-unknown'];
 
-/** Why this host changes nothing of the group's now. */
-export function elsewhere(state: State): Reason | null {
-  const closed = state.updates?.cannotOrder ?? null;
-  return closed && !OF_NEW_ONES.includes(closed.code) ? closed : null;
+/** Returns why this host cannot change the group's updates at all, or null if it can. */
+export function cannotChangeHere(state: State): Reason | null {
+  const blocked = state.updates?.cannotOrder ?? null;
+  return blocked && !BLOCK_NEW_ROLLOUTS.includes(blocked.code) ? blocked : null;
 }
 
-/** Why nothing can be done to the rollout on this host. */
-export const closedTo = (state: State) => notYours(state) ?? elsewhere(state);
+/** Returns why the rollout cannot be controlled from this host, or null if it can. */
+export const cannotControl = (state: State) => missingRole(state) ?? cannotChangeHere(state);
 
-/** Why this user cannot forbid rollouts here, or allow them again. */
+/** Returns why the user cannot freeze or unfreeze updates on this host, or null if they can. */
 export const cannotFreeze = (state: State) =>
-  state.session?.role === 'admin' ? elsewhere(state) : 'Only an admin may do this.';
+  state.session?.role === 'admin' ? cannotChangeHere(state) : 'Only admins can freeze or unfreeze updates.';

@@ -56,7 +56,7 @@ class AccessIT {
 
     private static void typeTwice(String password) {
         ui.type("New password", password);
-        ui.type("New password again", password);
+        ui.type("Confirm new password", password);
     }
 
     private static Rest.Answer signIn(String name, String password) throws IOException {
@@ -78,7 +78,7 @@ class AccessIT {
         ui.seeRow("bob", "viewer", "This host");
 
         ui.choose("bob", "Change role");
-        ui.pick("Role", "operator: also admits hosts and manages content");
+        ui.pick("Role", "operator: can also link hosts and manage content");
         ui.look("access-role");
         ui.press("Change");
         ui.seeRow("bob", "operator");
@@ -100,17 +100,17 @@ class AccessIT {
     @Test
     @Order(2)
     void aTokenIsShownOnceAndACertificateIsInstalled() throws IOException {
-        ui.press("Make token");
+        ui.press("Create token");
         ui.type("Name", "backup");
         ui.look("access-make-token");
-        ui.press("Make");
-        ui.see("It is not shown again", "bowline_");
+        ui.press("Create");
+        ui.see("It will not be shown again", "bowline_");
         ui.look("access-token");
         ui.press("Done");
         ui.seeNo("bowline_");
 
         ui.press("Install certificate");
-        ui.type("Certificate, then those that signed it", Files.readString(PEM.resolve("edge.crt")));
+        ui.type("Certificate chain (server certificate first)", Files.readString(PEM.resolve("edge.crt")));
         ui.type("Private key", Files.readString(PEM.resolve("edge.key")));
         ui.look("access-certificate");
         ui.press("Install");
@@ -119,7 +119,7 @@ class AccessIT {
         ui.look("access");
         ui.lookNarrow("access");
         ui.press("Remove certificate");
-        ui.lookAndLeave("access-remove-certificate", "browsers warn");
+        ui.lookAndLeave("access-remove-certificate", "self-signed");
 
         ui.press("Revoke backup");
         ui.look("access-revoke");
@@ -137,7 +137,7 @@ class AccessIT {
         FakeSystemd systemd = new FakeSystemd(system);
         ui.menu("Diagnostics");
         ui.press("Shut down");
-        ui.lookAndLeave("power-off", "Shut down alpha?", "stays off");
+        ui.lookAndLeave("power-off", "Shut down alpha?", "cannot power the machine back on");
 
         ui.press("Reboot");
         ui.see("Reboot alpha?");
@@ -151,7 +151,7 @@ class AccessIT {
 
         systemd.accept();
         ui.press("Confirm");
-        ui.see("alpha goes down in 5 seconds");
+        ui.see("alpha will go down in 5 seconds");
         ui.look("reboot");
         assertThat(systemd.calls()).singleElement().asString().endsWith("systemctl reboot");
     }
@@ -162,7 +162,7 @@ class AccessIT {
         ui.press("Prefer SSH");
         ui.lookAndLeave("transport", "Prefer SSH?");
         ui.press("Support bundle");
-        ui.see("A zip archive with these files of");
+        ui.see("The zip archive contains these files");
         ui.key("Escape");
         ui.press("Help");
         ui.see("diag:ping HOST", "diag:logs HOST", "host:backup", "host:reboot"); // from four bundles
@@ -171,7 +171,7 @@ class AccessIT {
         ui.look("docs");
         ui.go("/docs/none").see("Main Menu");
         ui.look("not-found");
-        ui.go("/none.txt").see("no page or file of that name");
+        ui.go("/none.txt").see("no page or file at this address");
         ui.look("no-file");
         ui.withoutRest(() -> {
             ui.go("/").see("Waiting for this host");
@@ -185,7 +185,7 @@ class AccessIT {
     void whoChangesTheirPasswordStaysSignedInUntilItIsReset() throws Exception {
         ui.press("User admin");
         ui.entry("Change password").click();
-        ui.type("Old password", PASSWORD);
+        ui.type("Current password", PASSWORD);
         typeTwice(OTHER);
         ui.look("access-own-password");
         ui.press("Change");
@@ -211,15 +211,15 @@ class AccessIT {
         ui.upload(PEM.resolve("edge.crt"));
         ui.lookAndLeave("restore-refused", "not a whole backup");
         ui.upload(backup);
-        ui.see("Restore alpha here?", "on its own");
+        ui.see("Restore alpha on this host?", "on its own");
         ui.look("restore");
         ui.press("Confirm");
 
-        ui.see("The agent restarts as alpha");
+        ui.see("The agent is restarting as alpha");
         Site.await("the agent restarts", Site.SOON, () -> ProcessHandle.of(pid).isEmpty());
         alpha.awaitReady();
         assertThat(signIn("later", PASSWORD).status()).isEqualTo(401);
         ui.go("/hosts").signInAgain(PASSWORD);
-        ui.see("This host knows no other host yet");
+        ui.see("This host is not linked to any other host");
     }
 }

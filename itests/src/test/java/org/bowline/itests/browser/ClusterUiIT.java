@@ -60,7 +60,7 @@ class ClusterUiIT {
         a.see("No cluster yet");
         a.look("cluster-none");
         a.press("Create cluster");
-        a.see("What its roles run", "Roles only");
+        a.see("Provider", "Roles only");
         a.look("cluster-what");
         a.press("Next");
         a.pick("Role of beta", "Worker");
@@ -88,7 +88,7 @@ class ClusterUiIT {
         a.type("Tags", "harbour");
         a.look("setting-form");
         a.press("Review");
-        a.see("What changes", "alpha, beta");
+        a.see("Planned changes", "alpha, beta");
         a.look("setting-review");
         a.press("Apply");
 
@@ -114,7 +114,7 @@ class ClusterUiIT {
     void afterDeleteAllHostsAreReadyAndStillLinked() {
         a.menu("Cluster");
         a.press("Delete");
-        a.see("All hosts stay linked");
+        a.see("All hosts will return to Ready");
         a.look("cluster-delete");
         a.press("Confirm");
 
@@ -141,18 +141,18 @@ class ClusterUiIT {
         a.unfold("kubeconfig");
         a.lookAndLeave("node-credentials", "a secret");
         a.choose("alpha", "Restart");
-        a.lookAndLeave("node-restart", "What changes");
+        a.lookAndLeave("node-restart", "Planned changes");
         a.choose("alpha", "Replace");
-        a.pick("Replace it by", "beta");
-        a.lookAndLeave("node-replace", "What changes");
+        a.pick("Replace with", "beta");
+        a.lookAndLeave("node-replace", "Planned changes");
         a.press("Add nodes");
         a.pick("Role of beta", "Worker");
-        a.see("What changes");
+        a.see("Planned changes");
         a.look("node-add");
         a.press("Confirm");
         a.seeRow("beta", "Running");
         a.choose("beta", "Remove");
-        a.lookAndLeave("node-remove", "What changes");
+        a.lookAndLeave("node-remove", "Planned changes");
 
         a.press("Delete"); // the programs would outlive their agents
         a.press("Confirm");

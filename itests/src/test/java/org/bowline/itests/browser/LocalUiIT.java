@@ -66,7 +66,7 @@ class LocalUiIT {
 
         a.type("Setup code", "0000-0000-0000");
         a.type("Password", PASSWORD);
-        a.type("Password again", PASSWORD);
+        a.type("Confirm password", PASSWORD);
         a.press("Create admin");
         a.see("The setup code is wrong", "shown on the console");
         a.look("first-run-wrong-code");
@@ -107,7 +107,7 @@ class LocalUiIT {
         a.keys().press(a.named(AriaRole.LINK, "Linked Edge Hosts"));
         a.keys().press(a.button("Generate token"));
 
-        a.see("works once", "holds 127.0.0.1 and a one-time password", "Stop token generation");
+        a.see("works once", "contains 127.0.0.1 and a one-time password", "Stop token generation");
         assertThat(a.token()).startsWith("eyJ").hasSizeLessThanOrEqualTo(400);
         a.look("hosts-leader-alone");
 
@@ -185,7 +185,7 @@ class LocalUiIT {
         b.look("hosts-follower");
         b.lookNarrow("hosts-follower");
         b.keys().press(b.button("Actions for alpha"));
-        assertThat(b.entry("Open its Local UI")).isFocused();
+        assertThat(b.entry("Open Local UI")).isFocused();
         b.key("ArrowDown");
         b.key("Enter");
         b.lookAndLeave("host-details", "alpha");
@@ -204,7 +204,7 @@ class LocalUiIT {
 
         a.upload(file);
 
-        a.see("verified, replicated 2 of 2 hosts");
+        a.see("verified, synced to 2 of 2 hosts");
         a.seeRow("site-maps.bin", "20.0 MiB", "2 of 2 hosts", "by admin on alpha");
         a.look("content-leader");
         a.lookNarrow("content-leader");
@@ -223,7 +223,7 @@ class LocalUiIT {
         b.menu("Content");
 
         b.seeRow("site-maps.bin", "2 of 2 hosts");
-        b.see("Use the leader 127.0.0.1.");
+        b.see("Upload on the leader (127.0.0.1)");
         assertThat(b.button("Upload")).hasAttribute("aria-disabled", "true");
         b.look("content-follower");
         b.menu("Overview");
@@ -240,9 +240,9 @@ class LocalUiIT {
         a.look("hosts-menu");
         assertThat(a.entry("Unlink")).hasCount(0);
         a.keys().press(a.button("Actions for beta"));
-        assertThat(a.entry("Open its Local UI")).isFocused();
+        assertThat(a.entry("Open Local UI")).isFocused();
         List.of("End", "ArrowUp", "Enter").forEach(a::key);
-        a.see("Unlink beta?", "It keeps the content it holds");
+        a.see("Unlink beta?", "keep its content");
         a.look("unlink");
 
         a.keys().press(a.button("Confirm"));
@@ -259,7 +259,7 @@ class LocalUiIT {
     void aHostThatComesBackShowsWhatItBrings() {
         b.press("Link this device to another");
         b.type("Token", a.token());
-        b.see("This host brings into the group", "site-maps.bin");
+        b.see("Added to the group from this host", "site-maps.bin");
         b.look("link-preview-brings");
 
         link();
@@ -300,10 +300,10 @@ class LocalUiIT {
         a.lookAndLeave("content-remove-folder", "Remove folder maps/?");
 
         alpha.rest().beginUpload("half.bin", 1000);
-        a.press("Drop half.bin");
+        a.press("Discard half.bin");
         a.look("content-drop-upload");
         a.press("Confirm");
-        a.seeNo("Uploads from elsewhere");
+        a.seeNo("Uploads from other clients");
     }
 
     @Test
@@ -316,7 +316,7 @@ class LocalUiIT {
 
         a.upload(Files.write(folder.resolve("images.tar.gz"), TestImages.gzip(images.tar())));
 
-        a.see("verified, decompressed, replicated 2 of 2 hosts");
+        a.see("verified, decompressed, synced to 2 of 2 hosts");
         a.look("content-images");
         b.press("quay.io/team/app:1.0, docker.io/library/redis:7");
         b.see("Images in images.tar", "linux/amd64", "Pull by tag");

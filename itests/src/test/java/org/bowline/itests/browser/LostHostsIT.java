@@ -66,7 +66,7 @@ class LostHostsIT {
         a.seeRefreshed("on alpha", "on beta", "on gamma");
         a.press("Verify the log of alpha");
         a.press("Verify the log of gamma");
-        a.see("Whole");
+        a.see("Intact");
         a.look("activity");
     }
 
@@ -79,7 +79,7 @@ class LostHostsIT {
         b.press("Steps of Link to alpha");
         b.look("activity-follower");
         b.menu("Linked Edge Hosts");
-        b.see("Links of this host");
+        b.see("Linking history");
     }
 
     @Test
@@ -87,8 +87,8 @@ class LostHostsIT {
     void aHostThatAnswersIsCheckedButNotForgotten() {
         a.menu("Linked Edge Hosts");
         a.choose("gamma", "Run check");
-        a.see("Check of gamma");
-        a.seePressing("Check again", "answered in", "Where it stands");
+        a.see("Connection check for gamma");
+        a.seePressing("Check again", "responded in", "Reported state");
         a.look("check-reachable");
         a.press("Close");
 
@@ -104,12 +104,12 @@ class LostHostsIT {
         gamma.kill();
         a.seeRow("gamma", "Unreachable since");
         a.choose("gamma", "Run check");
-        a.see("gamma did not answer.");
+        a.see("gamma did not respond.");
         a.look("check-unreachable");
         a.press("Close");
 
         a.choose("gamma", "Forget");
-        a.see("Forget gamma?", "What changes", "What stays");
+        a.see("Forget gamma?", "Planned changes", "Not affected");
         a.look("forget");
         a.press("Confirm");
 
@@ -138,16 +138,16 @@ class LostHostsIT {
         a.press("User admin");
         a.entry("Sign out").click();
         a.lookAndLeave("still-signed-in", "You are still signed in");
-        b.see("Linked to alpha", "alpha has not answered for");
+        b.see("Linked to alpha", "alpha has been unreachable for");
         b.look("leader-lost");
 
         b.awaitOpen("Take over", LOST);
         b.press("Take over");
-        b.see("Take over this group?", "What changes", "What stays");
+        b.see("Take over this group?", "Planned changes", "Not affected");
         b.look("take-over");
         b.press("Confirm");
 
-        b.see("This host leads", "Stop token generation");
+        b.see("This host is a leader", "Stop token generation");
         b.seeRow("beta", "Leader");
         b.seeRow("alpha", "Follower", "Unreachable since");
         b.look("took-over");
@@ -166,19 +166,19 @@ class LostHostsIT {
         a.see("beta has taken over this group");
         a.look("challenged");
         a.press("Take over");
-        a.lookAndLeave("challenged-take-over", "What changes");
+        a.lookAndLeave("challenged-take-over", "Planned changes");
         a.press("Follow beta");
-        a.see("What changes");
+        a.see("Planned changes");
         a.look("challenged-follow");
         a.press("Confirm");
 
         a.see("Linked to beta");
         a.seeRow("beta", "Leader", "Healthy");
         b.seeRow("alpha", "Follower", "Healthy");
-        a.see("Set aside", "alone.txt");
+        a.see("Set-aside changes", "alone.txt");
         a.look("old-leader");
         a.press("Delete");
-        a.lookAndLeave("aside-delete", "What changes");
+        a.lookAndLeave("aside-delete", "Planned changes");
     }
 
     @Test

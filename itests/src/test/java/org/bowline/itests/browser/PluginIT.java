@@ -109,7 +109,7 @@ class PluginIT {
         follower.menu("Hello");
         LocalUi leader = chromium.signedIn(alpha, "/updates", PASSWORD);
         leader.press("Remove " + NAME);
-        leader.see("What stays");
+        leader.see("Not affected");
         leader.look("updates-remove-plugin");
 
         leader.press("Confirm");

@@ -71,7 +71,7 @@ class UpdatesIT {
     @Test
     @Order(1)
     void aSignedReleaseIsDroppedOnThePage() throws Exception {
-        a.see("No release is here yet", "2 of 2 hosts do");
+        a.see("No releases yet", "2 of 2 hosts are up to date");
         a.look("updates-empty");
         Path jar = folder.resolve("next-ui.jar");
         new JarCopy(new ProductFeatures(HOME).jars("bowline-local-ui").get(0))
@@ -81,11 +81,11 @@ class UpdatesIT {
 
         a.drop(releases.of("0.1.1", 2, jar));
 
-        a.see("verified, replicated 2 of 2 hosts");
-        a.seeRow("bowline 0.1.1", "local-ui", "0.1.0 → 0.1.1", "hot", "tests", "Can be rolled out");
+        a.see("verified, synced to 2 of 2 hosts");
+        a.seeRow("bowline 0.1.1", "local-ui", "0.1.0 → 0.1.1", "hot", "tests", "Ready to roll out");
         a.look("updates-release");
         assertThat(b.button("Add release")).hasAttribute("aria-disabled", "true");
-        b.seeRow("bowline 0.1.1", "Not now", "tests");
+        b.seeRow("bowline 0.1.1", "Blocked", "tests");
     }
 
     @Test
@@ -95,7 +95,7 @@ class UpdatesIT {
 
         a.upload(strangers.next("bowline-content", "0.1.7", 7));
 
-        a.seeRow("bowline 0.1.7", "Nobody known", "Refused", "not signed by a trusted publisher");
+        a.seeRow("bowline 0.1.7", "Unknown publisher", "Refused", "not signed by a trusted publisher");
         a.seeRow("bowline 0.1.7", "etc/publishers/NAME.pem");
         assertThat(a.button("Roll out bowline 0.1.7")).hasAttribute("aria-disabled", "true");
         a.look("updates-refused");
@@ -105,7 +105,7 @@ class UpdatesIT {
     @Order(3)
     void thePlanIsReadAndConfirmedByKeyboardAlone() {
         a.keys().press(a.button("Roll out bowline 0.1.1"));
-        a.see("Roll out bowline 0.1.1?", "Canary", "Wave 1", "What stays");
+        a.see("Roll out bowline 0.1.1?", "Canary", "Wave 1", "Not affected");
         a.look("updates-plan");
         a.lookNarrow("updates-plan");
         a.key("Escape");
@@ -115,7 +115,7 @@ class UpdatesIT {
         a.awaitOpen("Confirm", SOON);
         a.keys().press(a.button("Confirm"));
 
-        a.see("Ordered by admin", "Canary", "Updating:");
+        a.see("Started by admin", "Canary", "Updating:");
     }
 
     @Test
@@ -124,7 +124,7 @@ class UpdatesIT {
         a.press("Pause"); // first of all: the canary is done in half a minute
         a.look("updates-rollout-begun");
 
-        a.see(ROLLOUT, "Paused", "no other begins", "1 of 2 hosts done");
+        a.see(ROLLOUT, "Paused", "no others will start", "1 of 2 hosts done");
         b.see("Paused", "1 of 2 hosts done");
         a.look("updates-paused");
         a.lookNarrow("updates-paused");
@@ -135,13 +135,13 @@ class UpdatesIT {
 
         a.press("Resume");
 
-        a.seeNo("no other begins");
+        a.seeNo("no others will start");
     }
 
     @Test
     @Order(5)
     void afterTheUpdateOpenPagesOfferToReload() {
-        a.see(ROLLOUT, "2 of 2 hosts done", "The group’s release");
+        a.see(ROLLOUT, "2 of 2 hosts done", "Current release");
         a.see("Local UI was updated");
         a.look("updates-rollout-done");
         b.see(ROLLOUT, "2 of 2 hosts done", "Local UI was updated");
@@ -151,7 +151,7 @@ class UpdatesIT {
         b.press("Reload");
 
         a.see("2 of 2 hosts done");
-        a.see("The group’s release");
+        a.see("Current release");
         assertThat(a.button("Reload")).hasCount(0);
         Assertions.assertThat(a.script()).startsWith("/assets/app-").isNotEqualTo(oldScript);
     }
@@ -163,7 +163,7 @@ class UpdatesIT {
         a.seeRow("beta", "Up to date", "0.1.0", "0.1.1");
         a.look("updates-versions");
         a.lookNarrow("updates-versions");
-        a.press("Bundles");
+        a.press("OSGi bundles");
         a.pick("Host", "beta");
         a.seeRow("org.bowline.local.ui", "0.1.1", "active", "3 components");
         a.press("All components of org.bowline.local.ui");
@@ -181,7 +181,7 @@ class UpdatesIT {
     @Order(7)
     void theRolloutIsRolledBack() {
         a.press("Roll back");
-        a.see("Roll back “bowline 0.1.1”?", "go back to what they had before");
+        a.see("Roll back “bowline 0.1.1”?", "will return to the previous release");
         a.see("0.1.1 → 0.1.0");
         a.look("updates-roll-back");
 
@@ -189,7 +189,7 @@ class UpdatesIT {
 
         a.see(ROLLOUT, "back from bowline 0.1.1", "2 of 2 hosts done", "Local UI was updated");
         a.press("Reload");
-        a.seeRow("bowline 0.1.1", "Can be rolled out");
+        a.seeRow("bowline 0.1.1", "Ready to roll out");
         a.look("updates-rolled-back");
     }
 
@@ -197,13 +197,13 @@ class UpdatesIT {
     @Order(8)
     void aReleaseThatThrowsGoesBackAtTheCanaryWithItsReason() throws Exception {
         a.upload(releases.bad("bowline-content", "0.1.2", 3, Fault.THROWS, Duration.ZERO));
-        a.seeRow("bowline 0.1.2", "Can be rolled out");
+        a.seeRow("bowline 0.1.2", "Ready to roll out");
 
         a.press("Roll out bowline 0.1.2");
         a.press("Confirm");
 
-        a.see(ROLLOUT, "Ended", "Went back", "bowline.fault", "All hosts run what they had before");
-        a.see("Order a release that mends it", "Its wave did not begin");
+        a.see(ROLLOUT, "Ended", "Rolled back", "bowline.fault", "All hosts are running their previous release");
+        a.see("Roll out a corrected release", "wave never started");
         a.look("updates-ended");
         a.lookNarrow("updates-ended");
     }
@@ -213,14 +213,14 @@ class UpdatesIT {
     void aStoppedRolloutShowsWhatToFixAndCanBeResumed() throws Exception {
         Path key = alpha.base().resolve("etc/publishers/tests.pem");
         a.upload(releases.next("bowline-content", "0.1.3", 4));
-        a.seeRow("bowline 0.1.3", "Can be rolled out");
+        a.seeRow("bowline 0.1.3", "Ready to roll out");
         a.press("Roll out bowline 0.1.3");
         a.press("Confirm");
         a.see(ROLLOUT, "1 of 2 hosts done");
 
         Files.move(key, folder.resolve("tests.pem"));
 
-        a.see(ROLLOUT, "Stopped", "Refused", "Mend what it names and press Resume");
+        a.see(ROLLOUT, "Stopped", "Refused", "Fix the problem and click Resume");
         a.look("updates-stopped");
         a.lookNarrow("updates-stopped");
         a.menu("Overview");
@@ -265,7 +265,7 @@ class UpdatesIT {
         a.look("diagnostics");
         a.lookNarrow("diagnostics");
         a.pick("Host", "beta");
-        a.pick("Show", "All bundles");
+        a.pick("Show", "All OSGi bundles");
         a.seeRow("org.apache.karaf.features.core", "active");
         a.look("diagnostics-of-beta");
     }
@@ -295,13 +295,13 @@ class UpdatesIT {
     @Test
     @Order(13)
     void aTestOfAlertsSaysWhyItDidNotArrive() throws Exception {
-        a.press("Send a test");
+        a.press("Send test alert");
         a.see("Alerts have no receiver");
         alpha.rest().change("/config/bowline.alerts", "*", Map.of("values", Map.of("command", List.of("/bin/true"))));
 
-        a.press("Send a test");
+        a.press("Send test alert");
 
-        a.see("The command did not take the test", "system.apply is off");
+        a.see("could not be delivered to the command", "system.apply is off");
         a.look("diagnostics-alerts");
     }
 

@@ -4,11 +4,11 @@ import java.util.Map;
 import org.bowline.base.hash.Sha256;
 
 /**
- * One file of the Local UI.
+ * A static file of the Local UI.
  *
- * @param bytes what is sent; never changed
- * @param type its media type
- * @param etag names these bytes, quoted as HTTP wants it
+ * @param bytes the response body; never modified
+ * @param type the media type
+ * @param etag the quoted HTTP entity tag
  */
 record Asset(byte[] bytes, String type, String etag) {
     private static final Map<String, String> TYPES = Map.of(

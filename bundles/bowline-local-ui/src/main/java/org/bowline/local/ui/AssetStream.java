@@ -8,8 +8,8 @@ import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
 
 /**
- * An asset on its way to a browser. No thread waits for a slow one: the container calls back when the connection has
- * taken it, by one thread at a time.
+ * Writes an asset to a browser asynchronously, so that a slow client does not block a thread. The container calls the
+ * listener from one thread at a time.
  */
 final class AssetStream implements WriteListener {
     private final byte[] bytes;
@@ -23,11 +23,11 @@ final class AssetStream implements WriteListener {
         this.out = out;
     }
 
-    /** Begins to send these bytes, and returns. */
+    /** Starts sending the bytes and returns immediately. */
     static void send(byte[] bytes, HttpServletRequest request, HttpServletResponse response) throws IOException {
         ServletOutputStream out = response.getOutputStream();
         AsyncContext async = request.startAsync();
-        async.setTimeout(0); // the connection's own counts
+        async.setTimeout(0); // rely on the connection's idle timeout
         out.setWriteListener(new AssetStream(bytes, async, out));
     }
 
@@ -44,7 +44,7 @@ final class AssetStream implements WriteListener {
     }
 
     @Override
-    public void onError(Throwable gone) {
-        async.complete(); // the browser went away, and asks again if it wants to
+    public void onError(Throwable failure) {
+        async.complete(); // the browser disconnected, so there is nobody to report to
     }
 }

@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.bowline.base.hash.Sha256;
 
-/** The Local UI's own files, below {@code /ui} in this bundle. Immutable. */
+/** The Local UI's own files, loaded from {@code /ui} in this module. Immutable. */
 final class Assets {
     final Asset page;
     final Asset notFound;
@@ -40,7 +40,7 @@ final class Assets {
         byPath = Map.of(scriptPath, script, stylePath, style, "/favicon.svg", Asset.of("svg", read("favicon.svg")));
     }
 
-    /** The file at this path of a URL, such as {@code /assets/app-ABC.js}. */
+    /** Returns the file at a URL path such as {@code /assets/app-ABC.js}. */
     Optional<Asset> find(String path) {
         return Optional.ofNullable(byPath.get(path));
     }
@@ -60,7 +60,7 @@ final class Assets {
     private static byte[] read(String name) {
         try (InputStream in = Assets.class.getResourceAsStream("/ui/" + name)) {
             if (in == null) {
-                throw new IOException("it is missing from the bundle");
+                throw new IOException("The file is missing from the module");
             }
             return in.readAllBytes();
         } catch (IOException e) {

@@ -31,7 +31,7 @@ final class Markdown {
         return RENDERER.render(PARSER.parse(markdown));
     }
 
-    /** A link to another document leads to its page. Code may scroll, so the keyboard must reach it. */
+    /** Rewrites links to other documents, and makes code blocks focusable so that they can be scrolled by keyboard. */
     private static void setAttributes(Node node, String tag, Map<String, String> attributes) {
         if (node instanceof Link link) {
             Matcher document = DOCUMENT.matcher(link.getDestination());

@@ -8,8 +8,8 @@ import org.osgi.service.servlet.whiteboard.propertytypes.HttpWhiteboardContext;
 import org.osgi.service.servlet.whiteboard.propertytypes.HttpWhiteboardTarget;
 
 /**
- * The web context of the Local UI: the whole of {@code /} that no other module takes, so it ranks below every other
- * context. It hands out no resource of the bundle.
+ * The servlet context of the Local UI. It ranks below all other contexts, so it receives every path that no other
+ * module handles. It exposes none of the module's resources.
  */
 @Component(
         service = ServletContextHelper.class,
@@ -21,7 +21,7 @@ public final class UiContext extends ServletContextHelper {
     static final String NAME = "org.bowline.local.ui";
     static final String SELECT = "(osgi.http.whiteboard.context.name=" + NAME + ")";
 
-    /** The HTTPS listener for people and scripts, never the registry's. */
+    /** Selects the HTTPS listener for users and scripts, rather than the registry's listener. */
     static final String TARGET = "(org.apache.felix.http.name=bowline)";
 
     @Override

@@ -15,7 +15,7 @@ import org.bowline.base.hash.Sha256;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The files in the {@code bowline-ui} folder of one bundle. They are served below a path that contains the hash of all
+ * The files in the {@code bowline-ui} directory of a module. They are served below a path that contains the hash of all
  * of them, so browsers can cache them indefinitely, and one script can import another by a relative URL. Thread-safe.
  */
 final class UiModule {
@@ -25,7 +25,7 @@ final class UiModule {
     /**
      * What a browser needs to load a module.
      *
-     * @param name the bundle's symbolic name
+     * @param name the OSGi bundle's symbolic name
      * @param script the URL path of its ES module, if it has one
      * @param style the URL path of its style sheet, if it has one
      */
@@ -44,7 +44,7 @@ final class UiModule {
     private final Map<String, Asset> served = new ConcurrentHashMap<>(); // documents are rendered on first use
     private final View view;
 
-    /** @param content the files by their path inside the folder, such as {@code docs/hello.md} */
+    /** @param content the files by their path inside the directory, such as {@code docs/hello.md} */
     UiModule(String name, Map<String, byte[]> content) {
         MessageDigest hash = Sha256.digest();
         new TreeMap<>(content).forEach((path, bytes) -> hash.update((path + Sha256.hex(bytes)).getBytes(UTF_8)));

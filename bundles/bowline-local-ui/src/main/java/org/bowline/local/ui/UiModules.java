@@ -27,7 +27,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Tracks the bundles that have a {@code bowline-ui} folder, and lists them in the event topic {@code ui}. Thread-safe.
+ * Tracks the OSGi bundles that have a {@code bowline-ui} directory, and lists them in the event topic {@code ui}.
+ * Thread-safe.
  */
 @Component(service = {UiModules.class, EventSource.class})
 public final class UiModules implements EventSource {

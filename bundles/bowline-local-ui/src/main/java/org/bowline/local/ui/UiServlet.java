@@ -17,13 +17,13 @@ import org.osgi.service.servlet.whiteboard.propertytypes.HttpWhiteboardServletPa
 import org.osgi.service.servlet.whiteboard.propertytypes.HttpWhiteboardTarget;
 
 /**
- * {@code GET /*} serves the Local UI and the files of {@link UiModules}. Assets are named by their hash and may be kept
- * for ever; the page that names them may never be kept, so that a browser sees an update at once. Paths of the page's
- * own routes answer the page.
+ * {@code GET /*} serves the Local UI and the files of {@link UiModules}. Asset URLs contain a content hash and can be
+ * cached indefinitely. The HTML page is never cached, so browsers see an update immediately. Client-side routes return
+ * the HTML page.
  *
- * <p>A page that was sent just before an update asks for the script of the generation before, and gets one that loads
- * the page again. While this bundle is away, the module of REST answers for it; while REST is, this one tells that it
- * is being updated.
+ * <p>A page loaded just before an update requests the previous version's script, and receives a script that reloads the
+ * page. While this module is unavailable, the REST module responds in its place. While the REST module is unavailable,
+ * this servlet responds to API requests with status 503.
  */
 @Component(service = Servlet.class)
 @HttpWhiteboardServletPattern("/*")
@@ -44,12 +44,12 @@ public final class UiServlet extends HttpServlet {
             "Cross-Origin-Resource-Policy", "same-origin",
             "Permissions-Policy", "camera=(), microphone=(), geolocation=()");
 
-    private static final String KEEP = "public, max-age=31536000, immutable";
+    private static final String CACHE_FOREVER = "public, max-age=31536000, immutable";
 
-    /** Routes have no dot, files have one; the API and the registry never answer a page. */
+    /** Matches client-side routes. Unlike file names they contain no dot, and they exclude the API and the registry. */
     private static final Pattern ROUTE = Pattern.compile("/(?!(api|v2|assets)(/|$))([a-z0-9-]+(/[a-z0-9-]+)*)?/?");
 
-    /** The script of another generation of the page. */
+    /** Matches the script of any version of the Local UI. */
     private static final Pattern STALE = Pattern.compile("/assets/app-[A-Z0-9]+\\.js");
 
     private final transient Assets assets = new Assets();
@@ -65,7 +65,7 @@ public final class UiServlet extends HttpServlet {
         HEADERS.forEach(response::setHeader);
         response.setHeader("Content-Security-Policy", CONTENT_POLICY.formatted(assets.importMapSource));
         switch (request.getMethod()) {
-            case "GET", "HEAD" -> answer(request, response);
+            case "GET", "HEAD" -> respond(request, response);
             default -> {
                 response.setHeader("Allow", "GET, HEAD");
                 response.setStatus(HttpServletResponse.SC_METHOD_NOT_ALLOWED);
@@ -73,11 +73,11 @@ public final class UiServlet extends HttpServlet {
         }
     }
 
-    private void answer(HttpServletRequest request, HttpServletResponse response) throws IOException {
+    private void respond(HttpServletRequest request, HttpServletResponse response) throws IOException {
         String path = request.getPathInfo() == null ? "/" : request.getPathInfo();
         Optional<Asset> file = assets.find(path).or(() -> modules.find(path));
         if (file.isPresent()) {
-            send(file.get(), 200, path.startsWith("/assets/") ? KEEP : "no-cache", request, response);
+            send(file.get(), 200, path.startsWith("/assets/") ? CACHE_FOREVER : "no-cache", request, response);
         } else if (ROUTE.matcher(path).matches()) {
             send(assets.page, 200, "no-store", request, response);
         } else if (path.startsWith("/api/v1/")) {
@@ -90,9 +90,10 @@ public final class UiServlet extends HttpServlet {
         }
     }
 
-    private void send(Asset asset, int status, String keep, HttpServletRequest request, HttpServletResponse response)
+    private void send(
+            Asset asset, int status, String cacheControl, HttpServletRequest request, HttpServletResponse response)
             throws IOException {
-        response.setHeader("Cache-Control", keep);
+        response.setHeader("Cache-Control", cacheControl);
         response.setHeader("ETag", asset.etag());
         if (status == 200 && asset.etag().equals(request.getHeader("If-None-Match"))) {
             response.setStatus(HttpServletResponse.SC_NOT_MODIFIED);

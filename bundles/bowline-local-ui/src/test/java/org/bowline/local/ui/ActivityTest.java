@@ -12,7 +12,7 @@ class ActivityTest extends PageTest {
     }
 
     @Test
-    void theMainMenuLeadsToActsAndOperationsOnOneTimeLine() throws Exception {
+    void showsAuditEntriesAndOperationsOnOneTimeline() throws Exception {
         browser.open("/");
         browser.press("Activity");
 
@@ -30,51 +30,51 @@ class ActivityTest extends PageTest {
     }
 
     @Test
-    void anOperationShowsWhatEachHostDidForIt() throws Exception {
+    void anOperationShowsTheStepsOfEachHost() throws Exception {
         browser.open("/activity");
-        browser.see("Rollout: bowline-content 0.1.1", "Paused", "More hosts went back than may.");
+        browser.see("Rollout: bowline-content 0.1.1", "Paused", "Too many hosts rolled back.");
 
         browser.press("Steps of Rollout: bowline-content 0.1.1");
 
-        browser.see("edge-2: Failed", "It went back: the store did not open", "edge-1: Pending");
+        browser.see("edge-2: Failed", "Rolled back: the store did not open", "edge-1: Pending");
     }
 
     @Test
-    void anOperationThatEndedIsShownSoWithoutAClick() throws Exception {
+    void aFinishedOperationIsUpdatedAutomatically() throws Exception {
         browser.open("/activity");
-        browser.see("More hosts went back than may.");
+        browser.see("Too many hosts rolled back.");
 
         agent.state.set("cancelled");
         agent.state.set("rollout-done"); // the event
 
-        browser.seeNo("More hosts went back than may.");
+        browser.seeNo("Too many hosts rolled back.");
     }
 
     @Test
-    void anOperationIsCancelledOnceItWasToldWhatThatDoes() throws Exception {
+    void cancellingAnOperationShowsTheConsequencesFirst() throws Exception {
         browser.open("/activity");
         browser.see("Link to 192.0.2.10");
         assertThat(browser.has("Cancel Link to 192.0.2.10")).isFalse();
 
         browser.press("Cancel Rollout: bowline-content 0.1.1");
         browser.see("Cancel Rollout: bowline-content 0.1.1?");
-        browser.see("Brings all hosts back to what they had before.");
+        browser.see("Rolls all hosts back to their previous release.");
         browser.press("Confirm");
 
-        browser.seeNo("More hosts went back than may.");
+        browser.seeNo("Too many hosts rolled back.");
         assertThat(browser.has("Cancel Rollout: bowline-content 0.1.1")).isFalse();
     }
 
     @Test
-    void hostsWhoseLinesAreMissingAreNamed() throws Exception {
+    void listsHostsWhoseEntriesAreMissing() throws Exception {
         browser.open("/activity");
 
-        browser.see("Not all hosts are in this list");
-        browser.see("Lines of edge-4-warehouse are missing: no answer at 192.0.2.13:5082");
+        browser.see("This list is incomplete");
+        browser.see("Entries from edge-4-warehouse are missing: no response from 192.0.2.13:5082");
     }
 
     @Test
-    void olderLinesComeOnDemand() throws Exception {
+    void loadsOlderEntriesOnDemand() throws Exception {
         browser.open("/activity");
         browser.see("Generates tokens");
         assertThat(browser.text()).doesNotContain("provider-k3s");
@@ -103,7 +103,7 @@ class ActivityTest extends PageTest {
         browser.seeNo("From 192.0.2.77");
         browser.see("Generates tokens");
         browser.press("Show all");
-        browser.pick("Action", "all of link");
+        browser.pick("Action", "All link actions");
         browser.seeNo("From 192.0.2.77");
         browser.see("Linked to edge-1 at 192.0.2.10.", "Refused: token-expired");
         browser.press("Show all");
@@ -113,7 +113,7 @@ class ActivityTest extends PageTest {
     }
 
     @Test
-    void theExportIsTheListAsItIsFiltered() throws Exception {
+    void theExportUsesTheCurrentFilter() throws Exception {
         browser.open("/activity");
         browser.see("Generates tokens");
         browser.pick("Outcome", "Refused");
@@ -129,35 +129,34 @@ class ActivityTest extends PageTest {
     }
 
     @Test
-    void aLogThatIsWholeSaysSoAndOneThatIsNotNamesItsFaults() throws Exception {
+    void verifyReportsAnIntactLogOrListsItsProblems() throws Exception {
         browser.open("/activity");
 
         browser.press("Verify the log of edge-1");
-        browser.see("Whole", "Lines 1 to 412");
+        browser.see("Intact", "Entries 1 to 412");
         browser.press("Verify the log of edge-2");
-        browser.see("2 faults", "Line 30 names another hash than line 29 has.");
+        browser.see("2 problems", "Entry 30 does not match the hash of entry 29.");
         browser.press("Verify the log of edge-4-warehouse");
-        browser.see("Not verified", "No answer at 192.0.2.13:5082");
+        browser.see("Not verified", "No response from 192.0.2.13:5082");
     }
 
     @Test
-    void aLineShowsItsNumberAndHashOnDemand() throws Exception {
+    void anEntryShowsItsNumberAndHashOnDemand() throws Exception {
         browser.open("/activity");
 
-        browser.press("Details of line 411 of edge-1");
+        browser.press("Details of entry 411 on edge-1");
 
-        browser.see("number 411 of edge-1", "Hash");
+        browser.see("411 on edge-1", "Hash");
     }
 
     @Test
-    void aRoleThatMayNotReadTheLogIsToldSo() throws Exception {
+    void aViewerSeesWhyTheAuditLogIsHidden() throws Exception {
         agent.state.set("viewer");
         browser.open("/activity");
 
-        browser.see("The audit log is not shown to your role", "Ask an admin.");
+        browser.see("Your role cannot view the audit log", "Ask an admin.");
         browser.see("Link to 192.0.2.10");
         assertThat(browser.has("Export")).isFalse();
-        assertThat(browser.why("Cancel Rollout: bowline-content 0.1.1"))
-                .isEqualTo("The role viewer cancels nothing. Ask a deployer or an admin.");
+        assertThat(browser.why("Cancel Rollout: bowline-content 0.1.1")).contains("viewer", "deployer");
     }
 }

@@ -42,15 +42,15 @@ import org.htmlunit.javascript.host.event.MouseEvent;
 import org.htmlunit.util.NameValuePair;
 import org.htmlunit.util.WebConnectionWrapper;
 
-/** The built Local UI in a browser of pure Java, spoken of as a person sees it. */
+/** Drives the built Local UI in HtmlUnit, identifying elements by the text that a user sees. */
 final class Browser implements AutoCloseable {
     private final WebClient client = new WebClient(BrowserVersion.CHROME);
     private final String url;
 
-    /** What the agent's page is from now on; empty for what the bundle holds. */
+    /** Replaces the HTML page that the agent serves, if present. */
     private volatile Optional<String> otherPage = Optional.empty();
 
-    /** What the agent's clock shows from now on; empty for the real time. */
+    /** Replaces the time that the agent reports, if present. */
     private volatile Optional<Instant> clock = Optional.empty();
 
     private volatile boolean unplugged;
@@ -61,38 +61,38 @@ final class Browser implements AutoCloseable {
         client.getOptions().setFetchPolyfillEnabled(true);
         client.getOptions().setThrowExceptionOnFailingStatusCode(false);
         client.setCache(new ParsedAssets());
-        client.setWebConnection(new Wire(client));
+        client.setWebConnection(new PolyfillConnection(client));
     }
 
-    /** Loads the page at a path and waits until it shows something. */
+    /** Loads a path and waits until the page has rendered. */
     Browser open(String path) throws IOException {
         page = client.getPage(url + path);
         await(() -> assertThat(text()).isNotBlank());
         return this;
     }
 
-    /** From now on nothing answers. */
+    /** Makes all later requests fail with a connection error. */
     void unplug() {
         unplugged = true;
     }
 
-    /** Lets the agent answer another page from now on, as after an update of the Local UI. */
+    /** Serves a different HTML page from now on, to simulate an update of the Local UI. */
     void updateTo(String html) {
         otherPage = Optional.of(html);
     }
 
-    /** Lets the agent's clock stand at another time from now on. */
+    /** Fixes the agent's clock at the given time. */
     void setClock(Instant time) {
         clock = Optional.of(time);
     }
 
-    /** Sets the browser's own clock ahead, as if that time had passed. Timers fire when they would have. */
+    /** Advances the browser's clock without affecting its timers. */
     void skip(Duration time) {
         String ahead = "(function(now){Date.now=function(){return now()+%d;};})(Date.now)";
-        act(() -> page.executeJavaScript(ahead.formatted(time.toMillis())));
+        interact(() -> page.executeJavaScript(ahead.formatted(time.toMillis())));
     }
 
-    /** What is shown now. */
+    /** Returns the visible text of the page. */
     String text() {
         return read(() -> page.getBody().asNormalizedText());
     }
@@ -111,34 +111,34 @@ final class Browser implements AutoCloseable {
         await(() -> assertThat(text()).doesNotContain(text));
     }
 
-    /** The button, link or menu entry of that name. */
+    /** Waits for the button, link or menu entry with this name. */
     HtmlElement button(String name) {
         await(() -> assertThat(find(name)).as("button %s in %s", name, text()).isPresent());
         return find(name).orElseThrow();
     }
 
-    private static void await(ThrowingRunnable seen) {
-        Awaitility.await().pollInSameThread().untilAsserted(seen);
+    private static void await(ThrowingRunnable assertion) {
+        Awaitility.await().pollInSameThread().untilAsserted(assertion);
     }
 
-    /** Lets scripts that are due run, then keeps them off the page while it is read. */
-    private <T> T read(Supplier<T> look) {
+    /** Runs any pending scripts, then reads the page while holding its lock. */
+    private <T> T read(Supplier<T> reader) {
         client.waitForBackgroundJavaScriptStartingBefore(20);
         synchronized (page) {
-            return look.get();
+            return reader.get();
         }
     }
 
-    /** What a person does. */
+    /** A user action. */
     private interface Interaction {
         void run() throws IOException;
     }
 
     /**
-     * By the thread of timers and answers, as in any browser: the page's lock does not keep apart what scripts put off
-     * for a moment.
+     * Runs the action on the JavaScript thread, as a real browser would. The page's lock alone does not prevent races
+     * with deferred script tasks.
      */
-    private void act(Interaction interaction) {
+    private void interact(Interaction interaction) {
         CompletableFuture<Void> done = new CompletableFuture<>();
         BasicJavaScriptJob turn = new BasicJavaScriptJob() {
             @Override
@@ -160,13 +160,13 @@ final class Browser implements AutoCloseable {
                 .as("%s is disabled: %s", name, why(name))
                 .isFalse());
         HtmlElement button = button(name);
-        act(button::click);
+        interact(button::click);
     }
 
-    /** The second click of a double click, on what is there by now. */
+    /** Sends the second click of a double click to the button that now has this name. */
     void pressAgain(String name) {
         HtmlElement button = button(name);
-        act(() -> button.fireEvent(
+        interact(() -> button.fireEvent(
                 new MouseEvent(button, MouseEvent.TYPE_CLICK, false, false, false, MouseEvent.BUTTON_LEFT, 2)));
     }
 
@@ -178,7 +178,7 @@ final class Browser implements AutoCloseable {
         return button(name).getAttribute("aria-disabled").equals("true");
     }
 
-    /** Why that button is disabled, as it says itself, be it on hover and focus only. */
+    /** Returns the reason why a button is disabled, even if it is visible only on hover or focus. */
     String why(String name) {
         HtmlElement button = button(name);
         String id = button.getAttribute("aria-describedby");
@@ -186,7 +186,7 @@ final class Browser implements AutoCloseable {
         return described.getTextContent().replaceAll("\\s+", " ").strip();
     }
 
-    /** Types into the field of that label, whatever stood in it. */
+    /** Replaces the content of the field with this label. */
     void type(String label, String text) throws IOException {
         await(() -> assertThat(field(label)).as("field %s in %s", label, text()).isPresent());
         String set = "(function(field){"
@@ -195,22 +195,22 @@ final class Browser implements AutoCloseable {
                 + "field.dispatchEvent(new Event('input',{bubbles:true}));})"
                 + "(document.getElementById('%s'))";
         String id = field(label).orElseThrow();
-        act(() -> page.executeJavaScript(set.formatted(quoted(text), id)));
+        interact(() -> page.executeJavaScript(set.formatted(quoted(text), id)));
     }
 
-    /** Picks an entry of the list of that label. */
+    /** Selects an option in the list with this label. */
     void pick(String label, String entry) throws IOException {
         await(() -> assertThat(field(label)).as("list %s in %s", label, text()).isPresent());
         HtmlSelect list = (HtmlSelect) page.getElementById(field(label).orElseThrow());
         await(() -> assertThat(read(() -> entries(list))).contains(entry));
-        act(() -> list.setSelectedAttribute(list.getOptionByText(entry), true));
+        interact(() -> list.setSelectedAttribute(list.getOptionByText(entry), true));
     }
 
     private static List<String> entries(HtmlSelect list) {
         return list.getOptions().stream().map(HtmlOption::getText).toList();
     }
 
-    /** The id of the field of that label. */
+    /** Returns the ID of the field with this label. */
     private Optional<String> field(String label) {
         String named = "//label[normalize-space(.)='" + label + "']/@for";
         return read(() -> page.getByXPath(named)).stream()
@@ -219,30 +219,38 @@ final class Browser implements AutoCloseable {
                 .findFirst();
     }
 
-    /** The first attribute of that name on what the CSS selector finds. */
+    /** Returns an attribute of the first element that matches the CSS selector. */
     String attribute(String selector, String name) {
         return read(() -> page.querySelector(selector).getAttributes().getNamedItem(name))
                 .getNodeValue();
     }
 
-    /** Picks one of several that exclude each other, by its title. */
+    /** Selects a radio button by its title. */
     void mark(String title) throws IOException {
         String named = "//label[.//strong='" + title + "']/input";
         await(() -> assertThat(read(() -> page.getByXPath(named))).as(title).isNotEmpty());
         HtmlElement input = read(() -> page.getFirstByXPath(named));
-        act(input::click);
+        interact(input::click);
     }
 
-    /** Looks at another tab, or at this one again. */
+    /** Hides or shows the tab. */
     void hide(boolean hidden) throws IOException {
         String turn = "Object.defineProperty(document,'hidden',{configurable:true,value:%s});"
                 + "document.dispatchEvent(new Event('visibilitychange'));";
-        act(() -> page.executeJavaScript(turn.formatted(hidden)));
+        interact(() -> page.executeJavaScript(turn.formatted(hidden)));
     }
 
-    /** Waits until the page has that many event streams open. */
+    /** Waits until the page has this many open event streams. */
     void seeStreams(int count) {
         await(() -> assertThat(read(this::streams)).isEqualTo(count));
+    }
+
+    /** Waits until the page has written this key to local storage. */
+    void awaitStored(String key) {
+        String script = "localStorage.getItem('" + key + "') !== null";
+        await(() -> assertThat(read(() -> page.executeJavaScript(script).getJavaScriptResult()))
+                .as(key)
+                .isEqualTo(true));
     }
 
     private int streams() {
@@ -250,7 +258,7 @@ final class Browser implements AutoCloseable {
         return ((Number) open).intValue();
     }
 
-    /** Waits until that button is disabled, though the script waits for an answer meanwhile. */
+    /** Waits until a button is disabled. Works even while a script is blocked on a response. */
     void seeDisabled(String name) {
         await(() -> assertThat(isDisabledNow(name)).as(name).isTrue());
     }
@@ -265,12 +273,12 @@ final class Browser implements AutoCloseable {
 
     void choose(Path... files) {
         HtmlFileInput input = page.querySelector("input[type=file]");
-        act(() -> input.setFiles(Stream.of(files).map(Path::toFile).toArray(File[]::new)));
+        interact(() -> input.setFiles(Stream.of(files).map(Path::toFile).toArray(File[]::new)));
     }
 
-    /** Waits until the rows of the table of that name, cells parted by a bar, are as told. */
-    void seeRows(String table, Consumer<ListAssert<String>> told) {
-        await(() -> told.accept(assertThat(read(() -> rowsNow(table))).isNotEmpty()));
+    /** Waits until the rows of a table satisfy the assertions. Cells are separated by {@code |}. */
+    void seeRows(String table, Consumer<ListAssert<String>> assertions) {
+        await(() -> assertions.accept(assertThat(read(() -> rowsNow(table))).isNotEmpty()));
     }
 
     private List<String> rowsNow(String table) {
@@ -297,7 +305,7 @@ final class Browser implements AutoCloseable {
         return page.getByXPath("//button | //a | //*[@role='menuitem' or @role='menuitemradio']").stream()
                 .map(HtmlElement.class::cast)
                 .filter(element -> label(element).equals(name))
-                .reduce((first, last) -> last); // what is on top was drawn last
+                .reduce((first, last) -> last); // the topmost element is last in the document
     }
 
     private String label(HtmlElement element) {
@@ -320,9 +328,9 @@ final class Browser implements AutoCloseable {
         client.close();
     }
 
-    /** Gives each page what this browser lacks. */
-    private final class Wire extends WebConnectionWrapper {
-        Wire(WebClient client) {
+    /** Injects polyfills for the features that HtmlUnit lacks. */
+    private final class PolyfillConnection extends WebConnectionWrapper {
+        PolyfillConnection(WebClient client) {
             super(client);
         }
 
@@ -340,7 +348,7 @@ final class Browser implements AutoCloseable {
                 text = otherPage
                         .orElse(response.getContentAsString())
                         .replace("type=\"module\"", "defer")
-                        .replace("<head>", "<head><script>" + lacking() + "</script>");
+                        .replace("<head>", "<head><script>" + polyfills() + "</script>");
             } else {
                 return response;
             }
@@ -359,7 +367,7 @@ final class Browser implements AutoCloseable {
             return headers;
         }
 
-        private String lacking() throws IOException {
+        private String polyfills() throws IOException {
             try (InputStream in = Browser.class.getResourceAsStream("/htmlunit.js")) {
                 return new String(in.readAllBytes(), StandardCharsets.UTF_8);
             }

@@ -11,17 +11,17 @@ class ClusterPageTest extends PageTest {
     }
 
     @Test
-    void theMainMenuLeadsToAGroupWithoutACluster() throws Exception {
+    void showsAnEmptyStateWithoutACluster() throws Exception {
         browser.open("/");
 
         browser.press("Cluster");
 
-        browser.see("No cluster yet", "One host is enough to begin with.");
+        browser.see("No cluster yet", "One host is enough");
         assertThat(browser.disabled("Create cluster")).isFalse();
     }
 
     @Test
-    void whereNoneCanBeCreatedTheButtonSaysWhy() throws Exception {
+    void aDisabledCreateButtonShowsTheReason() throws Exception {
         open("cluster-closed");
 
         assertThat(browser.disabled("Create cluster")).isTrue();
@@ -29,45 +29,45 @@ class ClusterPageTest extends PageTest {
     }
 
     @Test
-    void theWizardGoesFromWhatRunsToHostsToAPlanAndCreates() throws Exception {
+    void theWizardCreatesAClusterInThreeSteps() throws Exception {
         open("cluster-none");
 
         browser.press("Create cluster");
-        browser.see("What its roles run", "Line 7: no program is called broker.");
-        browser.see("an uncompressed tar whose first member is provider.yaml.");
+        browser.see("Provider", "Line 7: no program is called broker.");
+        browser.see("starts with provider.yaml");
         browser.mark("etcd 3.5");
         browser.type("Name", "plant");
         browser.press("Next");
-        browser.see("The host that creates the cluster is one of its control-plane nodes.");
+        browser.see("The host that creates the cluster must be a control-plane node.");
         browser.see("edge-5 has 62 % of it. Wait until it is Synced.");
-        browser.see("1 control-plane node. The cluster stands still while it is away.");
+        browser.see("1 control-plane node. The cluster cannot tolerate");
         browser.pick("Role of edge-2", "Control plane");
         browser.see("must be odd: choose 1 or 3.");
         assertThat(browser.why("Next")).contains("choose 1 or 3.");
         browser.pick("Role of edge-3", "Control plane");
-        browser.see("The cluster goes on while 1 of them is away.");
+        browser.see("can tolerate the loss of 1");
         browser.press("Next");
-        browser.see("Becomes control plane and begins the cluster", "All hosts stay linked.");
+        browser.see("Becomes control plane and creates the cluster", "All hosts stay linked.");
         browser.press("Create");
 
-        browser.see("Forming", "etcd waits for its first word from edge-1.", "1 of 3 nodes run");
+        browser.see("Forming", "etcd is waiting for edge-1.", "1 of 3 nodes running");
         assertThat(agent.state.get("ordered").path("name").asText()).isEqualTo("plant");
         assertThat(agent.state.get("ordered").path("driver").asText()).isEqualTo("programs");
         assertThat(agent.state.get("ordered").path("nodes")).hasSize(3);
     }
 
     @Test
-    void whatIsMissingIsListedAtOnceAndNothingCanBeCreated() throws Exception {
+    void unmetRequirementsAreListedTogetherAndBlockCreation() throws Exception {
         agent.state.set("cluster-none");
         open("cluster-plan-refused");
 
         browser.press("Create cluster");
-        assertThat(browser.why("Next")).isEqualTo("Choose what it runs first.");
+        assertThat(browser.why("Next")).isEqualTo("Select a provider.");
         browser.mark("Roles only, no programs");
         browser.press("Next");
         browser.press("Next");
 
-        browser.see("What is missing", "etcd.tar: 40 %.", "Plant 1 has a blank.");
+        browser.see("Unmet requirements", "etcd.tar: 40 %.", "Plant 1 contains a space.");
         assertThat(browser.disabled("Create")).isTrue();
         assertThat(browser.why("Create")).contains("Wait until it is Synced.");
         browser.press("Back");
@@ -75,29 +75,29 @@ class ClusterPageTest extends PageTest {
     }
 
     @Test
-    void anOperatorMayNotBringProgramsOntoHosts() throws Exception {
+    void anOperatorCannotSelectAProviderThatRunsPrograms() throws Exception {
         open("cluster-operator");
 
         browser.press("Create cluster");
 
-        browser.see("It starts programs on the hosts. Ask a deployer or an admin.");
+        browser.see("This provider runs programs on the hosts. Ask a deployer or an admin.");
         assertThat(browser.disabled("Next")).isFalse();
     }
 
     @Test
-    void aRunningClusterShowsItsNodesAndWhoLeads() throws Exception {
+    void aRunningClusterShowsItsNodesAndLeaders() throws Exception {
         open("cluster");
 
         browser.see("plant runs etcd 3.5 on 3 control-plane nodes and 1 worker.");
-        browser.see("Any control-plane node is leader now", "this host or another of them");
+        browser.see("Every control-plane node is a leader", "on any of them");
         browser.seeRows(
                 "Nodes",
                 rows -> rows.anySatisfy(row -> assertThat(row)
                                 .startsWith("edge-1 this host 192.0.2.10 | Control plane")
                                 .contains("Running | client https://192.0.2.10:2379"))
                         .anySatisfy(row -> assertThat(row)
-                                .startsWith("edge-4-warehouse 192.0.2.13 | Worker | Away")
-                                .contains("No answer", "Check that it runs")));
+                                .startsWith("edge-4-warehouse 192.0.2.13 | Worker | Unreachable")
+                                .contains("No response", "Check that the host is running")));
     }
 
     @Test
@@ -106,8 +106,8 @@ class ClusterPageTest extends PageTest {
 
         browser.press("Actions for edge-3");
         browser.press("Remove");
-        browser.see("Remove edge-3 from the cluster?", "goes back to Ready. It stays linked");
-        browser.see("Two control-plane nodes withstand no failure until another is added");
+        browser.see("Remove edge-3 from the cluster?", "will return to Ready. It stays linked");
+        browser.see("Two control-plane nodes cannot tolerate a failure until another is added");
         browser.press("Confirm");
 
         browser.see("Scaling", "Leaving", "Add a control-plane node, or remove one.");
@@ -120,18 +120,18 @@ class ClusterPageTest extends PageTest {
         browser.press("Actions for edge-1");
 
         assertThat(browser.disabled("Remove")).isTrue();
-        assertThat(browser.why("Remove")).contains("edge-1 decides alone.");
+        assertThat(browser.why("Remove")).contains("edge-1 is the only voter.");
         assertThat(browser.why("Replace")).contains("No other linked host is Ready and Synced.");
     }
 
     @Test
-    void aFreeHostTakesTheRoleOfAnother() throws Exception {
+    void aFreeHostCanReplaceANode() throws Exception {
         open("cluster-free");
 
         browser.press("Actions for edge-4-warehouse");
         browser.press("Replace");
-        assertThat(browser.why("Confirm")).contains("Choose the host that takes its role first.");
-        browser.pick("Replace it by", "edge-5");
+        assertThat(browser.why("Confirm")).contains("replacement host");
+        browser.pick("Replace with", "edge-5");
         browser.see("Becomes worker");
         browser.press("Confirm");
 
@@ -144,7 +144,7 @@ class ClusterPageTest extends PageTest {
         open("cluster-free");
 
         browser.press("Add nodes");
-        assertThat(browser.why("Confirm")).contains("Give a host a role first.");
+        assertThat(browser.why("Confirm")).contains("Select a role");
         browser.pick("Role of edge-5", "Worker");
         browser.see("Becomes worker");
         browser.press("Confirm");
@@ -154,14 +154,14 @@ class ClusterPageTest extends PageTest {
     }
 
     @Test
-    void deleteIsRedAndSaysWhatStays() throws Exception {
+    void deleteIsRedAndExplainsWhatIsKept() throws Exception {
         open("cluster");
         assertThat(browser.button("Delete").getAttribute("class")).contains("danger");
 
         browser.press("Delete");
-        browser.see("Delete the cluster plant?", "All hosts stay linked and go back to Ready;");
-        browser.see("content stays; only this host, edge-1, leads afterwards.");
-        browser.see("Ends its part when it returns");
+        browser.see("Delete the cluster plant?", "All hosts will return to Ready");
+        browser.see("keep their content. This host, edge-1, will be the only leader.");
+        browser.see("Leaves the cluster when it reconnects");
         browser.press("Confirm");
         browser.see("The cluster is being deleted");
         agent.state.set("cluster-deleted");
@@ -175,10 +175,10 @@ class ClusterPageTest extends PageTest {
     }
 
     @Test
-    void aWorkerChangesNothingAndNamesThoseWhoLead() throws Exception {
+    void aWorkerDisablesChangesAndListsTheLeaders() throws Exception {
         open("cluster-worker");
 
-        browser.see("This host is none of them.", "edge-1, edge-3");
+        browser.see("This host is not a leader.", "edge-1, edge-3");
         for (String button : new String[] {"Add nodes", "Delete"}) {
             assertThat(browser.why(button)).contains("Use edge-1, edge-2 or edge-3.");
         }
@@ -186,7 +186,7 @@ class ClusterPageTest extends PageTest {
     }
 
     @Test
-    void aViewerChangesNothing() throws Exception {
+    void aViewerCannotChangeTheCluster() throws Exception {
         open("cluster-viewer");
 
         assertThat(browser.why("Delete")).contains("admin");
@@ -204,27 +204,27 @@ class ClusterPageTest extends PageTest {
     }
 
     @Test
-    void theOverviewLeadsToAClusterThatCouldBe() throws Exception {
+    void theOverviewSuggestsCreatingACluster() throws Exception {
         agent.state.set("cluster-ready");
         browser.open("/");
 
-        browser.see("Create a cluster", "3 linked hosts can get a role in it now.");
+        browser.see("Create a cluster", "3 linked hosts can form a cluster");
         browser.press("Cluster");
 
         browser.see("No cluster yet");
     }
 
     @Test
-    void theOverviewLeadsToANodeThatFails() throws Exception {
+    void theOverviewReportsAFailedNode() throws Exception {
         agent.state.set("cluster-failed");
         browser.open("/");
 
-        browser.see("edge-3 does not run its part of the cluster", "End what listens there.");
-        browser.see("4 nodes", "plant, 3 of them control plane", "2 not running");
+        browser.see("edge-3 has failed", "Stop the process that uses this port.");
+        browser.see("4 nodes", "plant, 3 control-plane nodes", "2 not running");
     }
 
     @Test
-    void aModuleThatIsBeingExchangedComesBackByItself() throws Exception {
+    void thePageRecoversAfterItsModuleIsReplaced() throws Exception {
         open("cluster-away");
         browser.see("This part of the agent is being updated");
 

@@ -13,39 +13,39 @@ class ConfigurationPageTest extends PageTest {
     }
 
     @Test
-    void everySettingSaysWhoseItIsAndWhereItIsApplied() throws Exception {
+    void everySettingShowsItsScopeAndWhereItIsApplied() throws Exception {
         open("config");
 
         browser.see("Time servers", "Whole group", "192.0.2.1", "This host", "edge-1");
-        browser.see("Failed on edge-2", "No space left on device", "Mend it on that host");
-        browser.see("To follow on edge-3", "it follows when it is back");
-        browser.see("Not on the system on all 4 hosts", "Set system.apply: true");
-        browser.see("Time servers: not applied everywhere.");
+        browser.see("Failed on edge-2", "No space left on device", "Fix the problem on that host");
+        browser.see("Pending on edge-3", "when it reconnects");
+        browser.see("Not applied on any host", "Set system.apply: true");
+        browser.see("Not applied on every host: Time servers.");
     }
 
     @Test
-    void aChangeIsReviewedAsADifferenceBeforeItIsApplied() throws Exception {
+    void aChangeIsShownAsADiffBeforeItIsApplied() throws Exception {
         open("config");
 
         browser.press("Change Time servers");
         browser.type("NTP servers", "192.0.2.1\n192.0.2.7\n");
         browser.press("Review");
-        browser.see("What changes", "192.0.2.2", "192.0.2.7", "edge-1, edge-2, edge-3");
+        browser.see("Planned changes", "192.0.2.2", "192.0.2.7", "edge-1, edge-2, edge-3");
         browser.press("Apply");
 
-        browser.seeNo("What changes");
+        browser.seeNo("Planned changes");
         browser.see("192.0.2.7");
         assertThat(agent.state.get("config").at("/items/0/values/servers/1").asText())
                 .isEqualTo("192.0.2.7");
     }
 
     @Test
-    void theFormStaysOpenUntilTheChangeIsAnswered() throws Exception {
+    void theFormStaysOpenUntilTheResponseArrives() throws Exception {
         open("config");
         browser.press("Change Time servers");
         browser.type("NTP servers", "192.0.2.7");
         browser.press("Review");
-        browser.see("What changes");
+        browser.see("Planned changes");
         agent.state.put("slow", "PUT /config/bowline.ntp");
 
         browser.press("Apply");
@@ -53,15 +53,15 @@ class ConfigurationPageTest extends PageTest {
         browser.seeDisabled("Close");
         browser.seeDisabled("Back");
         agent.state.put("slow", "");
-        browser.seeNo("What changes");
+        browser.seeNo("Planned changes");
     }
 
     @Test
-    void aQuestionStaysOpenUntilTheActIsAnswered() throws Exception {
+    void aConfirmationDialogStaysOpenUntilTheResponseArrives() throws Exception {
         open("config");
         browser.press("Journal");
         browser.press("Revert Tags");
-        browser.see("It stands in the journal like any other.");
+        browser.see("recorded in the journal");
         String revert = "/config/journal/4/revert";
         agent.state.put("slow", "POST " + revert);
         browser.press("Confirm");
@@ -70,12 +70,12 @@ class ConfigurationPageTest extends PageTest {
 
         agent.state.put("slow", "");
 
-        browser.see("Take the change of Tags back?", "This part of the agent is being updated");
+        browser.see("Revert the change to Tags?", "This part of the agent is being updated");
         assertThat(browser.disabled("Cancel")).isFalse();
     }
 
     @Test
-    void theJournalAndItsPlansAreAskedForUntilTheyAreThere() throws Exception {
+    void loadingTheJournalAndRevertPlansIsRetried() throws Exception {
         agent.state.put("away", "/config/journal");
         open("config");
         browser.press("Journal");
@@ -86,13 +86,13 @@ class ConfigurationPageTest extends PageTest {
 
         agent.state.put("away", "");
 
-        browser.see("It stands in the journal like any other.");
+        browser.see("recorded in the journal");
         browser.press("Confirm");
-        browser.seeNo("Take the change of Tags back?");
+        browser.seeNo("Revert the change to Tags?");
     }
 
     @Test
-    void whatSomebodyElseHasSetMeanwhileIsShownBesideAndNotOverwritten() throws Exception {
+    void aConcurrentChangeIsShownAndNotOverwritten() throws Exception {
         open("config");
         browser.press("Change Time servers");
         browser.type("NTP servers", "192.0.2.7");
@@ -112,23 +112,23 @@ class ConfigurationPageTest extends PageTest {
     }
 
     @Test
-    void aSecretIsNeverShownAndStaysUnlessAnotherIsTyped() throws Exception {
+    void aSecretIsNeverShownAndIsKeptUnlessReplaced() throws Exception {
         open("config");
 
         browser.press("Change Proxy");
-        assertThat(browser.attribute("input[type=password]", "placeholder")).contains("stays");
+        assertThat(browser.attribute("input[type=password]", "placeholder")).contains("keep");
         browser.type("User", "other");
         browser.press("Review");
 
-        browser.see("What changes", "other");
+        browser.see("Planned changes", "other");
         String page = browser.text();
-        assertThat(page.substring(page.indexOf("What changes")))
+        assertThat(page.substring(page.indexOf("Planned changes")))
                 .contains("User")
                 .doesNotContain("Password");
     }
 
     @Test
-    void aFormOffersWhatCanBeChosenAndSaysWhereTheRestIsSet() throws Exception {
+    void aFormListsOptionsAndExplainsReadOnlyFields() throws Exception {
         open("config");
 
         browser.press("Change Log");
@@ -143,7 +143,7 @@ class ConfigurationPageTest extends PageTest {
     }
 
     @Test
-    void theJournalShowsWhoChangedWhatAndTakesItBack() throws Exception {
+    void theJournalListsChangesAndRevertsThem() throws Exception {
         open("config");
 
         browser.press("Journal");
@@ -151,12 +151,12 @@ class ConfigurationPageTest extends PageTest {
         browser.seeRows(
                 "Journal",
                 rows -> rows.element(1).asString().contains("Tags", "default", "berlin", "Applied on all 4 hosts"));
-        browser.see("Failed on edge-", "Changed again since");
+        browser.see("Failed on edge-", "Superseded");
         browser.press("Revert Tags");
-        browser.see("Take the change of Tags back?", "It stands in the journal like any other.");
+        browser.see("Revert the change to Tags?", "recorded in the journal");
         browser.press("Confirm");
 
-        browser.seeNo("Take the change of Tags back?");
+        browser.seeNo("Revert the change to Tags?");
         browser.see("admin");
         browser.seeRows("Journal", rows -> rows.hasSize(6));
         assertThat(browser.disabled("Revert Time servers")).isTrue();
@@ -164,7 +164,7 @@ class ConfigurationPageTest extends PageTest {
     }
 
     @Test
-    void aFollowerChangesItsOwnNameAndSaysWhereTheRestIsDone() throws Exception {
+    void aFollowerCanChangeOnlyHostLocalSettings() throws Exception {
         open("config-follower");
 
         assertThat(browser.disabled("Change Time servers")).isTrue();
@@ -173,18 +173,18 @@ class ConfigurationPageTest extends PageTest {
     }
 
     @Test
-    void aViewerIsToldWhoMayChangeSettings() throws Exception {
+    void aViewerCannotChangeSettings() throws Exception {
         agent.state.set("config");
         ObjectNode viewer = agent.state.get("session").deepCopy();
         agent.state.put("session", viewer.put("role", "viewer"));
 
         browser.open("/config");
 
-        assertThat(browser.why("Change Tags")).contains("Only an admin");
+        assertThat(browser.why("Change Tags")).contains("Only admins");
     }
 
     @Test
-    void theBannerIsReadBeforeSigningInAndTagsOnTheOverview() throws Exception {
+    void showsTheBannerBeforeSignInAndTagsOnTheOverview() throws Exception {
         agent.state.set("config");
         browser.open("/");
         browser.see("berlin", "line=4");

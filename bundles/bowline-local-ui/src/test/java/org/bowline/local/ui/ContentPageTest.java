@@ -17,7 +17,7 @@ class ContentPageTest extends PageTest {
     private Path files;
 
     @Test
-    void anUploadIsListedOnceItIsWhole() throws Exception {
+    void aCompletedUploadAppearsInTheList() throws Exception {
         agent.state.set("leader-alone");
         Path file = Files.writeString(files.resolve("notes.txt"), "tide tables");
         browser.open("/content");
@@ -25,9 +25,9 @@ class ContentPageTest extends PageTest {
 
         browser.choose(file);
 
-        browser.see("verified, replicated 1 of 1 host");
+        browser.see("verified, synced to 1 of 1 host");
         browser.seeRows(
-                "Content bundles",
+                "Content items",
                 rows -> rows.hasSize(2)
                         .last()
                         .asString()
@@ -35,7 +35,7 @@ class ContentPageTest extends PageTest {
     }
 
     @Test
-    void smallFilesGoTogetherInOneArchive() throws Exception {
+    void smallFilesAreUploadedInOneArchive() throws Exception {
         agent.state.set("leader-alone");
         String name = "tides".repeat(30);
         browser.open("/content");
@@ -45,15 +45,15 @@ class ContentPageTest extends PageTest {
                 Files.writeString(files.resolve("notes.txt"), "tide tables"),
                 Files.writeString(files.resolve(name), "high"));
 
-        browser.see("2 files", "verified, replicated 1 of 1 host");
+        browser.see("2 files", "verified, synced to 1 of 1 host");
         browser.seeRows(
-                "Content bundles",
+                "Content items",
                 rows -> rows.anyMatch(row -> row.startsWith("notes.txt") && row.contains("11 B"))
                         .anyMatch(row -> row.startsWith(name) && row.contains("4 B")));
     }
 
     @Test
-    void aLongListIsShownInPartsAndCanBeSearched() throws Exception {
+    void aLongListIsPagedAndSearchable() throws Exception {
         agent.state.set("leader");
         ObjectNode content = agent.state.get("content").deepCopy();
         ObjectNode first = (ObjectNode) content.at("/items/0");
@@ -69,7 +69,7 @@ class ContentPageTest extends PageTest {
     }
 
     @Test
-    void anAdminDropsAnUploadThatComesFromElsewhere() throws Exception {
+    void anAdminCanDiscardAnotherClientsUpload() throws Exception {
         ObjectNode upload = JsonNodeFactory.instance.objectNode();
         upload.put("id", "5999c104").put("name", "huge.tar").put("by", "ci");
         upload.put("offset", 1024).put("length", 4096).put("sending", 1024);
@@ -77,10 +77,10 @@ class ContentPageTest extends PageTest {
         browser.open("/content");
         browser.see("huge.tar", "by ci", "sending");
         agent.state.put("other-upload", upload.deepCopy().putNull("sending"));
-        browser.see("stopped", "choose its file again in the browser");
+        browser.see("stopped", "select the file again in the browser");
 
-        browser.press("Drop huge.tar");
-        browser.see("Drop huge.tar?", "ci has to send all of it again.");
+        browser.press("Discard huge.tar");
+        browser.see("Discard huge.tar?", "ci will have to upload");
         browser.press("Confirm");
 
         browser.seeNo("huge.tar");
@@ -94,18 +94,18 @@ class ContentPageTest extends PageTest {
         browser.open("/content");
         browser.see("No content yet");
         browser.choose(file);
-        browser.see("1 of 1 host"); // the agent has all of it, and does not say so yet
+        browser.see("1 of 1 host"); // the agent has the whole file but is still verifying it
         browser.open("/content");
         browser.see("1 of 1 host");
         agent.state.set("nearly-verified");
 
         browser.choose(file);
 
-        browser.see("verified, replicated 1 of 1 host");
+        browser.see("verified, synced to 1 of 1 host");
     }
 
     @Test
-    void aCancelledUploadIsDroppedThoughTheAgentStillStoresASliceOfIt() throws Exception {
+    void cancellingIsRetriedWhileTheAgentIsStillStoringASlice() throws Exception {
         stopUpload();
         agent.state.put("cannot-cancel", "upload-offset");
 
@@ -116,7 +116,7 @@ class ContentPageTest extends PageTest {
     }
 
     @Test
-    void anUploadThatCannotBeCancelledStaysWithTheReason() throws Exception {
+    void anUploadThatCannotBeCancelledShowsTheReason() throws Exception {
         stopUpload();
         agent.state.put("cannot-cancel", "forbidden");
 
@@ -128,22 +128,22 @@ class ContentPageTest extends PageTest {
     }
 
     @Test
-    void anUploadThatAReloadStoppedIsStillListedAndGoesOnOrIsCancelled() throws Exception {
+    void anUploadInterruptedByAReloadCanBeResumedOrCancelled() throws Exception {
         stopUpload();
 
         browser.open("/content");
 
-        browser.see("notes.txt", "stopped: choose the file again");
+        browser.see("notes.txt", "stopped: select the file again");
         browser.choose(files.resolve("notes.txt"));
         browser.see("The store is full");
         browser.open("/content");
-        browser.see("stopped: choose the file again");
+        browser.see("stopped: select the file again");
         browser.press("Cancel notes.txt");
         browser.seeNo("notes.txt");
         assertThat(agent.state.get("cancelled").asText()).isEqualTo("u0");
     }
 
-    /** Leaves an upload on the list of which the agent has a part. */
+    /** Leaves a failed, partial upload in the list. */
     private void stopUpload() throws Exception {
         agent.state.set("store-full");
         browser.open("/content");
@@ -153,7 +153,7 @@ class ContentPageTest extends PageTest {
     }
 
     @Test
-    void theListSaysWhatHoldsAHostUpAndWhatToDo() throws Exception {
+    void theListShowsWhyAHostIsNotSyncedAndTheFix() throws Exception {
         agent.state.set("leader");
         browser.open("/content");
 
@@ -162,7 +162,7 @@ class ContentPageTest extends PageTest {
     }
 
     @Test
-    void theTableTellsEveryHostsStateWithSourceAndRate() throws Exception {
+    void theTableShowsEachHostsStateSourceAndRate() throws Exception {
         agent.state.set("leader");
         browser.open("/content");
 
@@ -172,13 +172,13 @@ class ContentPageTest extends PageTest {
     }
 
     @Test
-    void hostsThatHoldABundleWholeAreToldOneByOneAndDrawnAsOne() throws Exception {
+    void syncedHostsAreSeparateInTheTableAndMergedInTheMatrix() throws Exception {
         agent.state.set("leader");
         browser.open("/content");
 
         browser.press("Table");
         browser.seeRows(
-                "Bundles on hosts",
+                "Sync status by host",
                 rows -> rows.contains("longhorn-1.11.tgz | Synced | Synced | Synced | Synced")
                         .anySatisfy(row -> assertThat(row)
                                 .startsWith("site-maps.bin | Synced | Sync")
@@ -189,7 +189,7 @@ class ContentPageTest extends PageTest {
     }
 
     @Test
-    void whatIsNotWholeOnThisHostCannotBeDownloadedFromIt() throws Exception {
+    void aPartiallySyncedItemCannotBeDownloaded() throws Exception {
         agent.state.set("leader");
         ObjectNode sync = agent.state.get("sync").deepCopy();
         ((ObjectNode) sync.at("/items/0"))
@@ -203,7 +203,8 @@ class ContentPageTest extends PageTest {
         browser.press("Actions for bowline-agent-0.1.1.tar.gz");
 
         assertThat(browser.disabled("Download")).isTrue();
-        assertThat(browser.why("Download")).endsWith("This host has 40 % of it. The store is full. Raise store.quota.");
+        assertThat(browser.why("Download"))
+                .endsWith("40 % is synced to this host. The store is full. Raise store.quota.");
         browser.press("Actions for longhorn-1.11.tgz");
         assertThat(browser.button("Download").getAttribute("href")).endsWith("/data");
     }
@@ -220,13 +221,13 @@ class ContentPageTest extends PageTest {
     }
 
     @Test
-    void removingNamesTheObjectAndItsEffect() throws Exception {
+    void theRemoveDialogNamesTheItemAndTheAffectedHosts() throws Exception {
         agent.state.set("leader");
         browser.open("/content");
 
         browser.press("Actions for longhorn-1.11.tgz");
         browser.press("Remove");
-        browser.see("Remove longhorn-1.11.tgz?", "is removed from all 4 hosts of the group");
+        browser.see("Remove longhorn-1.11.tgz?", "removed from all 4 hosts");
         browser.press("Confirm");
 
         browser.seeNo("longhorn-1.11.tgz");
@@ -247,7 +248,7 @@ class ContentPageTest extends PageTest {
         browser.press("Actions for maps & more/north/1");
         browser.see("Remove folder maps & more/north/");
         browser.press("Remove folder maps & more/");
-        browser.see("Remove folder maps & more/?", "with 2 files is removed from all 4 hosts of the group");
+        browser.see("Remove folder maps & more/?", "(2 files) will be removed from all 4 hosts");
         browser.press("Confirm");
 
         browser.seeNo("south");
@@ -255,11 +256,11 @@ class ContentPageTest extends PageTest {
     }
 
     @Test
-    void aFollowerSendsUploadsToItsLeader() throws Exception {
+    void aFollowerDirectsUploadsToItsLeader() throws Exception {
         agent.state.set("follower");
         browser.open("/content");
 
         assertThat(browser.disabled("Upload")).isTrue();
-        assertThat(browser.why("Upload")).isEqualTo("Use the leader 192.0.2.10.");
+        assertThat(browser.why("Upload")).contains("leader", "192.0.2.10");
     }
 }

@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Test;
 
 class DiagnosticsPageTest extends PageTest {
     @Test
-    void everyHostTellsItsHealthAndWhatToDo() throws Exception {
+    void showsEachHostsHealthAndTheFix() throws Exception {
         agent.state.set("leader");
         browser.open("/diagnostics");
 
@@ -17,23 +17,23 @@ class DiagnosticsPageTest extends PageTest {
                 rows -> rows.anySatisfy(row -> assertThat(row).contains("edge-1 this host", "Healthy", "now"))
                         .anySatisfy(row -> assertThat(row)
                                 .contains("edge-4-warehouse", "Unreachable since")
-                                .contains("Check that it runs, and the network")));
+                                .contains("Check that the host is running")));
     }
 
     @Test
-    void aCheckDialsAHostAddressByAddress() throws Exception {
+    void aCheckTestsEachAddressOfAHost() throws Exception {
         agent.state.set("leader");
         browser.open("/diagnostics");
-        assertThat(browser.why("Run check of edge-1")).isEqualTo("This page comes from this very host.");
+        assertThat(browser.why("Run check on edge-1")).contains("already connected");
 
-        browser.press("Run check of edge-4-warehouse");
+        browser.press("Run check on edge-4-warehouse");
 
-        browser.see("192.0.2.13:5082 silent", "Connection timed out.");
+        browser.see("192.0.2.13:5082 unreachable", "Connection timed out.");
         browser.see("198.51.100.13:5082 in 4 ms", "follows edge-1 in generation 1");
     }
 
     @Test
-    void allHostsAreCheckedThoughOnlyAFewAtATime() throws Exception {
+    void checkAllCoversMoreHostsThanItsConcurrencyLimit() throws Exception {
         agent.state.set("leader");
         ObjectNode hosts = agent.state.get("hosts").deepCopy();
         for (int i = 5; i <= 9; i++) {
@@ -52,24 +52,24 @@ class DiagnosticsPageTest extends PageTest {
     }
 
     @Test
-    void aHostAloneHasNobodyToCheck() throws Exception {
+    void checkAllIsDisabledOnAStandaloneHost() throws Exception {
         browser.open("/diagnostics");
 
-        assertThat(browser.why("Check all")).isEqualTo("This host is linked to no other.");
+        assertThat(browser.why("Check all")).isEqualTo("No other hosts are linked.");
     }
 
     @Test
-    void anotherTransportIsPreferredAfterConfirm() throws Exception {
+    void changesThePreferredTransportAfterConfirmation() throws Exception {
         agent.state.set("leader");
         browser.open("/diagnostics");
         browser.see("This host prefers TLS");
         browser.seeRows(
                 "Transport",
                 rows -> rows.contains("edge-2 | TLS", "edge-3 | SSH and TLS")
-                        .contains("edge-4-warehouse | not connected now"));
+                        .contains("edge-4-warehouse | not connected"));
 
         browser.press("Prefer SSH");
-        browser.see("Prefer SSH?", "Nobody is unlinked");
+        browser.see("Prefer SSH?", "All hosts stay linked");
         browser.press("Confirm");
 
         browser.see("This host prefers SSH");
@@ -78,11 +78,11 @@ class DiagnosticsPageTest extends PageTest {
     }
 
     @Test
-    void aTransportThatIsNotOfferedSaysHowItWouldBe() throws Exception {
+    void aDisabledTransportShowsHowToEnableIt() throws Exception {
         browser.open("/diagnostics");
 
         assertThat(browser.why("Prefer SSH"))
-                .contains("does not offer SSH", "transports: [tls, ssh]", "restart the agent");
+                .contains("SSH is not enabled", "transports: [tls, ssh]", "restart the agent");
     }
 
     @Test
@@ -94,13 +94,13 @@ class DiagnosticsPageTest extends PageTest {
         agent.state.set("viewer");
         browser.open("/diagnostics");
 
-        assertThat(browser.why("State dump")).contains("Only an admin may have it");
+        assertThat(browser.why("State dump")).contains("Only admins");
     }
 
     @Test
-    void bundlesOfThisHostStandThere() throws Exception {
+    void listsTheOsgiBundlesOfThisHost() throws Exception {
         browser.open("/diagnostics");
 
-        browser.see("Bundles and components", "org.bowline.pairing", "2 components");
+        browser.see("OSGi bundles and components", "org.bowline.pairing", "2 components");
     }
 }

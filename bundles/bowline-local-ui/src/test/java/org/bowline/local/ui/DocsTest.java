@@ -54,6 +54,6 @@ class DocsTest extends PageTest {
 
         browser.seeHeading("Clusters and what they run");
         assertThat(browser.attribute(".docs nav a[aria-current]", "href")).isEqualTo("/docs/workloads");
-        browser.seeNo("What this page is for");
+        browser.seeNo("About this page");
     }
 }

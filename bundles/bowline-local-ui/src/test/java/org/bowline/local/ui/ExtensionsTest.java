@@ -7,7 +7,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** Modules add to an open page, written as a plug-in would write them: by hand, without a build step. */
+/** Tests extensions on an open page. They are plain JavaScript without a build step, as in a plug-in. */
 class ExtensionsTest extends PageTest {
     private static final String HELLO = """
             import { h, Card, PageHead, useTopic } from 'bowline';
@@ -56,7 +56,7 @@ class ExtensionsTest extends PageTest {
         browser.see("How to greet.");
 
         agent.uninstall("acme.hello");
-        browser.see("Nothing here");
+        browser.see("Page not found");
         browser.press("Diagnostics");
         browser.press("Help");
         browser.see("diag:ping HOST");
@@ -81,7 +81,7 @@ class ExtensionsTest extends PageTest {
         browser.open("/hosts").see("Wave");
 
         signInAs("viewer");
-        browser.open("/hello").see("This needs the role operator");
+        browser.open("/hello").see("requires the operator role");
         browser.press("Linked Edge Hosts");
 
         browser.see("Lead a group");
@@ -89,7 +89,7 @@ class ExtensionsTest extends PageTest {
     }
 
     @Test
-    void aModuleNamesItsAuditedActions() throws Exception {
+    void aModuleProvidesTitlesForItsAuditedActions() throws Exception {
         agent.state.set("activity");
         ObjectNode audit = agent.state.get("audit").deepCopy();
         audit.findParents("action").forEach(event -> ((ObjectNode) event).put("action", "hello.say"));

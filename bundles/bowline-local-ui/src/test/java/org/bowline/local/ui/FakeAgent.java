@@ -18,14 +18,14 @@ import org.eclipse.jetty.server.ServerConnector;
 import org.eclipse.jetty.util.thread.QueuedThreadPool;
 
 /**
- * An agent as the page sees it: the real {@link UiServlet} and a REST API with canned answers on one loopback port. Run
- * {@link #main} to look at the Local UI in a browser; {@code /fake/<state>} changes what it shows.
+ * A fake agent that serves the real {@link UiServlet} and a REST API with canned responses on a loopback port. Run
+ * {@link #main} to view the Local UI in a browser; {@code /fake/<state>} switches its state.
  */
 final class FakeAgent implements AutoCloseable {
-    /** As many as an agent has. */
+    /** The size of a real agent's HTTP thread pool. */
     static final int THREADS = 24;
 
-    /** The documentation in the bundle of the Local UI. */
+    /** The documentation that ships with the Local UI module. */
     private static final UiModule OWN = new UiModule("org.bowline.local.ui", documents());
 
     private final Server server = new Server(new QueuedThreadPool(THREADS));
@@ -40,7 +40,7 @@ final class FakeAgent implements AutoCloseable {
         modules.put(0, OWN);
         connector.setHost("127.0.0.1");
         connector.setPort(port);
-        connector.setAcceptedSendBufferSize(16 << 10); // a loopback's own takes whole files
+        connector.setAcceptedSendBufferSize(16 << 10); // the default loopback buffer would hold a whole file
         server.addConnector(connector);
         ServletContextHandler context = new ServletContextHandler("/");
         Map<String, HttpServlet> servlets = Map.of(
@@ -65,7 +65,7 @@ final class FakeAgent implements AutoCloseable {
         return documents;
     }
 
-    /** Installs or replaces a bundle that has these texts in its {@code bowline-ui} folder. */
+    /** Installs or replaces a module with these files in its {@code bowline-ui} directory. */
     UiModule.View install(String name, Map<String, String> files) {
         Map<String, byte[]> content = new TreeMap<>();
         files.forEach((path, text) -> content.put(path, text.getBytes(StandardCharsets.UTF_8)));

@@ -16,7 +16,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import org.bowline.base.archive.TarReader;
 
-/** {@code /api/v1/*} with answers of the state; acts move the state on. */
+/** Serves {@code /api/v1/*} from a {@link FakeState}. Modifying requests switch to the next state. */
 final class FakeApi extends HttpServlet {
     private static final long serialVersionUID = 1L;
 
@@ -36,7 +36,7 @@ final class FakeApi extends HttpServlet {
     protected void service(HttpServletRequest request, HttpServletResponse response) throws IOException {
         String path = request.getPathInfo() == null ? "" : request.getPathInfo();
         String call = request.getMethod() + " " + path;
-        if (isDoubted(call, request)) {
+        if (failsCsrfCheck(call, request)) {
             problem(response, "cross-site");
             return;
         }
@@ -50,19 +50,19 @@ final class FakeApi extends HttpServlet {
             return;
         }
         if (path.startsWith("/audit")) {
-            new FakeAudit(state).answer(path, request, this, response);
+            new FakeAudit(state).respond(path, request, this, response);
             return;
         }
         if (path.startsWith("/updates") || path.endsWith("/bundles")) {
-            new FakeUpdates(state).answer(call, request, this, response);
+            new FakeUpdates(state).respond(call, request, this, response);
             return;
         }
         if (path.startsWith("/cluster")) {
-            new FakeClusterApi(state).answer(call, request, this, response);
+            new FakeClusterApi(state).respond(call, request, this, response);
             return;
         }
         if (path.startsWith("/config")) {
-            new FakeConfig(state).answer(call, request, this, response);
+            new FakeConfig(state).respond(call, request, this, response);
             return;
         }
         if ("true".equals(request.getParameter("dryRun"))) {
@@ -72,37 +72,37 @@ final class FakeApi extends HttpServlet {
         switch (call) {
             case "POST /setup" -> setup(body(request), response);
             case "POST /session" -> signIn(body(request), response);
-            case "DELETE /session" -> act(response, "signed-out");
+            case "DELETE /session" -> advance(response, "signed-out");
             case "GET /session" -> session(request, response);
-            case "POST /leader" -> act(response, "leader-alone");
-            case "DELETE /leader", "DELETE /link" -> act(response, "standalone");
+            case "POST /leader" -> advance(response, "leader-alone");
+            case "DELETE /leader", "DELETE /link" -> advance(response, "standalone");
             case "POST /link/preview" -> preview(body(request), response);
             case "POST /link" -> link(body(request), response);
             case "PUT /link/transport" -> prefer(body(request), response);
             case "POST /sync/retry" -> response.setStatus(204);
-            case "POST /leader/takeover" -> act(response, "took-over");
-            case "POST /leader/yield" -> act(response, "yielded");
+            case "POST /leader/takeover" -> advance(response, "took-over");
+            case "POST /leader/yield" -> advance(response, "yielded");
             default -> other(call, path, request, response);
         }
     }
 
-    /** Whether something would be changed that the session's own page did not ask for. */
-    private boolean isDoubted(String call, HttpServletRequest request) {
+    /** Whether this is a modifying request without the session's CSRF token. */
+    private boolean failsCsrfCheck(String call, HttpServletRequest request) {
         boolean open = call.matches("(GET|HEAD) .*|POST /(session|setup)");
         String csrf = state.get("session").path("csrf").asText("");
         return !open && !csrf.equals(request.getHeader("X-Bowline-Csrf"));
     }
 
-    /** What an act would do; nothing is changed by asking. */
+    /** Responds to a dry run without changing the state. */
     private void plan(String call, HttpServletRequest request, HttpServletResponse response) throws IOException {
-        String act = switch (call) {
+        String action = switch (call) {
             case "POST /leader/takeover" -> "take-over";
             case "POST /leader/yield" -> "yield";
             case "DELETE /leader" -> "stop-leading";
             case "DELETE /link" -> "unlink-this";
             default -> planned(call, request.getParameter("forget"));
         };
-        answer(response, 200, state.get("plans").path(act));
+        respond(response, 200, state.get("plans").path(action));
     }
 
     private static String planned(String call, String forget) {
@@ -123,28 +123,28 @@ final class FakeApi extends HttpServlet {
             drop("content", item -> item.path("name").asText().startsWith(request.getParameter("folder")));
             response.setStatus(204);
         } else if (call.startsWith("DELETE /hosts/")) {
-            act(response, request.getParameter("forget") == null ? "leader-alone" : "forgotten");
+            advance(response, request.getParameter("forget") == null ? "leader-alone" : "forgotten");
         } else if (call.startsWith("POST /hosts/") && call.endsWith("/check")) {
-            answer(response, 200, state.get("check"));
+            respond(response, 200, state.get("check"));
         } else if (call.startsWith("DELETE /operations/")) {
-            act(response, "cancelled");
+            advance(response, "cancelled");
         } else if (call.startsWith("DELETE /group/aside/")) {
             state.put("aside", json.createObjectNode().set("items", json.createArrayNode()));
             response.setStatus(204);
         } else if (call.equals("GET /group/aside")) {
             if (state.get("session").path("role").asText().equals("admin")) {
-                answer(response, 200, state.get("aside"));
+                respond(response, 200, state.get("aside"));
             } else {
                 problem(response, "forbidden");
             }
         } else if (call.startsWith("GET ") && !state.get(path.substring(1)).isNull()) {
-            answer(response, 200, state.said(path.substring(1)));
+            respond(response, 200, state.asSent(path.substring(1)));
         } else {
             problem(response, "not-found");
         }
     }
 
-    /** What the host dials moves over, as it does on an agent. */
+    /** Switches all connections to the preferred transport, as a real agent does. */
     private void prefer(JsonNode body, HttpServletResponse response) throws IOException {
         String preferred = body.path("preferred").asText();
         ObjectNode now = state.get("link/transport").deepCopy();
@@ -153,10 +153,10 @@ final class FakeApi extends HttpServlet {
             ((ObjectNode) host).putArray("transports").add(preferred);
         }
         state.put("link/transport", now);
-        answer(response, 200, now);
+        respond(response, 200, now);
     }
 
-    void act(HttpServletResponse response, String next) {
+    void advance(HttpServletResponse response, String next) {
         state.set(next);
         response.setStatus(204);
     }
@@ -167,14 +167,14 @@ final class FakeApi extends HttpServlet {
         } else if (body.path("code").asText().equals("WRONG")) {
             problem(response, "setup-code-wrong");
         } else {
-            act(response, "set-up");
+            advance(response, "set-up");
         }
     }
 
     private void signIn(JsonNode body, HttpServletResponse response) throws IOException {
         if (body.path("password").asText().equals(GOOD_PASSWORD)) {
             state.set("signed-in");
-            answer(response, 200, state.get("session"));
+            respond(response, 200, state.get("session"));
         } else {
             problem(response, "sign-in-failed");
         }
@@ -185,7 +185,7 @@ final class FakeApi extends HttpServlet {
             state.put("attended", "yes");
         }
         if (state.get("session").isObject()) {
-            answer(response, 200, state.get("session"));
+            respond(response, 200, state.get("session"));
         } else {
             problem(response, "sign-in-required");
         }
@@ -196,7 +196,7 @@ final class FakeApi extends HttpServlet {
             problem(response, "token-expired");
         } else {
             state.set("linking");
-            answer(response, 202, state.get("link").path("last"));
+            respond(response, 202, state.get("link").path("last"));
         }
     }
 
@@ -211,7 +211,7 @@ final class FakeApi extends HttpServlet {
         } else if (!token.startsWith("{")) {
             problem(response, "token-not-base64");
         } else {
-            answer(response, 200, state.get(token.contains("\"other\"") ? "refused" : "preview"));
+            respond(response, 200, state.get(token.contains("\"other\"") ? "refused" : "preview"));
         }
     }
 
@@ -220,7 +220,7 @@ final class FakeApi extends HttpServlet {
             ObjectNode open = JsonNodeFactory.instance.objectNode();
             JsonNode other = state.get("other-upload");
             open.putArray("items").addAll(other.isObject() ? List.of(other) : List.of());
-            answer(response, 200, open);
+            respond(response, 200, open);
             return;
         }
         if (call.equals("PUT /uploads")) {
@@ -276,7 +276,7 @@ final class FakeApi extends HttpServlet {
         response.setStatus(204);
     }
 
-    /** Reads the archive as the agent does. */
+    /** Unpacks the archive as a real agent does. */
     private void unpack(HttpServletRequest request, HttpServletResponse response) throws IOException {
         TarReader tar = new TarReader(request.getInputStream(), IOException::new, path -> true);
         for (var member = tar.next(); member.isPresent(); member = tar.next()) {
@@ -287,10 +287,10 @@ final class FakeApi extends HttpServlet {
         }
         ObjectNode unpacked = state.get("content").deepCopy();
         unpacked.putArray("noSpaceOn");
-        answer(response, 201, unpacked);
+        respond(response, 201, unpacked);
     }
 
-    /** Refused once with what the state says. */
+    /** Cancels an upload, or fails once with the problem code in {@code cannot-cancel}. */
     private void cancel(String id, HttpServletResponse response) throws IOException {
         String refusal = state.get("cannot-cancel").asText("");
         if (!refusal.isEmpty()) {
@@ -342,10 +342,10 @@ final class FakeApi extends HttpServlet {
     void problem(HttpServletResponse response, String code) throws IOException {
         JsonNode problem = state.get("problems").path(code);
         response.setContentType("application/problem+json");
-        answer(response, problem.path("status").asInt(500), problem);
+        respond(response, problem.path("status").asInt(500), problem);
     }
 
-    void answer(HttpServletResponse response, int status, JsonNode body) throws IOException {
+    void respond(HttpServletResponse response, int status, JsonNode body) throws IOException {
         response.setStatus(status);
         if (response.getContentType() == null) {
             response.setContentType("application/json");

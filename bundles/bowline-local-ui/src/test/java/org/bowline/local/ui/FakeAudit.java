@@ -7,9 +7,10 @@ import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
 
-/** {@code /api/v1/audit}: one page of lines, one page of older ones, and verdicts by host. */
+/** Serves {@code /api/v1/audit}: a page of recent entries, a page of older ones, and verification results. */
 record FakeAudit(FakeState state) {
-    void answer(String path, HttpServletRequest request, FakeApi api, HttpServletResponse response) throws IOException {
+    void respond(String path, HttpServletRequest request, FakeApi api, HttpServletResponse response)
+            throws IOException {
         JsonNode page = state.get(request.getParameter("before") == null ? "audit" : "audit-older");
         if (page.has("problem")) {
             api.problem(response, page.path("problem").asText());
@@ -18,13 +19,13 @@ record FakeAudit(FakeState state) {
         if (path.equals("/audit/verify")) {
             JsonNode verdict = state.get("verdicts").path(request.getParameter("host"));
             if (verdict.isObject()) {
-                api.answer(response, 200, verdict);
+                api.respond(response, 200, verdict);
             } else {
                 api.problem(response, "peer-unreachable");
             }
             return;
         }
-        api.answer(response, 200, filtered(page.deepCopy(), request));
+        api.respond(response, 200, filtered(page.deepCopy(), request));
     }
 
     private ObjectNode filtered(ObjectNode page, HttpServletRequest request) {
@@ -40,8 +41,8 @@ record FakeAudit(FakeState state) {
     }
 
     private static boolean differs(JsonNode value, HttpServletRequest request, String filter) {
-        String wanted = request.getParameter(filter);
-        String said = value.asText();
-        return wanted != null && !said.equals(wanted) && !said.startsWith(wanted + ".");
+        String expected = request.getParameter(filter);
+        String actual = value.asText();
+        return expected != null && !actual.equals(expected) && !actual.startsWith(expected + ".");
     }
 }

@@ -5,34 +5,35 @@ import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
 
-/** {@code /api/v1/cluster}: orders move the state on, and what was ordered last can be read. */
+/** Serves {@code /api/v1/cluster}. Modifying requests switch to the next state and record their body. */
 record FakeClusterApi(FakeState state) {
-    void answer(String call, HttpServletRequest request, FakeApi api, HttpServletResponse response) throws IOException {
+    void respond(String call, HttpServletRequest request, FakeApi api, HttpServletResponse response)
+            throws IOException {
         if (call.equals("GET /cluster")) {
             if (state.get("cluster").isNull()) {
                 api.problem(response, "being-updated");
             } else {
-                api.answer(response, 200, state.get("cluster"));
+                api.respond(response, 200, state.get("cluster"));
             }
             return;
         }
-        String act = act(call);
+        String action = action(call);
         if ("true".equals(request.getParameter("dryRun"))) {
-            api.answer(response, 200, state.get("cluster-plans").path(act));
+            api.respond(response, 200, state.get("cluster-plans").path(action));
             return;
         }
         JsonNode body = api.body(request);
         state.put("ordered", body);
         state.set(
-                switch (act) {
+                switch (action) {
                     case "create" -> "cluster-forming";
                     case "delete" -> "cluster-deleting";
                     default -> "cluster-scaling";
                 });
-        api.answer(response, 202, state.get("cluster"));
+        api.respond(response, 202, state.get("cluster"));
     }
 
-    private static String act(String call) {
+    private static String action(String call) {
         return switch (call) {
             case "POST /cluster" -> "create";
             case "DELETE /cluster" -> "delete";

@@ -9,21 +9,22 @@ import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
 import java.util.Map;
 
-/** {@code /api/v1/config}: changes are made to what the state shows. */
+/** Serves {@code /api/v1/config}, and applies changes to the fake state. */
 record FakeConfig(FakeState state) {
     private static final String JOURNAL = "config/journal";
 
-    void answer(String call, HttpServletRequest request, FakeApi api, HttpServletResponse response) throws IOException {
+    void respond(String call, HttpServletRequest request, FakeApi api, HttpServletResponse response)
+            throws IOException {
         boolean dryRun = "true".equals(request.getParameter("dryRun"));
         if (call.equals("GET /config")) {
-            api.answer(response, 200, state.get("config"));
+            api.respond(response, 200, state.get("config"));
         } else if (call.equals("GET /config/journal")) {
-            api.answer(response, 200, state.get(JOURNAL));
+            api.respond(response, 200, state.get(JOURNAL));
         } else if (call.startsWith("PUT /config/")) {
             JsonNode values = api.body(request).path("values");
             ObjectNode setting = setting(call.substring("PUT /config/".length()));
             if (dryRun) {
-                api.answer(response, 200, plan(setting, values));
+                api.respond(response, 200, plan(setting, values));
             } else {
                 change(setting, values, request.getHeader("If-Match"), api, response);
             }
@@ -33,10 +34,10 @@ record FakeConfig(FakeState state) {
             line.path("fields").forEach(field -> before.set(field.path("field").asText(), field.path("from")));
             ObjectNode setting = setting(line.path("pid").asText());
             if (dryRun) {
-                api.answer(response, 200, plan(setting, before));
+                api.respond(response, 200, plan(setting, before));
             } else {
                 put(setting, before);
-                api.answer(response, 200, setting);
+                api.respond(response, 200, setting);
             }
         }
     }
@@ -89,14 +90,14 @@ record FakeConfig(FakeState state) {
             ObjectNode stale = state.get("config-stale").deepCopy();
             stale.set("current", setting);
             stale.set("wanted", values);
-            api.answer(response, 412, stale);
+            api.respond(response, 412, stale);
             return;
         }
         put(setting, values);
-        api.answer(response, 200, setting);
+        api.respond(response, 200, setting);
     }
 
-    /** With a line in the journal. */
+    /** Applies the values and adds a journal entry. */
     private void put(ObjectNode setting, JsonNode values) {
         ObjectNode line = plan(setting, values);
         ObjectNode journal = state.get(JOURNAL).deepCopy();

@@ -6,8 +6,8 @@ import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
 
 /**
- * {@code GET /fake/<state>} changes what the fake agent shows, while pages are open; {@code GET /fake/end} ends the
- * event streams; {@code GET /fake/events?from=<n>} answers the events after the nth.
+ * {@code GET /fake/<state>} switches the fake agent's state while pages are open. {@code GET /fake/end} closes the
+ * event streams. {@code GET /fake/events?from=<n>} returns the events after the first n.
  */
 final class FakeControl extends HttpServlet {
     private static final long serialVersionUID = 1L;

@@ -5,7 +5,7 @@ import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
 
-/** {@code GET /api/v1/events}: a snapshot, then what changes. */
+/** Serves {@code GET /api/v1/events}: a snapshot, followed by each change. */
 final class FakeEvents extends HttpServlet {
     private static final long serialVersionUID = 1L;
 

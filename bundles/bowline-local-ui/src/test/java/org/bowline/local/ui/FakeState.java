@@ -18,14 +18,14 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 
 /**
- * What the fake agent answers: whole answers out of {@code states.json}, {@code faults.json}, {@code updates.json},
- * {@code cluster.json} and {@code config.json}, by subject. A state changes some of them. Safe for use by any thread.
+ * The fake agent's responses, by subject. Named states in {@code states.json}, {@code faults.json},
+ * {@code updates.json}, {@code cluster.json} and {@code config.json} each replace some of them. Thread-safe.
  */
 final class FakeState {
     static final List<String> SUBJECTS = List.of(
             "hosts", "leader", "link", "content", "sync", "aside", "updates", "cluster", "config", "ui", "greeting");
 
-    /** Takes one event as it goes over the wire. */
+    /** Receives events in their wire format. */
     interface Sink {
         void write(String event) throws IOException;
     }
@@ -40,7 +40,7 @@ final class FakeState {
     private final Map<String, JsonNode> now = new LinkedHashMap<>();
 
     /** All events since the start, for browsers that poll. Guarded by this. */
-    private final ArrayNode told = json.createArrayNode();
+    private final ArrayNode history = json.createArrayNode();
 
     FakeState() {
         read("/states.json");
@@ -51,7 +51,7 @@ final class FakeState {
         set("standalone");
     }
 
-    /** Takes the states of that file; one that is there already gets more subjects. */
+    /** Loads the states from a file, and merges them into existing states with the same name. */
     private void read(String file) {
         try (InputStream in = FakeState.class.getResourceAsStream(file)) {
             json.readTree(in)
@@ -77,12 +77,12 @@ final class FakeState {
         return now.getOrDefault(subject, json.nullNode());
     }
 
-    /** For what the fake agent does rather than shows; an empty text ends it. */
+    /** Sets a flag that controls the fake agent's behaviour. An empty text clears it. */
     void put(String subject, String text) {
         put(subject, TextNode.valueOf(text));
     }
 
-    /** Keeps the caller waiting as long as that subject has that text. */
+    /** Blocks for as long as the subject has this value. */
     synchronized void waitWhile(String subject, String text) {
         try {
             while (get(subject).asText("").equals(text)) {
@@ -99,32 +99,32 @@ final class FakeState {
             notifyAll();
         }
         if (SUBJECTS.contains(subject)) {
-            JsonNode said = said(subject);
-            tell(subject, said);
-            String event = event(subject, said);
+            JsonNode sent = asSent(subject);
+            record(subject, sent);
+            String event = event(subject, sent);
             streams.forEach(stream -> stream.add(event));
         }
     }
 
-    /** Lets the open streams end, as a restart of the agent does. */
+    /** Closes the open streams, as a restart of the agent would. */
     void end() {
-        tell("end", json.nullNode());
+        record("end", json.nullNode());
         streams.forEach(stream -> stream.add(END));
     }
 
-    private synchronized void tell(String name, JsonNode data) {
-        told.addObject().put("name", name).set("data", data);
+    private synchronized void record(String name, JsonNode data) {
+        history.addObject().put("name", name).set("data", data);
     }
 
-    /** The events after that many; the snapshot for one who has none. */
+    /** Returns the events after the first {@code from}, or a snapshot if {@code from} is negative. */
     synchronized String since(int from) {
-        ObjectNode answer = json.createObjectNode().put("next", told.size());
+        ObjectNode answer = json.createObjectNode().put("next", history.size());
         ArrayNode events = answer.putArray("events");
         if (from < 0) {
             events.addObject().put("name", "snapshot").set("data", snapshot());
         } else {
-            for (int i = from; i < told.size(); i++) {
-                events.add(told.get(i));
+            for (int i = from; i < history.size(); i++) {
+                events.add(history.get(i));
             }
         }
         return answer.toString();
@@ -132,12 +132,12 @@ final class FakeState {
 
     private ObjectNode snapshot() {
         ObjectNode snapshot = json.createObjectNode();
-        SUBJECTS.forEach(subject -> snapshot.set(subject, said(subject)));
+        SUBJECTS.forEach(subject -> snapshot.set(subject, asSent(subject)));
         return snapshot;
     }
 
-    /** As a page is told of it: what is synced has no row. */
-    JsonNode said(String subject) {
+    /** Returns a subject as the page receives it: synced entries have no row. */
+    JsonNode asSent(String subject) {
         JsonNode value = get(subject);
         if (!subject.equals("sync")) {
             return value;
@@ -150,7 +150,7 @@ final class FakeState {
         return brief;
     }
 
-    /** Sends the snapshot and what follows, until the browser or the state ends it. */
+    /** Sends a snapshot and then each event, until the browser disconnects or {@link #end} is called. */
     void stream(Sink sink) throws IOException {
         BlockingQueue<String> events = new LinkedBlockingQueue<>();
         streams.add(events);

@@ -6,34 +6,35 @@ import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
 
-/** {@code /api/v1/updates} and {@code /api/v1/hosts/<id>/bundles}: acts move the state on. */
+/** Serves {@code /api/v1/updates} and {@code /api/v1/hosts/<id>/bundles}. Modifying requests switch the state. */
 record FakeUpdates(FakeState state) {
-    void answer(String call, HttpServletRequest request, FakeApi api, HttpServletResponse response) throws IOException {
+    void respond(String call, HttpServletRequest request, FakeApi api, HttpServletResponse response)
+            throws IOException {
         boolean dryRun = "true".equals(request.getParameter("dryRun"));
         switch (call) {
             case "GET /updates" -> view(api, response);
             case "POST /updates" -> {
-                JsonNode asked = api.body(request);
-                if (!asked.path("release").asText().startsWith("sha256:")) {
+                JsonNode body = api.body(request);
+                if (!body.path("release").asText().startsWith("sha256:")) {
                     api.problem(response, "not-found");
                 } else if (dryRun) {
-                    api.answer(response, 200, state.get("update-plans").path("out"));
+                    api.respond(response, 200, state.get("update-plans").path("out"));
                 } else {
-                    state.put("ordered", asked);
-                    api.act(response, "rollout");
+                    state.put("ordered", body);
+                    api.advance(response, "rollout");
                 }
             }
             case "POST /updates/3/rollback" -> {
                 if (dryRun) {
-                    api.answer(response, 200, state.get("update-plans").path("back"));
+                    api.respond(response, 200, state.get("update-plans").path("back"));
                 } else {
-                    api.act(response, "rolled-back");
+                    api.advance(response, "rolled-back");
                 }
             }
-            case "POST /updates/3/pause" -> api.act(response, "rollout-paused");
-            case "POST /updates/3/resume" -> api.act(response, "rollout");
+            case "POST /updates/3/pause" -> api.advance(response, "rollout-paused");
+            case "POST /updates/3/resume" -> api.advance(response, "rollout");
             case "POST /updates/freeze" -> freeze(api.body(request), api, response);
-            case "DELETE /updates/freeze" -> api.act(response, "updates");
+            case "DELETE /updates/freeze" -> api.advance(response, "updates");
             default -> {
                 if (call.startsWith("POST")) {
                     api.problem(response, "no-rollout");
@@ -48,12 +49,12 @@ record FakeUpdates(FakeState state) {
         if (state.get("updates").isNull()) {
             api.problem(response, "being-updated");
         } else {
-            api.answer(response, 200, state.get("updates"));
+            api.respond(response, 200, state.get("updates"));
         }
     }
 
     private void freeze(JsonNode body, FakeApi api, HttpServletResponse response) {
-        api.act(response, "frozen");
+        api.advance(response, "frozen");
         ObjectNode now = state.get("updates").deepCopy();
         now.withObjectProperty("frozen").put("reason", body.path("reason").asText());
         state.put("updates", now);
@@ -62,7 +63,7 @@ record FakeUpdates(FakeState state) {
     private void bundles(String host, FakeApi api, HttpServletResponse response) throws IOException {
         JsonNode found = state.get("bundles").path(host);
         if (found.isObject()) {
-            api.answer(response, 200, found);
+            api.respond(response, 200, found);
         } else {
             api.problem(response, "peer-unreachable");
         }

@@ -6,39 +6,39 @@ import org.junit.jupiter.api.Test;
 
 class FirstRunTest extends PageTest {
     @Test
-    void theSetupCodeMakesTheFirstAdminAndSignsIn() throws Exception {
+    void setupCreatesTheFirstAdminAndSignsIn() throws Exception {
         agent.state.set("first-run");
         browser.open("/");
         browser.see("Set up this host", "edge-1", "Key fingerprint");
 
         browser.type("Setup code", "K7QF-2M4X");
         browser.type("Password", "correct horse battery");
-        browser.type("Password again", "correct horse battery");
+        browser.type("Confirm password", "correct horse battery");
         browser.press("Create admin");
 
         browser.see("Lead a group, or join one");
     }
 
     @Test
-    void aWrongSetupCodeIsToldWithItsFix() throws Exception {
+    void aWrongSetupCodeShowsAnErrorAndTheFix() throws Exception {
         agent.state.set("first-run");
         browser.open("/");
 
         browser.type("Setup code", "WRONG");
         browser.type("Password", "correct horse battery");
-        browser.type("Password again", "correct horse battery");
+        browser.type("Confirm password", "correct horse battery");
         browser.press("Create admin");
 
         browser.see("The setup code is wrong", "data/ui/setup-code on the host.");
     }
 
     @Test
-    void whoComesSecondToTheFirstRunMaySignIn() throws Exception {
+    void switchesToSignInIfSomeoneElseCompletedSetup() throws Exception {
         agent.state.set("first-run");
         browser.open("/");
         browser.type("Setup code", "K7QF-2M4X");
         browser.type("Password", "correct horse battery");
-        browser.type("Password again", "correct horse battery");
+        browser.type("Confirm password", "correct horse battery");
         agent.state.set("set-up");
 
         browser.press("Create admin");
@@ -51,18 +51,18 @@ class FirstRunTest extends PageTest {
     }
 
     @Test
-    void twoPasswordsThatDifferAreNotSent() throws Exception {
+    void mismatchedPasswordsAreNotSubmitted() throws Exception {
         agent.state.set("first-run");
         browser.open("/");
 
         browser.type("Password", "correct horse battery");
-        browser.type("Password again", "correct horse");
+        browser.type("Confirm password", "correct horse");
 
-        assertThat(browser.why("Create admin")).isEqualTo("The two passwords differ.");
+        assertThat(browser.why("Create admin")).isEqualTo("The passwords do not match.");
     }
 
     @Test
-    void signInSaysWhichHostItIsAndOpensThePageThatWasAskedFor() throws Exception {
+    void signInIdentifiesTheHostAndOpensTheRequestedPage() throws Exception {
         agent.state.set("signed-out");
         browser.open("/hosts");
         browser.see("Sign in", "edge-1", "mzxw6 ytboi");
@@ -75,7 +75,7 @@ class FirstRunTest extends PageTest {
     }
 
     @Test
-    void aWrongPasswordIsToldWithItsFix() throws Exception {
+    void aWrongPasswordShowsAnErrorAndTheFix() throws Exception {
         agent.state.set("signed-out");
         browser.open("/");
 
@@ -87,7 +87,7 @@ class FirstRunTest extends PageTest {
     }
 
     @Test
-    void aHostThatTakesNobodyInYetSaysWhy() throws Exception {
+    void showsAWaitingPageUntilSignInIsAvailable() throws Exception {
         agent.state.set("signed-out");
         agent.state.put("away", "/setup");
         browser.open("/");

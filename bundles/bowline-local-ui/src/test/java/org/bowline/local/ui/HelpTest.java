@@ -4,16 +4,16 @@ import org.junit.jupiter.api.Test;
 
 class HelpTest {
     @Test
-    void eachPageSaysWhatItIsForAndWhichCommandsDoTheSame() throws Exception {
+    void helpDescribesEachPageAndListsEquivalentCommands() throws Exception {
         try (FakeAgent agent = new FakeAgent(0);
                 Browser browser = new Browser(agent.url())) {
             agent.state.set("leader");
             browser.open("/content");
 
             browser.press("Help");
-            browser.see("reaches every linked host", "content:add FILE", "which host has what");
+            browser.see("Each host verifies the digest", "content:add FILE", "sync status of each host");
             browser.press("Close");
-            browser.seeNo("reaches every linked host");
+            browser.seeNo("Each host verifies the digest");
 
             browser.press("Linked Edge Hosts");
             browser.press("Help");

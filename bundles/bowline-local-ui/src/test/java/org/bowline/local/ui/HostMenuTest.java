@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** The three-dot menu beside an IP address, and what the row says. */
+/** Tests the rows of the host table and the three-dot menu beside each IP address. */
 class HostMenuTest extends PageTest {
     @BeforeEach
     void start() throws Exception {
@@ -15,7 +15,7 @@ class HostMenuTest extends PageTest {
 
     @Test
     void aHostThatMovedShowsItsOldAndItsNewAddress() throws Exception {
-        browser.see("moved");
+        browser.see("changed");
 
         browser.seeRows(
                 "Hosts",
@@ -23,28 +23,28 @@ class HostMenuTest extends PageTest {
                         assertThat(row).startsWith("192.0.2.41 → 192.0.2.11").contains("edge-2", "same key")));
         browser.press("Actions for edge-2");
         browser.press("Details");
-        browser.see("Its key is the same, so it is trusted as before.");
+        browser.see("key is unchanged");
     }
 
     @Test
-    void anUnreachableHostSaysSinceWhen() {
-        browser.see("Unreachable since", "Check that it runs");
-        assertThat(browser.text()).as("the time is told once").doesNotContain("since 20");
+    void anUnreachableHostShowsWhenItWasLastSeen() {
+        browser.see("Unreachable since", "Check that the host is running");
+        assertThat(browser.text()).as("the time is shown only once").doesNotContain("since 20");
     }
 
     @Test
-    void unlinkShowsWhatChangesOnWhichHostAndWhatStays() throws Exception {
+    void unlinkShowsItsPlanForEachHost() throws Exception {
         browser.press("Actions for edge-2");
         browser.press("Unlink");
 
-        browser.see("Unlink edge-2?", "What changes", "Becomes standalone", "What stays");
+        browser.see("Unlink edge-2?", "Planned changes", "Becomes standalone", "Not affected");
         browser.see("edge-3 and edge-4-warehouse stay linked.");
         browser.press("Cancel");
         assertThat(browser.text()).contains("edge-2");
     }
 
     @Test
-    void anActWhosePlanIsRefusedCannotBeConfirmed() throws Exception {
+    void anActionWhosePlanIsRefusedCannotBeConfirmed() throws Exception {
         agent.state.set("plan-refused");
         browser.press("Actions for edge-2");
         browser.press("Unlink");
@@ -55,12 +55,12 @@ class HostMenuTest extends PageTest {
     }
 
     @Test
-    void forgetNamesTheHostAndItsEffectBeforeItIsDone() throws Exception {
+    void forgetExplainsTheConsequencesBeforeRemovingTheHost() throws Exception {
         browser.press("Actions for edge-4-warehouse");
         browser.press("Forget");
 
-        browser.see("Forget edge-4-warehouse?", "is taken out of the group for good");
-        browser.see("What edge-4-warehouse holds stays there.", "it needs a new token");
+        browser.see("Forget edge-4-warehouse?", "will be permanently removed");
+        browser.see("edge-4-warehouse keeps its content.", "with a new");
         browser.press("Confirm");
 
         browser.seeNo("192.0.2.13 ");
@@ -68,7 +68,7 @@ class HostMenuTest extends PageTest {
     }
 
     @Test
-    void aHostThatAnswersCannotBeForgottenAndTheMenuSaysWhy() throws Exception {
+    void aReachableHostCannotBeForgotten() throws Exception {
         browser.press("Actions for edge-2");
 
         assertThat(browser.disabled("Forget")).isTrue();
@@ -80,13 +80,13 @@ class HostMenuTest extends PageTest {
         browser.press("Actions for edge-4-warehouse");
         browser.press("Run check");
 
-        browser.see("Check of edge-4-warehouse", "192.0.2.13:5082", "Connection timed out.");
-        browser.see("After 3004 ms", "Check that it runs", "answered in 4 ms");
+        browser.see("Connection check for edge-4-warehouse", "192.0.2.13:5082", "Connection timed out.");
+        browser.see("After 3004 ms", "Check that the host is running", "responded in 4 ms");
         browser.see("edge-4-warehouse follows edge-1 in generation 1");
     }
 
     @Test
-    void detailsTellOverWhatTheHostIsConnected() throws Exception {
+    void detailsShowTheHostsTransports() throws Exception {
         browser.press("Actions for edge-3");
         browser.press("Details");
 
@@ -94,16 +94,16 @@ class HostMenuTest extends PageTest {
     }
 
     @Test
-    void thisHostIsNotCheckedFromItself() throws Exception {
+    void aHostCannotRunACheckOnItself() throws Exception {
         browser.press("Actions for edge-1");
 
         assertThat(browser.disabled("Run check")).isTrue();
-        assertThat(browser.why("Run check")).contains("this very host");
+        assertThat(browser.why("Run check")).contains("already connected");
     }
 
     @Test
-    void joiningNowShowsWhoOnlyLookedAndTheChecksOnDemand() throws Exception {
-        browser.see("edge-7", "Pending", "only looked", "edge-6", "Failed");
+    void joiningNowShowsUnconfirmedHostsAndTheirChecks() throws Exception {
+        browser.see("edge-7", "Pending", "waiting for confirmation", "edge-6", "Failed");
         assertThat(browser.text()).doesNotContain("192.0.2.11:5082");
 
         browser.press("Checks of edge-6");

@@ -5,14 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import org.junit.jupiter.api.Test;
 
-/** A follower without its leader, a leader whose group was taken over, and what was set aside. */
+/** Tests the pages for a lost leader, a takeover, and set-aside changes. */
 class LeaderLostTest extends PageTest {
     @Test
-    void aFollowerSaysForHowLongItsLeaderIsLostAndWhyItMayNotTakeOverYet() throws Exception {
+    void aFollowerReportsALostLeaderAndCannotTakeOverImmediately() throws Exception {
         agent.state.set("leader-lost");
         browser.open("/hosts");
 
-        browser.see("Linked to edge-1", "edge-1 has not answered for");
+        browser.see("Linked to edge-1", "edge-1 has been unreachable for");
         assertThat(browser.disabled("Take over")).isTrue();
         assertThat(browser.why("Take over")).contains("lost for 30 s");
         assertThat(browser.disabled("Unlink")).isFalse();
@@ -26,21 +26,21 @@ class LeaderLostTest extends PageTest {
 
         browser.press("Take over");
         browser.see("Take over this group?", "Becomes the leader in generation 2");
-        browser.see("Becomes a follower of edge-2 when it returns.", "What stays");
+        browser.see("Becomes a follower of edge-2 when it returns.", "Not affected");
         browser.press("Confirm");
 
-        browser.see("This host leads", "Stop token generation");
+        browser.see("This host is a leader", "Stop token generation");
         assertThat(browser.has("Take over")).isFalse();
     }
 
     @Test
-    void anOperatorCannotChangeWhoLeads() throws Exception {
+    void anOperatorCannotChangeTheLeader() throws Exception {
         agent.state.set("leader-gone");
         signInAs("operator");
         browser.open("/hosts");
 
         assertThat(browser.why("Take over")).contains("admin");
-        assertThat(browser.why("Paste its token")).contains("admin");
+        assertThat(browser.why("Paste leader’s token")).contains("admin");
         assertThat(browser.disabled("Unlink")).isFalse();
     }
 
@@ -49,36 +49,36 @@ class LeaderLostTest extends PageTest {
         agent.state.set("leader-lost");
         browser.open("/hosts");
 
-        browser.press("Paste its token");
+        browser.press("Paste leader’s token");
 
-        browser.see("Find the leader at its new address", "Copy it from the leader");
+        browser.see("Find the leader at its new address", "Copy the token from the leader");
     }
 
     @Test
-    void theWarningGoesWhenTheLeaderAnswersAgain() throws Exception {
+    void theWarningDisappearsWhenTheLeaderReturns() throws Exception {
         agent.state.set("leader-gone");
         browser.open("/hosts");
-        browser.see("edge-1 has not answered for");
+        browser.see("edge-1 has been unreachable for");
 
         agent.state.set("follower");
 
-        browser.seeNo("has not answered for");
+        browser.seeNo("has been unreachable for");
     }
 
     @Test
-    void aChallengedLeaderNamesWhoTookOverAndHowManyFollow() throws Exception {
+    void aChallengedLeaderShowsTheNewLeaderAndItsFollowerCount() throws Exception {
         agent.state.set("challenged");
         browser.open("/hosts");
 
         browser.see(
                 "edge-2 has taken over this group (generation 2): 1 of 3 hosts follow it.",
-                "This host accepts no changes until it follows or takes over.",
-                "No tokens are made until this host follows or takes over.");
+                "This host refuses changes",
+                "Token generation is paused until this host follows");
         browser.press("Take over");
-        browser.see("Take over this group?", "leads on in a generation above 2");
+        browser.see("Take over this group?", "new generation (after 2)");
         browser.press("Cancel");
         browser.press("Follow edge-2");
-        browser.see("Follow edge-2?", "2 entries that it alone accepted are set aside.");
+        browser.see("Follow edge-2?", "2 changes that only it accepted are set aside.");
         browser.press("Confirm");
 
         browser.see("Linked to edge-2");
@@ -86,54 +86,54 @@ class LeaderLostTest extends PageTest {
     }
 
     @Test
-    void aLeaderWithoutItsMajorityShowsNoTokenAndSaysWhy() throws Exception {
+    void aLeaderWithoutQuorumExplainsWhyItHasNoToken() throws Exception {
         agent.state.set("leader");
         ObjectNode link = agent.state.get("link").deepCopy();
         agent.state.put("link", link.put("leaderLostSeconds", 42));
 
         browser.open("/hosts");
 
-        browser.see("No tokens are made until most control-plane nodes answer again");
+        browser.see("Token generation is paused until quorum is restored");
         assertThat(browser.text()).doesNotContain("works once");
     }
 
     @Test
-    void whatWasSetAsideIsListedUntilItIsDeleted() throws Exception {
+    void setAsideChangesAreListedUntilDeleted() throws Exception {
         agent.state.set("yielded");
         browser.open("/hosts");
 
-        browser.see("Set aside", "site-maps.bin (3.21 GiB)", "by admin on edge-1");
+        browser.see("Set-aside changes", "site-maps.bin (3.21 GiB)", "by admin on edge-1");
         browser.see("edge-9 was admitted", "by maria on edge-1");
         assertThat(browser.button("site-maps.bin").getAttribute("href"))
                 .startsWith("/api/v1/content/sha256:34b6852c")
                 .endsWith("/data");
         browser.press("Delete");
-        browser.see("2 entries of generation 1 are removed from this host for good.");
+        browser.see("2 changes from generation 1 will be permanently deleted");
         browser.press("Confirm");
 
-        browser.seeNo("Set aside");
+        browser.seeNo("Set-aside changes");
     }
 
     @Test
-    void whoIsNoAdminSeesThatSomethingWasSetAsideButNotWhat() throws Exception {
+    void nonAdminsSeeOnlyTheNumberOfSetAsideChanges() throws Exception {
         agent.state.set("yielded-operator");
         browser.open("/hosts");
 
-        browser.see("Set aside", "2 entries.", "Only admins see what exactly.");
+        browser.see("Set-aside changes", "2 changes.", "Only admins can view");
         assertThat(browser.text()).doesNotContain("site-maps.bin (3.21 GiB)");
-        assertThat(browser.why("Delete")).isEqualTo("Only an admin may delete it.");
+        assertThat(browser.why("Delete")).contains("Only admins");
     }
 
     @Test
-    void theOverviewSendsToWhatTheLostLeaderNeeds() throws Exception {
+    void theOverviewReportsALostLeader() throws Exception {
         agent.state.set("leader-gone");
         browser.open("/");
 
-        browser.see("edge-1 does not answer", "another host takes over");
+        browser.see("edge-1 is unreachable", "another host takes over");
     }
 
     @Test
-    void aControlPlaneNodeThatIsCutOffNamesThoseThatDoNotAnswer() throws Exception {
+    void anIsolatedControlPlaneNodeListsTheUnreachableNodes() throws Exception {
         agent.state.set("leader-gone");
         ObjectNode link = agent.state.get("link").deepCopy();
         agent.state.put("link", link.put("follower", false));
@@ -144,12 +144,12 @@ class LeaderLostTest extends PageTest {
                 .put("detail", "edge-1 and edge-3 have not answered since 17:35 UTC");
         agent.state.put("leader", leader);
         browser.open("/");
-        browser.see("Most control-plane nodes do not answer this host", "until it takes over");
+        browser.see("This host has lost quorum", "this host takes over");
         browser.see("edge-1 and edge-3 have not answered since 17:35 UTC.");
 
         browser.open("/hosts");
 
-        browser.see("The majority of the control plane has not answered for");
+        browser.see("The control-plane majority has been unreachable for");
         browser.see("edge-1 and edge-3 have not answered since 17:35 UTC.");
     }
 
@@ -158,7 +158,7 @@ class LeaderLostTest extends PageTest {
         agent.state.set("past-links");
         browser.open("/hosts");
 
-        browser.see("Links of this host", "Link to edge-1", "Completed", "Failed");
+        browser.see("Linking history", "Link to edge-1", "Completed", "Failed");
         browser.see("edge-3 was linked with it 40 s ago.");
         browser.press("Steps of the link to edge-1");
         browser.see("Prove the token");

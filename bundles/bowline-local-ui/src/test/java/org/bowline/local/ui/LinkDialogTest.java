@@ -22,14 +22,14 @@ class LinkDialogTest extends PageTest {
     }
 
     @Test
-    void aGoodTokenShowsWhatIsJoinedBeforeConfirmAndTheStepsAfterIt() throws Exception {
+    void aValidTokenShowsAPreviewAndThenTheProgress() throws Exception {
         browser.type("Token", token("good"));
         browser.see("edge-1 at 192.0.2.10:5082");
-        browser.see("Same OS", "2 bundles, 214 MiB: site-photos.tar, notes.txt", "s left");
+        browser.see("Same OS", "2 items, 214 MiB: site-photos.tar, notes.txt", "s left");
 
         browser.press("Confirm");
 
-        browser.see("Reach the leader", "Be admitted by the group", "InProgress");
+        browser.see("Reach the leader", "Wait for admission", "InProgress");
         agent.state.set("follower");
         browser.see("Linked to edge-1", "First sync");
         browser.press("Done");
@@ -38,7 +38,7 @@ class LinkDialogTest extends PageTest {
     }
 
     @Test
-    void aTokenThatWasCopiedWithLineBreaksIsGood() throws Exception {
+    void acceptsATokenWithLineBreaks() throws Exception {
         browser.type("Token", " " + token("good").replaceAll("(.{20})", "$1\n  "));
         browser.see("Checks");
 
@@ -48,7 +48,7 @@ class LinkDialogTest extends PageTest {
     }
 
     @Test
-    void aTokenIsCheckedOnceTheAgentCanDoSo() throws Exception {
+    void thePreviewIsRetriedWhileTheModuleIsUnavailable() throws Exception {
         agent.state.put("away", "/link/preview");
         browser.type("Token", token("good"));
         browser.see("This part of the agent is being updated");
@@ -60,7 +60,7 @@ class LinkDialogTest extends PageTest {
     }
 
     @Test
-    void aHostThatTheLeaderReachesAtLastCanBeLinked() throws Exception {
+    void thePreviewIsRetriedUntilTheLeaderCanConnectBack() throws Exception {
         JsonNode reached = agent.state.get("preview");
         JsonNode unreached = reached.deepCopy();
         ((ObjectNode) unreached.at("/checks/1"))
@@ -82,11 +82,11 @@ class LinkDialogTest extends PageTest {
     }
 
     @Test
-    void aRefusedLinkNamesItsCauseAndThatNothingWasChanged() throws Exception {
+    void aRefusedLinkShowsTheCauseAndThatNothingChanged() throws Exception {
         browser.type("Token", token("good"));
         browser.see("Checks");
         browser.press("Confirm");
-        browser.see("Reach the leader"); // else the link itself may come after what it led to
+        browser.see("Reach the leader"); // otherwise the request could overwrite the next state
 
         agent.state.set("link-failed");
 
@@ -94,7 +94,7 @@ class LinkDialogTest extends PageTest {
     }
 
     @Test
-    void aLinkThatBrokeAfterTheTokenWasProvenDoesNotSayThatNothingWasChanged() throws Exception {
+    void aFailureAfterTheTokenWasUsedDoesNotClaimThatNothingChanged() throws Exception {
         browser.type("Token", token("good"));
         browser.see("Checks");
         browser.press("Confirm");
@@ -111,22 +111,22 @@ class LinkDialogTest extends PageTest {
     }
 
     @Test
-    void aLinkThatFailedIsToldThoughAnotherOneCameAfterIt() throws Exception {
+    void aFailedLinkIsShownEvenIfANewerAttemptExists() throws Exception {
         browser.type("Token", token("good"));
         browser.see("Checks");
         browser.press("Confirm");
-        browser.see("the link goes on");
+        browser.see("Linking continues");
 
         ObjectNode link = agent.state.get("link").deepCopy();
         ((ObjectNode) link.at("/operations/0")).put("status", "failed");
         ((ObjectNode) link.at("/last")).put("id", "op2");
         agent.state.put("link", link);
 
-        browser.seeNo("the link goes on");
+        browser.seeNo("Linking continues");
     }
 
     @Test
-    void aRefusalIsGoneWithItsToken() throws Exception {
+    void changingTheTokenClearsTheError() throws Exception {
         browser.type("Token", token("late"));
         browser.see("Checks");
         browser.press("Confirm");
@@ -139,10 +139,10 @@ class LinkDialogTest extends PageTest {
     }
 
     @Test
-    void anExpiredTokenIsToldExactlyAndCannotBeConfirmed() throws Exception {
+    void anExpiredTokenShowsWhenItExpiredAndCannotBeConfirmed() throws Exception {
         browser.type("Token", token("expired"));
 
-        browser.see("The token has expired", "It expired 12 s ago.");
+        browser.see("The token has expired", "The token expired 12 s ago.");
         browser.see("Use the token that the leader shows now.");
         assertThat(browser.why("Confirm")).contains("The token has expired");
     }
@@ -157,7 +157,7 @@ class LinkDialogTest extends PageTest {
     }
 
     @Test
-    void garbageIsNamed() throws Exception {
+    void aMalformedTokenShowsAnError() throws Exception {
         browser.type("Token", "hello, world");
 
         browser.see("This is not a token: it is not base64", "Copy the whole token again.");
@@ -165,7 +165,7 @@ class LinkDialogTest extends PageTest {
     }
 
     @Test
-    void withoutATokenConfirmSaysSo() {
+    void confirmIsDisabledWithoutAToken() {
         assertThat(browser.why("Confirm")).isEqualTo("Paste a token first.");
     }
 }

@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 
 class LinkedEdgeHostsTest extends PageTest {
     @Test
-    void theMainMenuLeadsToTheTableOfThisHostAlone() throws Exception {
+    void aStandaloneHostListsOnlyItself() throws Exception {
         browser.open("/");
 
         browser.press("Linked Edge Hosts");
@@ -28,16 +28,16 @@ class LinkedEdgeHostsTest extends PageTest {
 
         browser.press("Generate token");
 
-        browser.see("eyJ2IjoxLCJpcCI6", "Copy", "works once", "holds 192.0.2.10", "expires");
+        browser.see("eyJ2IjoxLCJpcCI6", "Copy", "works once", "contains 192.0.2.10", "expires");
         browser.press("Stop token generation");
-        browser.see("Stop token generation?", "the token shown now dies at once");
+        browser.see("Stop token generation?", "invalid immediately");
         browser.press("Confirm");
         browser.see("Lead a group", "Link this device to another");
         assertThat(browser.text()).doesNotContain("eyJ2IjoxLCJpcCI6");
     }
 
     @Test
-    void copyInATokensLastSecondsTakesAFreshOneAlong() throws Exception {
+    void copyFetchesAFreshTokenShortlyBeforeExpiry() throws Exception {
         agent.state.set("leader-alone");
         ObjectNode late = agent.state.get("leader").deepCopy();
         ObjectNode fresh = late.get("token").deepCopy();
@@ -66,7 +66,7 @@ class LinkedEdgeHostsTest extends PageTest {
     }
 
     @Test
-    void whereMultiNodeIsOffBothWaysAreClosedWithTheReason() throws Exception {
+    void bothLinkButtonsAreDisabledWhenMultiNodeIsOff() throws Exception {
         agent.state.set("disabled");
         browser.open("/hosts");
 
@@ -77,7 +77,7 @@ class LinkedEdgeHostsTest extends PageTest {
     }
 
     @Test
-    void aLeaderWhoseMultiNodeWasSwitchedOffSaysWhyItMakesNoToken() throws Exception {
+    void aLeaderWithMultiNodeOffExplainsWhyItHasNoToken() throws Exception {
         agent.state.set("disabled");
         JsonNode why = agent.state.get("leader").path("cannotStart");
         agent.state.set("leader");
@@ -87,11 +87,11 @@ class LinkedEdgeHostsTest extends PageTest {
         browser.open("/hosts");
 
         browser.see("Stop token generation", "Multi-node is not enabled");
-        assertThat(browser.text()).doesNotContain("The next token is being made");
+        assertThat(browser.text()).doesNotContain("Generating the next token");
     }
 
     @Test
-    void theLeaderSeesEveryHostWithWhatIsAmissAndWhoIsJoining() throws Exception {
+    void theLeaderShowsEachHostsProblemsAndTheJoiningHosts() throws Exception {
         agent.state.set("leader");
         browser.open("/hosts");
 
@@ -103,7 +103,7 @@ class LinkedEdgeHostsTest extends PageTest {
                         .anySatisfy(row -> assertThat(row).contains("edge-3", "Worker", "In-Use"))
                         .anySatisfy(row -> assertThat(row)
                                 .contains("edge-4", "Not Synced", "The store is full")
-                                .contains("Unreachable", "Check that it runs")));
+                                .contains("Unreachable", "Check that the host is running")));
     }
 
     @Test
@@ -113,7 +113,7 @@ class LinkedEdgeHostsTest extends PageTest {
 
         browser.press("Actions for edge-2");
         browser.press("Unlink");
-        browser.see("Unlink edge-2?", "It keeps the content it holds");
+        browser.see("Unlink edge-2?", "keep its content");
         browser.press("Confirm");
 
         browser.seeNo("edge-2");
@@ -146,7 +146,7 @@ class LinkedEdgeHostsTest extends PageTest {
     }
 
     @Test
-    void aFollowersMenuSendsToTheLeaderForOtherHosts() throws Exception {
+    void aFollowerCannotUnlinkOtherHosts() throws Exception {
         agent.state.set("follower");
         browser.open("/hosts");
 

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 
 class LivePagesTest extends PageTest {
     @Test
-    void aChangeOnAnotherHostShowsWithoutAClick() throws Exception {
+    void aChangeOnAnotherHostAppearsAutomatically() throws Exception {
         browser.open("/hosts");
         browser.see("Standalone");
 
@@ -22,7 +22,7 @@ class LivePagesTest extends PageTest {
     }
 
     @Test
-    void aTabThatNobodySeesGivesItsConnectionBackAndIsRightOnceSeen() throws Exception {
+    void aHiddenTabClosesItsStreamAndCatchesUpWhenShown() throws Exception {
         browser.open("/hosts");
         browser.see("Standalone", "Live");
 
@@ -37,7 +37,7 @@ class LivePagesTest extends PageTest {
     }
 
     @Test
-    void aTabThatIsSeenAgainDoesNotCallADeadHostLive() throws Exception {
+    void aReactivatedTabDoesNotShowADeadHostAsLive() throws Exception {
         browser.open("/hosts");
         browser.see("Standalone", "Live");
         browser.hide(true);
@@ -50,7 +50,7 @@ class LivePagesTest extends PageTest {
     }
 
     @Test
-    void aTabThatIsSeenAgainKnowsWhoSignedInMeanwhile() throws Exception {
+    void aReactivatedTabDetectsADifferentUser() throws Exception {
         browser.open("/hosts");
         browser.see("Standalone", "Live");
         browser.hide(true);
@@ -64,7 +64,7 @@ class LivePagesTest extends PageTest {
     }
 
     @Test
-    void whoTypesIsNotTakenForAbsent() throws Exception {
+    void typingKeepsTheSessionAlive() throws Exception {
         browser.open("/hosts");
         browser.press("Link this device to another");
         agent.state.put("attended", "");
@@ -76,7 +76,7 @@ class LivePagesTest extends PageTest {
     }
 
     @Test
-    void aPageThatOutlivesAnUpdateOfTheLocalUiOffersToReload() throws Exception {
+    void anOpenPageOffersToReloadAfterAnUpdate() throws Exception {
         browser.open("/hosts");
         browser.see("Live");
         assertThat(browser.has("Reload")).isFalse();
@@ -89,7 +89,7 @@ class LivePagesTest extends PageTest {
     }
 
     @Test
-    void aPageOffersToReloadThoughItsStreamOutlivesTheUpdate() throws Exception {
+    void anOpenPageOffersToReloadEvenIfItsStreamStaysOpen() throws Exception {
         agent.state.set("rollout");
         browser.open("/updates");
         browser.see("Running");
@@ -102,19 +102,19 @@ class LivePagesTest extends PageTest {
     }
 
     @Test
-    void theClockGoesAlongWhenTheHostsJumps() throws Exception {
+    void theClockFollowsAJumpInTheHostsTime() throws Exception {
         ZonedDateTime later = ZonedDateTime.now(UTC).plusMinutes(7).withSecond(5);
         browser.open("/hosts");
         browser.see("Live");
 
         browser.setClock(later.toInstant());
-        agent.state.set("updates"); // as a ping does
+        agent.state.set("updates"); // triggers a request, as a ping would
 
         browser.see(DateTimeFormatter.ofPattern(":mm:").format(later));
     }
 
     @Test
-    void aPageActsOnThoughAnotherTabHasSignedInSince() throws Exception {
+    void actionsStillWorkAfterASignInInAnotherTab() throws Exception {
         browser.open("/hosts");
         browser.see("Standalone");
         agent.state.set("signed-in-again");
@@ -125,19 +125,19 @@ class LivePagesTest extends PageTest {
     }
 
     @Test
-    void theAgeOfWhatIsShownIsATimerSoThatItIsNotReadAloudEachSecond() throws Exception {
+    void theDataAgeHasTheTimerRoleSoScreenReadersDoNotRepeatIt() throws Exception {
         browser.open("/hosts");
         browser.see("Live");
 
         agent.close();
-        browser.skip(Duration.ofSeconds(40)); // the silence after which a page gives up its stream
+        browser.skip(Duration.ofSeconds(40)); // the event stream's timeout
 
-        browser.see("Reconnecting", "old");
+        browser.see("Reconnecting", "· updated");
         assertThat(browser.attribute(".live .age", "role")).isEqualTo("timer");
     }
 
     @Test
-    void whoCouldNotBeSignedOutIsToldSo() throws Exception {
+    void aFailedSignOutIsReported() throws Exception {
         browser.open("/hosts");
         browser.see("Standalone");
         browser.unplug();
@@ -145,11 +145,11 @@ class LivePagesTest extends PageTest {
         browser.press("User admin");
         browser.press("Sign out");
 
-        browser.see("You are still signed in", "This host does not answer");
+        browser.see("You are still signed in", "This host is unreachable");
     }
 
     @Test
-    void aSessionThatEndedLeadsToSignIn() throws Exception {
+    void anExpiredSessionReturnsToSignIn() throws Exception {
         browser.open("/hosts");
         browser.see("Live");
 

@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 
 class OverviewTest extends PageTest {
     @Test
-    void aHostThatCannotBeLinkedSaysWhyAndWhatToDo() throws Exception {
+    void aHostThatCannotBeLinkedShowsTheCauseAndTheFix() throws Exception {
         agent.state.set("disabled");
 
         browser.open("/");
@@ -18,16 +18,16 @@ class OverviewTest extends PageTest {
     }
 
     @Test
-    void aHostThatDoesNotAnswerIsCalledUnreachable() throws Exception {
+    void reportsAnUnreachableHost() throws Exception {
         agent.state.set("leader");
 
         browser.open("/");
 
-        browser.see("edge-4-warehouse needs attention", "Unreachable since", "Check that it runs");
+        browser.see("edge-4-warehouse needs attention", "Unreachable since", "Check that the host is running");
     }
 
     @Test
-    void theTopologyShowsHowEachHostIs() throws Exception {
+    void theTopologyShowsEachHostsStatus() throws Exception {
         agent.state.set("leader");
         browser.open("/");
 
@@ -35,12 +35,12 @@ class OverviewTest extends PageTest {
     }
 
     @Test
-    void whatChangedWhileThePageWasClosedIsNews() throws Exception {
+    void listsTheChangesSinceTheLastVisit() throws Exception {
         agent.state.set("leader");
         browser.open("/");
-        browser.see("Topology");
+        browser.awaitStored("bowline.seen.host");
         assertThat(browser.text()).doesNotContain("Since your last visit");
-        browser.open("/404.html"); // nothing of the Local UI runs there
+        browser.open("/404.html"); // a page that does not run the Local UI's script
 
         ObjectNode hosts = agent.state.get("hosts").deepCopy();
         ((ObjectNode) hosts.path("items").get(1)).put("id", "fifth").put("name", "edge-5");
@@ -51,20 +51,20 @@ class OverviewTest extends PageTest {
     }
 
     @Test
-    void manyHostsOfAnotherVersionAreCountedAndFewAreNamed() throws Exception {
+    void hostsWithAnotherVersionAreNamedIfFewAndCountedIfMany() throws Exception {
         agent.state.set("leader");
         ObjectNode hosts = agent.state.get("hosts").deepCopy();
         ArrayNode items = (ArrayNode) hosts.path("items");
         ((ObjectNode) items.get(0)).put("version", "0.2.0");
         agent.state.put("hosts", hosts);
         browser.open("/");
-        browser.see("Other on edge-2, edge-3, edge-4-warehouse");
+        browser.see("Differs on edge-2, edge-3, edge-4-warehouse");
 
         ObjectNode more = hosts.deepCopy();
         ObjectNode fifth = items.get(1).deepCopy();
         ((ArrayNode) more.path("items")).add(fifth.put("id", "fifth").put("name", "edge-5"));
         agent.state.put("hosts", more);
 
-        browser.see("Other on 4 hosts");
+        browser.see("Differs on 4 hosts");
     }
 }

@@ -6,7 +6,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
-/** A browser before a fake agent, both new for each test. Tests share nothing, and so run in parallel. */
+/** Gives each test its own browser and fake agent. The tests share no state, so they run in parallel. */
 @Execution(ExecutionMode.CONCURRENT)
 abstract class PageTest {
     FakeAgent agent;
@@ -19,12 +19,12 @@ abstract class PageTest {
     }
 
     @AfterEach
-    final void endBoth() throws Exception {
+    final void closeBrowserAndAgent() throws Exception {
         browser.close();
         agent.close();
     }
 
-    /** Gives the signed-in user that role; call it after the state is set. */
+    /** Changes the signed-in user's role. Call this after setting the state. */
     void signInAs(String role) {
         ObjectNode session = agent.state.get("session").deepCopy();
         agent.state.put("session", session.put("role", role));

@@ -11,7 +11,7 @@ import org.htmlunit.WebResponse;
  * of a test's CPU time. The browser still requests them.
  */
 final class ParsedAssets extends Cache {
-    /** By path, which contains a hash of the content. For each thread of tests, since parsed CSS is not thread-safe. */
+    /** Keyed by path, which contains a content hash. Thread-local, because parsed CSS is not thread-safe. */
     private static final ThreadLocal<Map<String, Object>> PARSED = ThreadLocal.withInitial(ConcurrentHashMap::new);
 
     private final Map<String, Object> parsed = PARSED.get();

@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Test;
 
 class TokenPictureTest extends PageTest {
     @Test
-    void eachTokenBringsItsOwnPictureFromTheAgent() throws Exception {
+    void eachTokenLoadsItsOwnQrCode() throws Exception {
         agent.state.set("leader");
         browser.open("/hosts");
         browser.see("works once");

@@ -61,7 +61,7 @@ class UiServletTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"/", "/hosts", "/content", "/cluster", "/docs/operating"})
-    void everyRouteOfThePageAnswersThePageWhichIsNeverKept(String path) throws Exception {
+    void everyClientRouteReturnsTheUncachedPage(String path) throws Exception {
         HttpResponse<String> page = send("GET", path);
 
         assertThat(page.statusCode()).isEqualTo(200);
@@ -70,7 +70,7 @@ class UiServletTest {
     }
 
     @Test
-    void whatThePageNamesIsThereAndMayBeKeptForEver() throws Exception {
+    void referencedAssetsExistAndAreCachedIndefinitely() throws Exception {
         Matcher assets = ASSET.matcher(send("GET", "/").body());
         int found = 0;
         while (assets.find()) {
@@ -80,11 +80,11 @@ class UiServletTest {
             assertThat(header(asset, "Content-Type")).startsWith("text/");
             found++;
         }
-        assertThat(found).isEqualTo(3); // the import map names the script too
+        assertThat(found).isEqualTo(3); // the import map also refers to the script
     }
 
     @Test
-    void browsersThatReadNothingLeaveThreadsToOthers() throws Exception {
+    void stalledClientsDoNotExhaustTheThreadPool() throws Exception {
         Matcher script = SCRIPT.matcher(send("GET", "/").body());
         assertThat(script.find()).isTrue();
         String request = "GET " + script.group() + " HTTP/1.1\r\nHost: localhost\r\n\r\n";
@@ -93,7 +93,7 @@ class UiServletTest {
             for (int i = 0; i <= FakeAgent.THREADS; i++) {
                 Socket browser = new Socket();
                 browsers.add(browser);
-                browser.setSoTimeout(25_000); // Jetty ends a connection that moves nothing after 30 s
+                browser.setSoTimeout(25_000); // below Jetty's idle timeout of 30 s
                 browser.setReceiveBufferSize(2 << 10);
                 browser.connect(new InetSocketAddress(
                         "127.0.0.1", URI.create(agent.url()).getPort()));
@@ -110,7 +110,7 @@ class UiServletTest {
     }
 
     @Test
-    void nothingButTheAgentItselfMayBeLoadedRunOrFramed() throws Exception {
+    void theSecurityPolicyForbidsExternalResourcesAndFraming() throws Exception {
         HttpResponse<String> page = send("GET", "/");
 
         assertThat(header(page, "Content-Security-Policy"))
@@ -159,7 +159,7 @@ class UiServletTest {
     }
 
     @Test
-    void aKnownTagAnswersWithoutTheBytes() throws Exception {
+    void aMatchingEtagReturnsNotModified() throws Exception {
         String tag = header(send("GET", "/favicon.svg"), "ETag");
 
         HttpResponse<String> again = send("GET", "/favicon.svg", "If-None-Match", tag);
@@ -179,12 +179,12 @@ class UiServletTest {
                 "/org/bowline/local/ui/UiServlet.class",
                 "/META-INF/MANIFEST.MF"
             })
-    void whatIsNoFileAndNoRouteIsNotFound(String path) throws Exception {
+    void unknownPathsAreNotFound(String path) throws Exception {
         assertThat(send("GET", path).statusCode()).isBetween(400, 404);
     }
 
     @Test
-    void aPageOfAnotherGenerationIsLoadedAgain() throws Exception {
+    void anOutdatedScriptUrlReloadsThePage() throws Exception {
         HttpResponse<String> script = send("GET", "/assets/app-0LDER000.js");
 
         assertThat(script.statusCode()).isEqualTo(200);
@@ -195,7 +195,7 @@ class UiServletTest {
     }
 
     @Test
-    void whileRestIsAwayItsPathsTellThatItIsBeingUpdated() throws Exception {
+    void apiPathsReturn503WhileTheRestModuleIsUnavailable() throws Exception {
         Server server = new Server(new InetSocketAddress("127.0.0.1", 0));
         ServletContextHandler context = new ServletContextHandler("/");
         ServletHolder ui = new ServletHolder(new UiServlet(new UiModules()));
@@ -204,24 +204,24 @@ class UiServletTest {
         server.setHandler(context);
         server.start();
         try {
-            HttpRequest asked = HttpRequest.newBuilder(server.getURI().resolve("/api/v1/hosts"))
+            HttpRequest request = HttpRequest.newBuilder(server.getURI().resolve("/api/v1/hosts"))
                     .build();
-            HttpResponse<String> answer = client.send(asked, BodyHandlers.ofString());
+            HttpResponse<String> response = client.send(request, BodyHandlers.ofString());
 
-            assertThat(answer.statusCode()).isEqualTo(503);
-            assertThat(answer.body()).contains("urn:bowline:problem:starting", "\"fix\"");
-            assertThat(header(answer, "Content-Type")).startsWith("application/problem+json");
-            assertThat(header(answer, "Retry-After")).isEqualTo("1");
+            assertThat(response.statusCode()).isEqualTo(503);
+            assertThat(response.body()).contains("urn:bowline:problem:starting", "\"fix\"");
+            assertThat(header(response, "Content-Type")).startsWith("application/problem+json");
+            assertThat(header(response, "Retry-After")).isEqualTo("1");
         } finally {
             server.stop();
         }
     }
 
     @Test
-    void onlyReadingIsAllowed() throws Exception {
-        HttpResponse<String> answer = send("POST", "/");
+    void allowsOnlyGetAndHead() throws Exception {
+        HttpResponse<String> response = send("POST", "/");
 
-        assertThat(answer.statusCode()).isEqualTo(405);
-        assertThat(header(answer, "Allow")).isEqualTo("GET, HEAD");
+        assertThat(response.statusCode()).isEqualTo(405);
+        assertThat(header(response, "Allow")).isEqualTo("GET, HEAD");
     }
 }

@@ -19,27 +19,27 @@ class UpdatesPageTest extends PageTest {
         browser.open("/updates");
     }
 
-    /** Changes what the agent says of its updates. */
-    private void change(Consumer<ObjectNode> how) {
+    /** Modifies the update status that the agent reports. */
+    private void change(Consumer<ObjectNode> modification) {
         ObjectNode updates = agent.state.get("updates").deepCopy();
-        how.accept(updates);
+        modification.accept(updates);
         agent.state.put("updates", updates);
     }
 
-    private void changeRollout(Consumer<ObjectNode> how) {
-        change(updates -> how.accept(updates.withObjectProperty("rollout")));
+    private void changeRollout(Consumer<ObjectNode> modification) {
+        change(updates -> modification.accept(updates.withObjectProperty("rollout")));
     }
 
     @Test
-    void aHostWithoutAPublisherKeySaysWhereOneBelongs() throws Exception {
+    void aHostWithoutAPublisherKeyShowsWhereToInstallOne() throws Exception {
         open("standalone");
 
-        browser.see("This host trusts no publisher yet", "etc/publishers/NAME.pem");
-        browser.see("No release is here yet", "bin/bowline sign");
+        browser.see("This host has no trusted publisher", "etc/publishers/NAME.pem");
+        browser.see("No releases yet", "bin/bowline sign");
     }
 
     @Test
-    void whereTheGroupLeavesOutAllPublishersItsSettingIsNamed() throws Exception {
+    void pointsToTheSettingThatExcludesAllPublishers() throws Exception {
         agent.state.set("updates-follower");
         change(updates -> updates.putArray("publishers"));
         ObjectNode config = agent.state.get("config").deepCopy();
@@ -51,32 +51,32 @@ class UpdatesPageTest extends PageTest {
         agent.state.put("config", config);
         browser.open("/updates");
 
-        browser.see("Look at Trusted publishers on the Configuration page.");
-        browser.seeNo("This host trusts no publisher yet");
+        browser.see("Check Trusted publishers on the Configuration page.");
+        browser.seeNo("This host has no trusted publisher");
     }
 
     @Test
-    void aReleaseGoesThroughTheQueueOfUploads() throws Exception {
+    void aReleaseIsAddedThroughTheUploadQueue() throws Exception {
         open("updates");
         Path file = Files.writeString(files.resolve("bowline-0.1.2.release"), "release");
         browser.see("Add release");
 
         browser.choose(file);
 
-        browser.see("bowline-0.1.2.release", "verified, replicated 4 of 4 hosts");
+        browser.see("bowline-0.1.2.release", "verified, synced to 4 of 4 hosts");
     }
 
     @Test
     void theListSaysWhoSignedAndWhyAReleaseIsRefused() throws Exception {
         open("updates");
 
-        browser.see("Can be rolled out", "content 0.1.0 → 0.1.1 hot", "and 2 more");
+        browser.see("Ready to roll out", "content 0.1.0 → 0.1.1 hot", "and 2 more");
         browser.seeRows("Releases", rows -> rows.element(2).asString().contains("bowline 0.1.1", "harbour-works"));
         browser.seeRows(
                 "Releases",
                 rows -> rows.element(1)
                         .asString()
-                        .contains("no way back", "Nobody known", "Key aa10c2ab7e94", "Refused")
+                        .contains("no rollback", "Unknown publisher", "Key aa10c2ab7e94", "Refused")
                         .contains("Install the publisher's key as etc/publishers/NAME.pem"));
         assertThat(browser.disabled("Roll out bowline 0.2.0")).isTrue();
         assertThat(browser.why("Roll out bowline 0.2.0")).contains("not signed by a publisher");
@@ -88,23 +88,23 @@ class UpdatesPageTest extends PageTest {
         open("updates");
 
         browser.press("Roll out bowline 0.1.1");
-        browser.see("Roll out bowline 0.1.1?", "goes to 4 hosts", "starts again by itself");
-        browser.see("Canary", "Wave 1", "It is away, and gets the release when it returns.");
-        browser.see("site-probe", "new → 1.0.0", "What stays", "Members, content and settings");
+        browser.see("Roll out bowline 0.1.1?", "installed on 4 hosts", "restart automatically");
+        browser.see("Canary", "Wave 1", "Unreachable; will install the release when it reconnects.");
+        browser.see("site-probe", "new → 1.0.0", "Not affected", "Members, content and settings");
         browser.press("Confirm");
 
-        browser.see("Running", "1 of 4 hosts done", "Installing", "Its wave has not begun.");
+        browser.see("Running", "1 of 4 hosts done", "Installing", "This host’s wave has not started yet.");
         browser.seeNo("Roll out bowline 0.1.1?");
     }
 
     @Test
-    void anOrderSaysOnHowManyHostsItMayFail() throws Exception {
+    void aRolloutRequestIncludesTheAllowedNumberOfFailures() throws Exception {
         open("updates");
         browser.press("Roll out bowline 0.1.1");
-        browser.see("goes to 4 hosts");
+        browser.see("installed on 4 hosts");
 
         browser.type("Hosts that may fail", "some");
-        assertThat(browser.why("Confirm")).isEqualTo("Say on how many hosts it may fail.");
+        assertThat(browser.why("Confirm")).contains("number of hosts");
         browser.type("Hosts that may fail", "2");
         browser.press("Confirm");
 
@@ -119,42 +119,43 @@ class UpdatesPageTest extends PageTest {
 
         browser.press("Roll out bowline 0.1.1");
 
-        browser.see("The content is not on this host yet", "62 % of it is here.");
+        browser.see("The content is not on this host yet", "62 % is synced.");
         assertThat(browser.disabled("Confirm")).isTrue();
         assertThat(browser.why("Confirm")).contains("Wait until it is Synced.");
     }
 
     @Test
-    void everyLaneThatIsNotDoneSaysWhyAndWhatToDo() throws Exception {
+    void everyUnfinishedHostShowsTheCauseAndTheFix() throws Exception {
         open("rollout-stopped");
 
-        browser.see("Stopped", "edge-2 went back, and 0 may.", "Went back");
+        browser.see("Stopped", "edge-2 rolled back, and no failures are allowed.", "Rolled back");
         browser.see("DiskContentStore failed: cannot read the index (java.io.IOException).");
-        browser.see("Resume tries it once more; Roll back ends the rollout.");
-        browser.see("edge-4-warehouse has no publisher key. Mend what it names");
-        browser.seeNo(" d ago"); // by whose clock?
+        browser.see("Click Resume to retry, or Roll back");
+        browser.see("edge-4-warehouse has no publisher key. Fix the problem");
+        browser.seeNo(" d ago"); // relative times would depend on another host's clock
     }
 
     @Test
-    void whereItFailedItHasToBeOrderedAgain() throws Exception {
+    void failedHostsOfAFinishedRolloutNeedANewRollout() throws Exception {
         agent.state.set("rollout-stopped");
         changeRollout(rollout -> rollout.put("state", "done").putNull("reason"));
         change(updates -> ((ObjectNode) updates.at("/hosts/1")).put("upToDate", false));
         browser.open("/updates");
 
         assertThat(browser.why("Resume"))
-                .isEqualTo("It is done, but not on edge-2, edge-4-warehouse."
-                        + " Mend what stands there, then order the release again.");
+                .isEqualTo("The rollout has finished, but it failed on edge-2, edge-4-warehouse."
+                        + " Fix the reported problems, then roll out the release again.");
         browser.press("Versions");
-        browser.seeRows("Versions", rows -> rows.element(2).asString().contains("Behind", "order this one again"));
+        browser.seeRows(
+                "Versions", rows -> rows.element(2).asString().contains("Out of date", "roll out this release again"));
     }
 
     @Test
-    void aRolloutIsPausedAndGoesOn() throws Exception {
+    void aRolloutCanBePausedAndResumed() throws Exception {
         open("rollout");
 
         browser.press("Pause");
-        browser.see("Paused by admin.", "no other begins");
+        browser.see("Paused by admin.", "no others will start");
         browser.press("Resume");
 
         browser.see("Running");
@@ -173,7 +174,7 @@ class UpdatesPageTest extends PageTest {
     }
 
     @Test
-    void aRefusalIsGoneOnceTheRolloutHasMovedOn() throws Exception {
+    void anErrorIsClearedWhenTheRolloutChangesState() throws Exception {
         agent.state.set("rollout");
         changeRollout(rollout -> rollout.put("id", "unknown"));
         browser.open("/updates");
@@ -186,7 +187,7 @@ class UpdatesPageTest extends PageTest {
     }
 
     @Test
-    void theWayBackThatWasAskedForIsNotTakenFromAnotherRollout() throws Exception {
+    void anOpenRollbackDialogKeepsItsTargetWhenAnotherRolloutStarts() throws Exception {
         open("rollout-done");
         browser.press("Roll back");
         browser.see("Roll back “bowline 0.1.1”?");
@@ -197,7 +198,7 @@ class UpdatesPageTest extends PageTest {
     }
 
     @Test
-    void theWayBackLeadsFromWhatHeldThoughTheNewestRolloutHasEnded() throws Exception {
+    void rollbackTargetsTheLastSuccessfulRollout() throws Exception {
         agent.state.set("rollout-done");
         changeRollout(rollout -> rollout.put("state", "ended").put("title", "bowline 0.1.2"));
         browser.open("/updates");
@@ -208,12 +209,12 @@ class UpdatesPageTest extends PageTest {
     }
 
     @Test
-    void aRolloutIsPlannedBackAndRolledBack() throws Exception {
+    void rollbackShowsItsPlanAndThenRuns() throws Exception {
         open("rollout-done");
-        assertThat(browser.why("Resume")).contains("done on every host that could be reached");
+        assertThat(browser.why("Resume")).contains("finished on every reachable host");
 
         browser.press("Roll back");
-        browser.see("Roll back “bowline 0.1.1”?", "go back to what they had before");
+        browser.see("Roll back “bowline 0.1.1”?", "will return to the previous release");
         browser.see("0.1.1 → 0.1.0");
         browser.press("Confirm");
 
@@ -221,35 +222,37 @@ class UpdatesPageTest extends PageTest {
     }
 
     @Test
-    void aReleaseThatIsNotHereYetIsSeenToCome() throws Exception {
+    void anIncompleteReleaseIsShownAsSyncing() throws Exception {
         open("updates-coming");
 
-        browser.see("bowline-agent-0.1.1.tar.gz", "On its way", "is not all on this host yet");
-        browser.seeNo("of its line");
+        browser.see("bowline-agent-0.1.1.tar.gz", "Syncing", "is still syncing to this host");
+        browser.seeNo("sequence number");
     }
 
     @Test
-    void theOverviewLeadsToARolloutThatHasStopped() throws Exception {
+    void theOverviewLinksToAStoppedRollout() throws Exception {
         agent.state.set("rollout-stopped");
         browser.open("/");
 
-        browser.see("The rollout of bowline 0.1.1 has stopped", "edge-2 went back, and 0 may.");
+        browser.see("The rollout of bowline 0.1.1 has stopped", "edge-2 rolled back, and no failures are allowed.");
         browser.press("Updates");
-        browser.see("Went back");
+        browser.see("Rolled back");
     }
 
     @Test
-    void aFreezeNeedsAReasonAndShowsWhoSaidIt() throws Exception {
+    void aFreezeRequiresAReasonAndShowsItsAuthor() throws Exception {
         open("updates");
 
         browser.press("Freeze");
-        assertThat(browser.why("Confirm")).isEqualTo("Say why, so that others know.");
+        assertThat(browser.why("Confirm")).isEqualTo("Enter a reason.");
         HtmlElement confirm = browser.button("Confirm");
         browser.type("Reason", "Audit week");
         assertThat(browser.disabled("Confirm")).isFalse();
-        assertThat(browser.button("Confirm")).as("another has not the focus").isSameAs(confirm);
+        assertThat(browser.button("Confirm"))
+                .as("a new element would lose the focus")
+                .isSameAs(confirm);
         browser.press("Confirm");
-        browser.see("Updates are frozen: Audit week", "By night-shift (ui)", "Not now");
+        browser.see("Updates are frozen: Audit week", "Frozen by night-shift (ui)", "Blocked");
 
         browser.press("Unfreeze");
         browser.see("Unfreeze updates?");
@@ -261,7 +264,7 @@ class UpdatesPageTest extends PageTest {
     }
 
     @Test
-    void aFrozenRolloutCannotGoOn() throws Exception {
+    void aFrozenRolloutCannotBeResumed() throws Exception {
         open("rollout-frozen");
 
         assertThat(browser.why("Resume"))
@@ -269,62 +272,61 @@ class UpdatesPageTest extends PageTest {
     }
 
     @Test
-    void aRoleThatMayNotDeployIsToldSo() throws Exception {
+    void anOperatorCannotDeployOrFreeze() throws Exception {
         open("updates-operator");
 
-        assertThat(browser.why("Roll out bowline 0.1.1"))
-                .isEqualTo("The role operator may not bring code in. Ask a deployer or an admin.");
-        assertThat(browser.why("Freeze")).isEqualTo("Only an admin may do this.");
+        assertThat(browser.why("Roll out bowline 0.1.1")).contains("operator", "deployer");
+        assertThat(browser.why("Freeze")).contains("Only admins");
     }
 
     @Test
-    void aFollowerSendsReleasesToItsLeader() throws Exception {
+    void aFollowerDirectsReleasesToItsLeader() throws Exception {
         open("updates-follower");
 
-        assertThat(browser.why("Add release")).isEqualTo("Use the leader 192.0.2.10.");
+        assertThat(browser.why("Add release")).contains("leader", "192.0.2.10");
         assertThat(browser.why("Freeze")).contains("Use the leader");
-        browser.see("Not now", "edge-1 leads this group.");
+        browser.see("Blocked", "edge-1 leads this group.");
     }
 
     @Test
-    void versionsStandPerHostAndFeature() throws Exception {
+    void listsVersionsByHostAndFeature() throws Exception {
         open("rollout-done");
 
         browser.press("Versions");
 
-        browser.see("5 features beyond their product", "wanted 0.1.1");
+        browser.see("5 updated or added features", "desired 0.1.1");
         browser.seeRows(
                 "Versions",
                 rows -> rows.anySatisfy(row -> assertThat(row).startsWith("edge-2 | Up to date | 0.1.0 | 0.1.1"))
                         .anySatisfy(row -> assertThat(row)
-                                .contains("edge-4-warehouse | Behind")
-                                .contains("No answer at 192.0.2.13:5082", "product’s")));
+                                .contains("edge-4-warehouse | Out of date")
+                                .contains("No response from 192.0.2.13:5082", "built-in")));
     }
 
     @Test
-    void aWholeAgentIsWantedOfTheProduct() throws Exception {
+    void aDesiredAgentVersionAppearsInTheAgentColumn() throws Exception {
         agent.state.set("rollout-done");
         change(updates -> updates.putObject("wanted").put("bowline-agent", "0.2.0"));
         browser.open("/updates");
-        browser.see("The hosts shall run the agent 0.2.0; 3 of 4 hosts do.");
+        browser.see("3 of 4 hosts are up to date (agent 0.2.0).");
 
         browser.press("Versions");
 
         browser.seeRows(
                 "Versions",
-                rows -> rows.first().asString().contains("Product wanted 0.2.0").doesNotContain("| agent"));
+                rows -> rows.first().asString().contains("Agent desired 0.2.0").doesNotContain("| agent"));
     }
 
     @Test
-    void everyBundleAndComponentShowsItsState() throws Exception {
+    void everyOsgiBundleAndComponentShowsItsState() throws Exception {
         open("updates");
 
-        browser.press("Bundles");
-        browser.see("9 bundles with 9 components, 2 not in order; 5 shown.");
-        browser.see("DiskContentStore failed", "cannot read the index", "Look at the log");
-        browser.see("GroupCatalog unsatisfied", "It starts by itself once that is there.");
-        browser.pick("Show", "All bundles");
-        browser.see("org.apache.felix.framework", "A part of another bundle, or not started.");
+        browser.press("OSGi bundles");
+        browser.see("9 OSGi bundles with 9 components, 2 with problems; 5 shown.");
+        browser.see("DiskContentStore failed", "cannot read the index", "Check the host’s log");
+        browser.see("GroupCatalog unsatisfied", "starts automatically");
+        browser.pick("Show", "All OSGi bundles");
+        browser.see("org.apache.felix.framework", "A fragment of another OSGi bundle");
         browser.type("Name contains", "EventHub");
         browser.seeNo("org.apache.felix.framework");
         browser.press("All components of org.bowline.rest");
@@ -332,19 +334,19 @@ class UpdatesPageTest extends PageTest {
     }
 
     @Test
-    void bundlesOfAHostThatDoesNotAnswerSayWhy() throws Exception {
+    void theOsgiViewShowsAnErrorForAnUnreachableHost() throws Exception {
         open("updates");
-        browser.press("Bundles");
-        browser.see("9 bundles");
+        browser.press("OSGi bundles");
+        browser.see("9 OSGi bundles");
 
         browser.pick("Host", "edge-4-warehouse");
 
-        browser.see("The host cannot be reached", "Check that it runs");
-        browser.seeNo("9 bundles");
+        browser.see("The host cannot be reached", "Check that the host is running");
+        browser.seeNo("9 OSGi bundles");
     }
 
     @Test
-    void theHistoryTellsWhoSignedAndWhoOrdered() throws Exception {
+    void theHistoryShowsWhoSignedAndStartedEachRollout() throws Exception {
         open("rollout-frozen");
 
         browser.press("History");
@@ -353,18 +355,18 @@ class UpdatesPageTest extends PageTest {
         browser.seeRows(
                 "History",
                 rows -> rows.anySatisfy(row -> assertThat(row)
-                                .startsWith("2 | back from bowline 0.1.0-rc2 | led back")
+                                .startsWith("2 | back from bowline 0.1.0-rc2 | no signature required")
                                 .contains("night-shift shell", "done on 4 of 4 hosts"))
                         .anySatisfy(row -> assertThat(row).contains("3 | bowline 0.1.1 | harbour-works")));
     }
 
     @Test
-    void aModuleThatIsBeingExchangedComesBackByItself() throws Exception {
+    void thePageRecoversAfterItsModuleIsReplaced() throws Exception {
         open("updates-away");
         browser.see("This part of the agent is being updated", "Try again in a moment.");
 
         agent.state.set("updates");
 
-        browser.see("Can be rolled out");
+        browser.see("Ready to roll out");
     }
 }

@@ -104,17 +104,17 @@ final class ApiTypes {
         return views.isEmpty() ? found : views;
     }
 
-    /** {@code LinkView.Step} is {@code LinkStep}. In {@code bowline-rest}, the outer class is left out. */
+    /** {@code LinkView.Step} becomes {@code LinkStep}. In {@code bowline-rest}, the outer class name is omitted. */
     private static String typeName(String binaryName) {
         String[] nested = binaryName.substring(binaryName.lastIndexOf('.') + 1).split("\\$");
         String own = nested[nested.length - 1];
-        boolean alone = nested.length == 1 || binaryName.startsWith("org.bowline.rest.");
-        return alone ? own : nested[nested.length - 2].replaceFirst("View$", "") + own;
+        boolean unqualified = nested.length == 1 || binaryName.startsWith("org.bowline.rest.");
+        return unqualified ? own : nested[nested.length - 2].replaceFirst("View$", "") + own;
     }
 
-    private String declare(Set<Type> answers) {
+    private String declare(Set<Type> responses) {
         Map<String, String> names = new LinkedHashMap<>();
-        answers.forEach(answer -> name(answer, names));
+        responses.forEach(response -> name(response, names));
         Settings settings = new Settings();
         settings.classLoader = loader;
         settings.outputKind = TypeScriptOutputKind.module;
@@ -131,10 +131,10 @@ final class ApiTypes {
                 "java.time.Instant", "string",
                 "org.bowline.api.content.Digest", "string",
                 "org.bowline.api.identity.HostId", "string");
-        return new TypeScriptGenerator(settings).generateTypeScript(Input.from(answers.toArray(Type[]::new)));
+        return new TypeScriptGenerator(settings).generateTypeScript(Input.from(responses.toArray(Type[]::new)));
     }
 
-    /** Collects the names of a record and of those in its fields. */
+    /** Collects the type names of a record and of the records nested in its fields. */
     private static void name(Type type, Map<String, String> names) {
         if (type instanceof ParameterizedType generic) {
             List.of(generic.getActualTypeArguments()).forEach(argument -> name(argument, names));

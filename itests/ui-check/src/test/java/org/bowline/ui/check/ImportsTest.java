@@ -40,13 +40,13 @@ class ImportsTest {
         }
     }
 
-    /** Anything else would be copied into the module's script: a second Preact, or a second store. */
+    /** Any other import would be copied into the module's script, creating a second Preact or a second store. */
     @Test
     void modulesImportOnlyTheSharedPartsAndTheirOwnFiles() throws IOException {
         for (Path module : UiSources.modules()) {
             for (Path file : module.endsWith("bowline-local-ui") ? List.<Path>of() : UiSources.of(module)) {
                 assertThat(UiSources.find(IMPORT, file))
-                        .as("what %s imports", file)
+                        .as("the imports of %s", file)
                         .allMatch(name -> name.startsWith(".")
                                 ? file.resolveSibling(name).normalize().startsWith(module)
                                 : name.equals("bowline") || name.equals("rest"));

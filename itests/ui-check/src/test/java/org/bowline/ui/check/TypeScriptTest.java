@@ -23,10 +23,10 @@ class TypeScriptTest {
     private static final Path TYPESCRIPT = UiSources.BUNDLES.resolve("target/ui-tools/node_modules/typescript/lib");
 
     @Test
-    void theUiOfAllModulesFitsTheRecordsThatRestAnswers() throws Exception {
+    void theUiOfAllModulesTypeChecksAgainstTheRestRecords() throws Exception {
         Files.writeString(TYPES, ApiTypes.generate());
         V8Host v8 = V8Host.getV8Instance();
-        assumeTrue(v8.isLibraryLoaded(), "Javet has no library for this system here, so types are not checked");
+        assumeTrue(v8.isLibraryLoaded(), "Javet has no library for this platform, so types are not checked");
 
         try (V8Runtime runtime = v8.createV8Runtime()) {
             runtime.getExecutor(Files.readString(TYPESCRIPT.resolve("typescript.js")))
@@ -37,7 +37,7 @@ class TypeScriptTest {
         }
     }
 
-    /** The text of all files that the compiler may ask for, by their path in the project. */
+    /** Returns the content of every file that the compiler may need, by its path in the project. */
     private static Map<String, String> files() throws IOException {
         Map<String, String> files = new TreeMap<>();
         List<Path> sources = new ArrayList<>(List.of(TYPES, UiSources.BUNDLES.resolve("tsconfig.json")));

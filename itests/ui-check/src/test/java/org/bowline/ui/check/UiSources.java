@@ -15,10 +15,10 @@ final class UiSources {
 
     private UiSources() {}
 
-    /** The folders of all modules, with and without a UI. */
+    /** Returns the directories of all modules, whether or not they have a UI. */
     static List<Path> modules() throws IOException {
         try (Stream<Path> all = Files.list(BUNDLES)) {
-            return all.filter(folder -> Files.exists(folder.resolve("pom.xml")))
+            return all.filter(directory -> Files.exists(directory.resolve("pom.xml")))
                     .sorted()
                     .toList();
         }
@@ -28,14 +28,14 @@ final class UiSources {
         return files(module.resolve("src/main/ui"), ".*\\.tsx?");
     }
 
-    /** The files below a folder whose path matches; none if the folder does not exist. */
-    static List<Path> files(Path folder, String regex) throws IOException {
-        try (Stream<Path> all = Files.isDirectory(folder) ? Files.walk(folder) : Stream.empty()) {
+    /** Returns the files under a directory whose paths match, or none if the directory does not exist. */
+    static List<Path> files(Path directory, String regex) throws IOException {
+        try (Stream<Path> all = Files.isDirectory(directory) ? Files.walk(directory) : Stream.empty()) {
             return all.filter(file -> file.toString().matches(regex)).sorted().toList();
         }
     }
 
-    /** The first group of each match in a file. */
+    /** Returns the first group of each match in a file. */
     static List<String> find(Pattern pattern, Path file) {
         try {
             return pattern.matcher(Files.readString(file))
