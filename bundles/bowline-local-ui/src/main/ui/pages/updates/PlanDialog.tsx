@@ -26,7 +26,7 @@ export function PlanDialog({ request: given, title, onClose }: Props) {
   const invalid = /^\d{1,6}$/.test(failures) ? null : 'Enter the number of hosts that may fail.';
   return (
     <Confirm
-      title={'back' in request ? backFrom(planned) : `${forward ? 'Roll out' : 'Remove'} ${title}?`}
+      title={'back' in request ? rollbackTitle(planned) : `${forward ? 'Roll out' : 'Remove'} ${title}?`}
       danger={!forward}
       reason={whyNot(planned, invalid)}
       action={() => start(forward ? { ...request, maxFailures: Number(failures) } : request)}
@@ -49,9 +49,9 @@ export function PlanDialog({ request: given, title, onClose }: Props) {
   );
 }
 
-function backFrom(planned: DryRun<UpdatePlan>): string {
+function rollbackTitle(planned: DryRun<UpdatePlan>): string {
   if (!planned || 'failed' in planned) return 'Roll back?';
-  return `Roll back “${planned.title.replace(/^back from /, '')}”?`;
+  return `Roll back “${planned.title.replace(/^rollback of /, '')}”?`;
 }
 
 function FirstHost({ value, onChange }: { value: string; onChange: (id: string) => void }) {

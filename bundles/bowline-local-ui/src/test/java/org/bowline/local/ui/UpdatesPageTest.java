@@ -218,7 +218,7 @@ class UpdatesPageTest extends PageTest {
         browser.see("0.1.1 → 0.1.0");
         browser.press("Confirm");
 
-        browser.see("back from bowline 0.1.1", "3 of 3 hosts done");
+        browser.see("rollback of bowline 0.1.1", "3 of 3 hosts done");
     }
 
     @Test
@@ -355,7 +355,7 @@ class UpdatesPageTest extends PageTest {
         browser.seeRows(
                 "History",
                 rows -> rows.anySatisfy(row -> assertThat(row)
-                                .startsWith("2 | back from bowline 0.1.0-rc2 | no signature required")
+                                .startsWith("2 | rollback of bowline 0.1.0-rc2 | no signature required")
                                 .contains("night-shift shell", "done on 4 of 4 hosts"))
                         .anySatisfy(row -> assertThat(row).contains("3 | bowline 0.1.1 | harbour-works")));
     }
