@@ -11,7 +11,7 @@
   </parent>
   <artifactId>bowline-rest</artifactId>
   <name>Bowline :: rest</name>
-  <description>REST, events and sign-in, on one HTTPS listener.</description>
+  <description>The REST API, the event stream and sign-in, served by one HTTPS listener.</description>
 
   <dependencies>
     <dependency>
@@ -51,7 +51,7 @@
       <artifactId>osgi.core</artifactId>
       <scope>provided</scope>
     </dependency>
-    <!-- Jetty is seen by the one class that tunes it; see bnd.bnd for the versions it runs with. -->
+    <!-- Only the classes that tune Jetty use it directly. See bnd.bnd for the supported versions. -->
     <dependency>
       <groupId>org.apache.felix</groupId>
       <artifactId>org.apache.felix.http.jetty12</artifactId>
@@ -100,7 +100,7 @@
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
           <systemPropertyVariables>
-            <!-- Tests ask for hosts of other names; Java reads this once, at its first request. -->
+            <!-- Tests override the Host header. Java reads this property only once, on the first request. -->
             <jdk.httpclient.allowRestrictedHeaders>host</jdk.httpclient.allowRestrictedHeaders>
           </systemPropertyVariables>
         </configuration>

@@ -1,5 +1,5 @@
 #!/bin/sh
-# Makes the certificates of the tests. Their keys are public, so they protect nothing.
+# Generates the test certificates. Their keys are published, so never use them outside tests.
 set -e
 cd "$(dirname "$0")"
 ec='-newkey ec -pkeyopt ec_paramgen_curve:P-256'

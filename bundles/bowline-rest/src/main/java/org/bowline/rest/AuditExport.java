@@ -19,24 +19,24 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The audit as a file: a line of JSON for each action, the newest first, to the oldest that is kept. An answer that has
- * begun has no status left to fail with, so the last line is the {@link End}, before it a problem if the log could not
- * be read on; a file without that line was cut.
+ * Exports the audit log as JSON Lines, one record per line, newest first. The HTTP status cannot change once the
+ * response has started, so the last line is always an {@link End} marker, preceded by a problem if reading failed. A
+ * file without the marker is truncated.
  *
- * @param audit where from
- * @param query which lines; without {@code most} all of them
+ * @param audit the audit log to read
+ * @param query selects the records; without a limit, all matching records are exported
  */
 record AuditExport(Audit audit, AuditQuery query) {
     private static final Logger LOG = LoggerFactory.getLogger(AuditExport.class);
 
-    /** Pages of one file: for each of them every host is asked, and may take its time. */
-    static final int MOST_PAGES = 500;
+    /** The maximum number of pages in one export. Each page queries every host, which can be slow. */
+    static final int MAX_PAGES = 500;
 
     /**
-     * The last line.
+     * The last line of an export.
      *
-     * @param missing the hosts some of whose lines are not in the file, each with the newest cause
-     * @param next ask for lines before this time to go on; empty if there are no more
+     * @param missing the hosts whose records are incomplete, each with the reason from the newest affected page
+     * @param next the value of {@code before} that continues the export, or empty if there are no more records
      */
     private record End(Map<HostId, String> missing, Optional<Instant> next) {}
 
@@ -48,7 +48,7 @@ record AuditExport(Audit audit, AuditQuery query) {
 
     void send(AuditPage first, OutputStream out) throws IOException {
         Map<HostId, String> missing = new TreeMap<>();
-        long left = query.most().map(Long::valueOf).orElse(Long.MAX_VALUE);
+        long remaining = query.limit().map(Long::valueOf).orElse(Long.MAX_VALUE);
         Optional<AuditPage> page = Optional.of(first);
         Optional<Instant> next = query.before();
         for (int pages = 1; page.isPresent(); pages++) {
@@ -56,28 +56,28 @@ record AuditExport(Audit audit, AuditQuery query) {
             Optional<Instant> earlier = next;
             next = page.get().before();
             for (AuditLine line : page.get().lines()) {
-                if (left == 0) {
+                if (remaining == 0) {
                     break;
                 }
                 if (query.search().fits(line)) {
                     line(out, line);
-                    left--;
-                    next = left == 0 ? Optional.of(line.time()) : next;
+                    remaining--;
+                    next = remaining == 0 ? Optional.of(line.time()) : next;
                 }
             }
             boolean older = next.isPresent() && !next.equals(earlier);
-            page = older && left > 0 && pages < MOST_PAGES ? read(next, out) : Optional.empty();
+            page = older && remaining > 0 && pages < MAX_PAGES ? read(next, out) : Optional.empty();
         }
         line(out, new End(missing, next));
     }
 
-    /** Empty if it cannot be read; then the reader was told. */
+    /** Reads the next page. If that fails, writes a problem to the output and returns empty. */
     private Optional<AuditPage> read(Optional<Instant> earlier, OutputStream out) throws IOException {
         try {
             return Optional.of(query.search().read(audit, AuditSearch.PAGE, earlier));
         } catch (IOException e) {
-            LOG.error("The audit could not be read to its end", e);
-            line(out, Problem.of(Refusal.INTERNAL, "The log could not be read to its end"));
+            LOG.error("Cannot read the rest of the audit log", e);
+            line(out, Problem.of(Refusal.INTERNAL, "The rest of the audit log could not be read"));
             return Optional.empty();
         }
     }

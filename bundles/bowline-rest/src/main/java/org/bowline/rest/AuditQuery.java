@@ -15,30 +15,34 @@ import org.bowline.api.identity.HostId;
 import org.bowline.spi.rest.Exchange;
 
 /**
- * The parameters of {@code GET /audit}.
+ * The query parameters of {@code GET /audit}.
  *
- * @param most lines; empty if the request does not say
- * @param before only older lines
+ * @param limit the maximum number of records, or empty if the request does not specify one
+ * @param before if present, only records older than this time are returned
  */
-record AuditQuery(AuditSearch search, Optional<Integer> most, Optional<Instant> before) {
-    private static final int USUAL = 50;
+record AuditQuery(AuditSearch search, Optional<Integer> limit, Optional<Instant> before) {
+    private static final int DEFAULT_LIMIT = 50;
 
-    /** @param self this host */
+    /**
+     * Parses the query parameters of a request.
+     *
+     * @param self the id of this host
+     */
     static AuditQuery of(Exchange exchange, HostId self) throws RefusedException {
         String host = exchange.query("host").orElse("self");
-        boolean own = host.equals("self") || host.equals(self.value());
-        Optional<String> most = exchange.query("most");
+        boolean local = host.equals("self") || host.equals(self.value());
+        Optional<String> limit = exchange.query("most");
         Optional<String> before = exchange.query("before");
         Optional<String> outcome = exchange.query("outcome");
         AuditSearch search = new AuditSearch(
-                !own,
-                own || host.equals("all") ? Optional.empty() : Optional.of(host(host)),
+                !local,
+                local || host.equals("all") ? Optional.empty() : Optional.of(host(host)),
                 exchange.query("action"),
                 exchange.query("actor"),
                 outcome.isPresent() ? Optional.of(outcome(outcome.get())) : Optional.empty());
         return new AuditQuery(
                 search,
-                most.isPresent() ? Optional.of(number(most.get())) : Optional.empty(),
+                limit.isPresent() ? Optional.of(number(limit.get())) : Optional.empty(),
                 before.isPresent() ? Optional.of(time(before.get())) : Optional.empty());
     }
 
@@ -46,14 +50,14 @@ record AuditQuery(AuditSearch search, Optional<Integer> most, Optional<Instant> 
         try {
             return new HostId(text);
         } catch (IllegalArgumentException e) {
-            throw new RefusedException(Refusal.REQUEST_INVALID, "host is another than self, all or a host's id", e);
+            throw new RefusedException(Refusal.REQUEST_INVALID, "The parameter host must be self, all or a host id", e);
         }
     }
 
     private static int number(String text) throws RefusedException {
         int number = text.matches("[0-9]{1,4}") ? Integer.parseInt(text) : 0;
         if (number < 1 || number > AuditSearch.PAGE) {
-            throw Exchange.invalid("most is not a number from 1 to " + AuditSearch.PAGE);
+            throw Exchange.invalid("The parameter most must be a number from 1 to " + AuditSearch.PAGE);
         }
         return number;
     }
@@ -62,7 +66,7 @@ record AuditQuery(AuditSearch search, Optional<Integer> most, Optional<Instant> 
         try {
             return Instant.parse(text);
         } catch (DateTimeParseException e) {
-            throw Exchange.invalid("before is not a time such as 2026-01-31T08:00:00Z");
+            throw Exchange.invalid("The parameter before must be a timestamp such as 2026-01-31T08:00:00Z");
         }
     }
 
@@ -70,10 +74,10 @@ record AuditQuery(AuditSearch search, Optional<Integer> most, Optional<Instant> 
         return Arrays.stream(AuditEvent.Outcome.values())
                 .filter(value -> value.name().toLowerCase(Locale.ROOT).equals(text))
                 .findFirst()
-                .orElseThrow(() -> Exchange.invalid("outcome is not done, refused or failed"));
+                .orElseThrow(() -> Exchange.invalid("The parameter outcome must be done, refused or failed"));
     }
 
     AuditSearch.Result page(Audit audit) throws IOException {
-        return search.find(audit, most.orElse(USUAL), before);
+        return search.find(audit, limit.orElse(DEFAULT_LIMIT), before);
     }
 }

@@ -20,8 +20,8 @@ import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
 
 /**
- * {@code /api/v1/audit}: what was done and refused, on this host or on all, a page or everything;
- * {@code /api/v1/audit/verify}: whether a host's log is whole.
+ * Serves {@code /api/v1/audit}, which lists or exports the audit records of one host or all hosts, and
+ * {@code /api/v1/audit/verify}, which checks that a host's audit log is intact.
  */
 @Component
 @RoutePaths("/audit")
@@ -39,19 +39,22 @@ public final class AuditRoutes implements Routes {
     public List<Route> routes() {
         return List.of(
                 Route.of("GET", "/audit", Role.OPERATOR, this::show)
-                        .describedAs("Lists audit records, newest first. A page may be empty and still have a next.")
-                        .withQuery("host", "self (the default), all, or the id of a host.")
-                        .withQuery("most", "How many records, at most 1000; by default 50, or all with jsonl.")
-                        .withQuery("before", "Only older records: the next of the previous page.")
-                        .withQuery("action", "An action such as link.join, or a module such as link.")
-                        .withQuery("actor", "The name of a user or an API token.")
-                        .withQuery("outcome", "Only records with this outcome.")
-                        .withQuery("format", "json, or jsonl for a file whose last line has missing and next.")
+                        .describedAs("Lists audit records, newest first. An empty page may still have a next page.")
+                        .withQuery("host", "The host to query: self (the default), all, or a host id.")
+                        .withQuery("most", "The maximum number of records, up to 1000. Default: 50, or all for jsonl.")
+                        .withQuery("before", "Returns only older records. Pass the next field of the previous page.")
+                        .withQuery("action", "Filters by action, such as link.join, or by module, such as link.")
+                        .withQuery("actor", "Filters by the name of a user or an API token.")
+                        .withQuery("outcome", "Filters by outcome: done, refused or failed.")
+                        .withQuery(
+                                "format",
+                                "json (the default), or jsonl to download a file. The last line of the file"
+                                        + " contains the fields missing and next.")
                         .returns(AuditSearch.Result.class)
                         .returns(200, "application/jsonl"),
                 Route.of("GET", "/audit/verify", Role.OPERATOR, this::verify)
                         .describedAs("Verifies a host's audit log.")
-                        .withQuery("host", "The id of a host; this host by default.")
+                        .withQuery("host", "The id of the host to verify. Defaults to this host.")
                         .returns(AuditVerdict.class));
     }
 
@@ -61,13 +64,13 @@ public final class AuditRoutes implements Routes {
         switch (format) {
             case "json" -> exchange.respond(query.page(audit));
             case "jsonl" -> new AuditExport(audit, query).respond(exchange);
-            default -> throw Exchange.invalid("format is another than json or jsonl");
+            default -> throw Exchange.invalid("The parameter format must be json or jsonl");
         }
     }
 
     private void verify(Exchange exchange) throws IOException {
-        Optional<String> asked = exchange.query("host").filter(host -> !host.equals("self"));
-        HostId host = asked.isPresent() ? Exchange.hostId(asked.get()) : identity.id();
+        Optional<String> requested = exchange.query("host").filter(host -> !host.equals("self"));
+        HostId host = requested.isPresent() ? Exchange.hostId(requested.get()) : identity.id();
         exchange.respond(verdict(host));
     }
 
@@ -80,7 +83,7 @@ public final class AuditRoutes implements Routes {
             if (host.equals(identity.id())) {
                 throw e;
             }
-            throw new RefusedException(Refusal.PEER_UNREACHABLE, "The log of " + host + " could not be read", e);
+            throw new RefusedException(Refusal.PEER_UNREACHABLE, "The audit log of " + host + " could not be read", e);
         }
     }
 }

@@ -5,36 +5,36 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * One range of bytes that a request asks for.
+ * A byte range from a {@code Range} header.
  *
- * @param first offset of its first byte
- * @param length its bytes; 0 if there is no such range
+ * @param first the offset of the first byte
+ * @param length the number of bytes, or 0 if the range cannot be satisfied
  */
 record ByteRange(long first, long length) {
-    private static final Pattern ONE = Pattern.compile("bytes=([0-9]{0,18})-([0-9]{0,18})");
+    private static final Pattern SINGLE_RANGE = Pattern.compile("bytes=([0-9]{0,18})-([0-9]{0,18})");
 
     /**
-     * What a {@code Range} header asks of so many bytes; empty for one that is to be ignored: another unit, several
-     * ranges, or nonsense.
+     * Parses a {@code Range} header for a resource of the given size. Returns empty if the header should be ignored
+     * because it uses another unit, has several ranges, or is malformed.
      */
     static Optional<ByteRange> of(String header, long size) {
-        Matcher one = ONE.matcher(header.strip());
-        if (!one.matches() || one.group(1).isEmpty() && one.group(2).isEmpty()) {
+        Matcher matcher = SINGLE_RANGE.matcher(header.strip());
+        if (!matcher.matches() || matcher.group(1).isEmpty() && matcher.group(2).isEmpty()) {
             return Optional.empty();
         }
-        if (one.group(1).isEmpty()) {
-            long suffix = Math.min(Long.parseLong(one.group(2)), size);
+        if (matcher.group(1).isEmpty()) {
+            long suffix = Math.min(Long.parseLong(matcher.group(2)), size);
             return Optional.of(new ByteRange(size - suffix, suffix));
         }
-        long first = Long.parseLong(one.group(1));
-        long last = one.group(2).isEmpty() ? size - 1 : Long.parseLong(one.group(2));
-        if (last < first && !one.group(2).isEmpty()) {
+        long first = Long.parseLong(matcher.group(1));
+        long last = matcher.group(2).isEmpty() ? size - 1 : Long.parseLong(matcher.group(2));
+        if (last < first && !matcher.group(2).isEmpty()) {
             return Optional.empty();
         }
         return Optional.of(new ByteRange(first, Math.max(0, Math.min(last, size - 1) - first + 1)));
     }
 
-    /** As {@code Content-Range} tells it. */
+    /** Formats this range as a {@code Content-Range} value. */
     String header(long size) {
         return "bytes " + first + "-" + (first + length - 1) + "/" + size;
     }

@@ -29,41 +29,41 @@ import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
 
 /**
- * {@code /api/v1/cluster}: the group's cluster and its nodes. Every order can be asked for by a dry run first; a real
- * one goes on in the background.
+ * Serves {@code /api/v1/cluster}: the group's cluster and its nodes. Every change supports a dry run. Real changes
+ * continue in the background after the response.
  *
- * <p>Some changes need a higher role than their route, also for a dry run: see {@link ClusterRoles}.
+ * <p>Some changes require a higher role than their route, even for a dry run; see {@link ClusterRoles}.
  */
 @Component
 @RoutePaths("/cluster")
 public final class ClusterRoutes implements Routes, EventSource {
-    private static final String MORE =
+    private static final String ROLE_NOTE =
             " Requires deployer if the cluster runs programs, and admin if the set of leaders changes.";
 
     private record Credentials(Map<String, String> credentials) {}
 
-    private record Wanted(String name, String driver, Optional<String> content, List<NodeRequest> nodes) {}
+    private record CreateRequest(String name, String driver, Optional<String> content, List<NodeRequest> nodes) {}
 
     /**
-     * A host that is to take part in the cluster, as a request names it.
+     * A node in a request body.
      *
-     * @param host its id
+     * @param host the host id
      * @param role {@code control-plane} or {@code worker}
      */
     private record NodeRequest(String host, String role) {
         /**
-         * All of them; each host once.
+         * Converts the requested nodes to a map of roles by host. Each host may appear only once.
          *
          * @throws RefusedException {@code REQUEST_INVALID}, {@code HOST_UNKNOWN}
          */
         static Map<HostId, NodeRole> all(List<NodeRequest> requests) throws RefusedException {
             if (requests.isEmpty()) {
-                throw Exchange.invalid("An order names its nodes, each with host and role");
+                throw Exchange.invalid("The request must list at least one node, with its host and role");
             }
             Map<HostId, NodeRole> nodes = new LinkedHashMap<>();
             for (NodeRequest request : requests) {
                 if (nodes.put(Exchange.hostId(request.host()), role(request)) != null) {
-                    throw Exchange.invalid("The host " + request.host() + " is there twice");
+                    throw Exchange.invalid("The host " + request.host() + " is listed twice");
                 }
             }
             return nodes;
@@ -73,12 +73,12 @@ public final class ClusterRoutes implements Routes, EventSource {
             return Arrays.stream(NodeRole.values())
                     .filter(role -> role.word().equals(request.role()))
                     .findFirst()
-                    .orElseThrow(() -> Exchange.invalid("The role of " + request.host() + " is " + request.role()
-                            + ", expected control-plane or worker"));
+                    .orElseThrow(() -> Exchange.invalid("The role of " + request.host()
+                            + " must be control-plane or worker, but is " + request.role()));
         }
     }
 
-    private record MoreNodes(List<NodeRequest> nodes) {}
+    private record AddRequest(List<NodeRequest> nodes) {}
 
     private record Successor(String by) {}
 
@@ -102,36 +102,51 @@ public final class ClusterRoutes implements Routes, EventSource {
                                 "POST",
                                 "/cluster",
                                 Role.OPERATOR,
-                                "Creates the cluster from Ready and Synced hosts." + MORE,
+                                "Creates the cluster from Ready and Synced hosts." + ROLE_NOTE,
                                 this::create)
-                        .withBody(Wanted.class),
+                        .withBody(CreateRequest.class),
                 change(
                         "DELETE",
                         "/cluster",
                         Role.OPERATOR,
-                        "Deletes the cluster; only this host leads afterwards." + MORE,
-                        exchange -> order(exchange, new ClusterChange.Delete())),
-                change("POST", "/cluster/upgrade", Role.DEPLOYER, "Upgrades one node at a time.", this::upgrade)
+                        "Deletes the cluster and makes this host the only leader." + ROLE_NOTE,
+                        exchange -> submit(exchange, new ClusterChange.Delete())),
+                change(
+                                "POST",
+                                "/cluster/upgrade",
+                                Role.DEPLOYER,
+                                "Upgrades the cluster, one node at a time.",
+                                this::upgrade)
                         .withBody(Version.class),
-                change("POST", "/cluster/rollback", Role.DEPLOYER, "Reverts the last upgrade.", this::rollback),
-                change("POST", "/cluster/nodes", Role.OPERATOR, "Adds nodes." + MORE, this::add)
-                        .withBody(MoreNodes.class),
-                change("DELETE", "/cluster/nodes/{id}", Role.OPERATOR, "Removes a node." + MORE, this::remove),
+                change(
+                        "POST",
+                        "/cluster/rollback",
+                        Role.DEPLOYER,
+                        "Rolls back the last cluster upgrade.",
+                        this::rollback),
+                change("POST", "/cluster/nodes", Role.OPERATOR, "Adds nodes to the cluster." + ROLE_NOTE, this::add)
+                        .withBody(AddRequest.class),
+                change(
+                        "DELETE",
+                        "/cluster/nodes/{id}",
+                        Role.OPERATOR,
+                        "Removes a node from the cluster." + ROLE_NOTE,
+                        this::remove),
                 change(
                                 "POST",
                                 "/cluster/nodes/{id}/replace",
                                 Role.OPERATOR,
-                                "Gives the role of a node to another host." + MORE,
+                                "Replaces a node with another host, which takes over its role." + ROLE_NOTE,
                                 this::replace)
                         .withBody(Successor.class),
                 change("POST", "/cluster/nodes/{id}/restart", Role.OPERATOR, "Restarts a node.", this::restart),
                 Route.of("GET", "/cluster/nodes/{id}/logs", Role.OPERATOR, this::logs)
                         .describedAs("Shows the output of a node's programs.")
-                        .withQuery("lines", "How many lines, at most 1000; 100 by default.")
-                        .withQuery("after", "The cursor of an earlier response, to follow the log.")
+                        .withQuery("lines", "The number of lines, up to 1000. Defaults to 100.")
+                        .withQuery("after", "The cursor from an earlier response. Use it to follow the log.")
                         .returns(LogPage.class),
                 Route.of("GET", "/cluster/nodes/{id}/credentials", Role.DEPLOYER, this::credentials)
-                        .describedAs("Shows the credentials for what a node runs, such as a kubeconfig.")
+                        .describedAs("Shows the credentials for a node's workload, such as a kubeconfig.")
                         .returns(Credentials.class));
     }
 
@@ -162,39 +177,39 @@ public final class ClusterRoutes implements Routes, EventSource {
     }
 
     private void create(Exchange exchange) throws IOException {
-        Wanted wanted = exchange.body(Wanted.class);
-        Map<HostId, NodeRole> nodes = NodeRequest.all(wanted.nodes());
-        Optional<Digest> content = wanted.content().isEmpty()
+        CreateRequest request = exchange.body(CreateRequest.class);
+        Map<HostId, NodeRole> nodes = NodeRequest.all(request.nodes());
+        Optional<Digest> content = request.content().isEmpty()
                 ? Optional.empty()
-                : Optional.of(ContentRoutes.digest(wanted.content().get()));
-        order(exchange, new ClusterChange.Create(wanted.name(), wanted.driver(), content, nodes));
+                : Optional.of(ContentRoutes.digest(request.content().get()));
+        submit(exchange, new ClusterChange.Create(request.name(), request.driver(), content, nodes));
     }
 
     private void add(Exchange exchange) throws IOException {
-        List<NodeRequest> nodes = exchange.body(MoreNodes.class).nodes();
-        order(exchange, new ClusterChange.Add(NodeRequest.all(nodes)));
+        List<NodeRequest> nodes = exchange.body(AddRequest.class).nodes();
+        submit(exchange, new ClusterChange.Add(NodeRequest.all(nodes)));
     }
 
     private void remove(Exchange exchange) throws IOException {
-        order(exchange, new ClusterChange.Remove(exchange.host("id")));
+        submit(exchange, new ClusterChange.Remove(exchange.host("id")));
     }
 
     private void replace(Exchange exchange) throws IOException {
         String by = exchange.body(Successor.class).by();
-        order(exchange, new ClusterChange.Replace(exchange.host("id"), Exchange.hostId(by)));
+        submit(exchange, new ClusterChange.Replace(exchange.host("id"), Exchange.hostId(by)));
     }
 
     private void upgrade(Exchange exchange) throws IOException {
-        Version wanted = exchange.body(Version.class);
-        order(exchange, new ClusterChange.Upgrade(ContentRoutes.digest(wanted.content()), wanted.workersFirst()));
+        Version request = exchange.body(Version.class);
+        submit(exchange, new ClusterChange.Upgrade(ContentRoutes.digest(request.content()), request.workersFirst()));
     }
 
     private void rollback(Exchange exchange) throws IOException {
-        order(exchange, new ClusterChange.Rollback());
+        submit(exchange, new ClusterChange.Rollback());
     }
 
     private void restart(Exchange exchange) throws IOException {
-        order(exchange, new ClusterChange.Restart(exchange.host("id")));
+        submit(exchange, new ClusterChange.Restart(exchange.host("id")));
     }
 
     private void logs(Exchange exchange) throws IOException {
@@ -207,19 +222,19 @@ public final class ClusterRoutes implements Routes, EventSource {
         exchange.respond(new Credentials(clusters.credentials(exchange.host("id"), exchange.actor())));
     }
 
-    private void order(Exchange exchange, ClusterChange order) throws IOException {
-        Clusters.Guard allowed = view -> ClusterRoles.require(exchange.role(), order, view);
-        allowed.check(clusters.view());
+    private void submit(Exchange exchange, ClusterChange change) throws IOException {
+        Clusters.Guard roleCheck = view -> ClusterRoles.require(exchange.role(), change, view);
+        roleCheck.check(clusters.view());
         if (exchange.dryRun()) {
-            exchange.respond(clusters.plan(order));
+            exchange.respond(clusters.plan(change));
             return;
         }
         Optional<String> before = clusters.view().cluster().map(ClusterView.Running::id);
-        clusters.change(order, exchange.actor(), allowed); // the cluster may have changed since the check
+        clusters.change(change, exchange.actor(), roleCheck); // the cluster may have changed since the check
         ClusterView now = clusters.view();
         now.cluster()
                 .map(ClusterView.Running::id)
-                .or(() -> before) // which may be gone already
+                .or(() -> before) // the cluster may already be deleted
                 .ifPresent(exchange::locateOperation);
         exchange.respond(202, now);
     }

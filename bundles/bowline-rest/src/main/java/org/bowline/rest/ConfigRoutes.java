@@ -31,27 +31,27 @@ import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
 
 /**
- * {@code /api/v1/config}: the settings of the group and of this host, and the journal of their changes. A change names
- * the revision that was read, by {@code If-Match}.
+ * Serves {@code /api/v1/config}: the settings of the group and of this host, and the journal of changes. A change must
+ * pass the revision that it is based on in {@code If-Match}.
  */
 @Component
 @RoutePaths("/config")
 public final class ConfigRoutes implements Routes, EventSource {
-    private record Wanted(Map<String, JsonNode> values) {
+    private record ChangeRequest(Map<String, JsonNode> values) {
         @Override
         public String toString() {
-            return "wanted values"; // one may be a secret
+            return "requested values"; // omits the values, which may be secrets
         }
     }
 
     /**
-     * A line of the journal.
+     * A journal entry.
      *
-     * @param hosts on which hosts it is in effect; empty if the setting was changed again since
+     * @param hosts the status of the change on each host, or empty if the setting has changed again since
      */
-    private record Line(@JsonUnwrapped SettingChange change, List<Setting.OnHost> hosts) {}
+    private record JournalEntry(@JsonUnwrapped SettingChange change, List<Setting.OnHost> hosts) {}
 
-    /** The problem of a stale edit: with both versions, as RFC 9457 lets a type have more members. */
+    /** The response to a conflicting edit: a problem with both versions as RFC 9457 extension members. */
     private record StaleSetting(@JsonUnwrapped Problem problem, Setting current, Map<String, List<String>> wanted) {}
 
     private final Settings settings;
@@ -68,20 +68,22 @@ public final class ConfigRoutes implements Routes, EventSource {
                         .describedAs("Lists the settings of the group and of this host.")
                         .returnsList(Setting.class),
                 Route.of("GET", "/config/journal", Role.VIEWER, this::journal)
-                        .describedAs("Lists recent changes, newest first.")
-                        .returnsList(Line.class),
+                        .describedAs("Lists recent changes to settings, newest first.")
+                        .returnsList(JournalEntry.class),
                 Route.of("POST", "/config/journal/{id}/revert", Role.ADMIN, this::revert)
-                        .describedAs("Reverts a change, unless it was changed again.")
+                        .describedAs("Reverts a change, unless the setting has been changed again since.")
                         .returns(Setting.class)
                         .withDryRun(SettingPlan.class),
                 Route.of("GET", "/config/{pid}", Role.VIEWER, this::show)
-                        .describedAs("Shows a setting; the ETag is its revision.")
+                        .describedAs("Shows a setting. The ETag header contains its revision.")
                         .returns(Setting.class),
                 Route.of("PUT", "/config/{pid}", Role.ADMIN, this::change)
-                        .describedAs(
-                                "Changes the given fields. An empty list or null resets a field, and a masked secret is kept.")
-                        .withHeader("If-Match", "The ETag that you read, or * to overwrite. Not needed for a dry run.")
-                        .withBody(Wanted.class)
+                        .describedAs("Changes the given fields of a setting. An empty list or null resets a field."
+                                + " A masked secret keeps its current value.")
+                        .withHeader(
+                                "If-Match",
+                                "The setting's ETag, or * to overwrite any revision. Not needed for a dry run.")
+                        .withBody(ChangeRequest.class)
                         .returns(Setting.class)
                         .withDryRun(SettingPlan.class)
                         .returns(412, StaleSetting.class));
@@ -102,11 +104,11 @@ public final class ConfigRoutes implements Routes, EventSource {
     }
 
     private void journal(Exchange exchange) throws IOException {
-        Map<String, List<Setting.OnHost>> standing = new HashMap<>();
-        settings.all().forEach(setting -> standing.put(setting.pid(), setting.hosts()));
-        List<Line> lines = new ArrayList<>();
-        for (SettingChange change : settings.journal()) { // the newest first
-            lines.add(new Line(change, Objects.requireNonNullElse(standing.remove(change.pid()), List.of())));
+        Map<String, List<Setting.OnHost>> hostsByPid = new HashMap<>();
+        settings.all().forEach(setting -> hostsByPid.put(setting.pid(), setting.hosts()));
+        List<JournalEntry> lines = new ArrayList<>();
+        for (SettingChange change : settings.journal()) { // newest first
+            lines.add(new JournalEntry(change, Objects.requireNonNullElse(hostsByPid.remove(change.pid()), List.of())));
         }
         exchange.respond(new ItemList<>(lines));
     }
@@ -116,58 +118,61 @@ public final class ConfigRoutes implements Routes, EventSource {
         Setting found = settings.all().stream()
                 .filter(setting -> setting.pid().equals(pid))
                 .findFirst()
-                .orElseThrow(() -> new RefusedException(Refusal.SETTING_UNKNOWN, "No setting is called " + pid));
-        answer(exchange, found);
+                .orElseThrow(() -> new RefusedException(Refusal.SETTING_UNKNOWN, "There is no setting named " + pid));
+        respond(exchange, found);
     }
 
-    private static void answer(Exchange exchange, Setting setting) throws IOException {
+    private static void respond(Exchange exchange, Setting setting) throws IOException {
         exchange.setHeader("ETag", "\"" + setting.revision() + "\"");
         exchange.respond(setting);
     }
 
     private void change(Exchange exchange) throws IOException {
         String pid = exchange.pathParameter("pid");
-        Map<String, List<String>> values = texts(exchange.body(Wanted.class).values());
+        Map<String, List<String>> values =
+                strings(exchange.body(ChangeRequest.class).values());
         if (exchange.dryRun()) {
             exchange.respond(settings.plan(pid, values));
             return;
         }
         long revision = revision(exchange.header("If-Match").orElse(""));
         try {
-            answer(exchange, settings.change(pid, values, revision, exchange.actor()));
+            respond(exchange, settings.change(pid, values, revision, exchange.actor()));
         } catch (StaleSettingException e) {
             exchange.respond(412, new StaleSetting(Problem.of(e), e.current(), e.wanted()));
         }
     }
 
-    /** A single value is a list of one. */
-    private static Map<String, List<String>> texts(Map<String, JsonNode> values) throws RefusedException {
-        Map<String, List<String>> texts = new LinkedHashMap<>();
+    /** Converts each field to a list of strings. A single value becomes a list with one element. */
+    private static Map<String, List<String>> strings(Map<String, JsonNode> values) throws RefusedException {
+        Map<String, List<String>> strings = new LinkedHashMap<>();
         for (Map.Entry<String, JsonNode> field : values.entrySet()) {
             List<String> all = new ArrayList<>();
-            for (JsonNode one : field.getValue().isArray() ? field.getValue() : alone(field)) {
-                if (!one.isValueNode() || one.isNull()) {
-                    throw Exchange.invalid(field.getKey() + " takes texts");
+            for (JsonNode element : field.getValue().isArray() ? field.getValue() : asList(field)) {
+                if (!element.isValueNode() || element.isNull()) {
+                    throw Exchange.invalid("The field " + field.getKey() + " must be a string or a list of strings");
                 }
-                all.add(one.asText());
+                all.add(element.asText());
             }
-            texts.put(field.getKey(), all);
+            strings.put(field.getKey(), all);
         }
-        return texts;
+        return strings;
     }
 
-    private static Iterable<JsonNode> alone(Map.Entry<String, JsonNode> field) {
+    private static Iterable<JsonNode> asList(Map.Entry<String, JsonNode> field) {
         return field.getValue().isNull() ? List.of() : List.of(field.getValue());
     }
 
-    /** So that nobody overwrites unseen what somebody else has set, unless they say so. */
+    /**
+     * Parses {@code If-Match}. The header is required so that clients cannot overwrite a concurrent change by accident.
+     */
     private static long revision(String match) throws RefusedException {
         if (match.equals("*")) {
             return Settings.WHATEVER;
         }
         if (!match.matches("\"[0-9]{1,18}\"")) {
-            throw Exchange.invalid("A change has If-Match: the ETag of the setting as it was read, or * to"
-                    + " overwrite whatever is there");
+            throw Exchange.invalid("The If-Match header is required. Send the ETag that you received with the setting,"
+                    + " or * to overwrite any revision");
         }
         return Long.parseLong(match.substring(1, match.length() - 1));
     }
@@ -177,7 +182,7 @@ public final class ConfigRoutes implements Routes, EventSource {
         if (exchange.dryRun()) {
             exchange.respond(settings.planRevert(id));
         } else {
-            answer(exchange, settings.revert(id, exchange.actor()));
+            respond(exchange, settings.revert(id, exchange.actor()));
         }
     }
 }

@@ -24,8 +24,8 @@ import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
 
 /**
- * {@code /api/v1/content}: what the group wants on every host, and the bytes that this one holds. What was set aside
- * here is for admins, as in {@link SetAsideRoutes}. {@code /api/v1/sync}: how far each content bundle is on each host.
+ * Serves {@code /api/v1/content}, the group's catalog and downloads from this host's store, and {@code /api/v1/sync},
+ * the status of each content item on each host. As in {@link SetAsideRoutes}, only admins can access set-aside content.
  */
 @Component
 @RoutePaths({"/content", "/sync"})
@@ -46,28 +46,28 @@ public final class ContentRoutes implements Routes, EventSource {
                         .describedAs("Lists the group's content.")
                         .returnsList(ContentItem.class),
                 Route.of("DELETE", "/content", Role.OPERATOR, this::retireFolder)
-                        .describedAs("Removes a whole folder, unless a part of it is in use.")
-                        .withQuery("folder", "The folder; required."),
+                        .describedAs("Removes a folder and all its content, unless any item in it is in use.")
+                        .withQuery("folder", "The folder to remove. Required."),
                 Route.of(
                                 "GET",
                                 "/content/{digest}",
                                 Role.VIEWER,
                                 exchange -> exchange.respond(ContentItem.of(item(exchange))))
-                        .describedAs("Shows an item; one that was set aside requires admin.")
+                        .describedAs("Shows a content item. Set-aside items require the admin role.")
                         .returns(ContentItem.class),
                 Route.of("DELETE", "/content/{digest}", Role.OPERATOR, this::retire)
-                        .describedAs("Removes a name of an item, and with the last name its data.")
-                        .withQuery("name", "Required if the item has several names."),
+                        .describedAs("Removes one name of a content item. Removing the only name deletes the data.")
+                        .withQuery("name", "The name to remove. Required if the item has several names."),
                 Route.of("GET", "/content/{digest}/data", Role.OPERATOR, this::download)
-                        .describedAs("Downloads an item; one that was set aside requires admin.")
-                        .withHeader("Range", "One range of bytes.")
+                        .describedAs("Downloads a content item. Set-aside items require the admin role.")
+                        .withHeader("Range", "A single byte range to download.")
                         .returns(200, "application/octet-stream")
                         .returns(206, "application/octet-stream")
                         .returns(304)
                         .returns(416),
                 Route.of("GET", "/sync", Role.VIEWER, this::matrix)
-                        .describedAs("Shows the status of each item on each host.")
-                        .withQuery("brief", "With true, the sync status omits rows that are synced.")
+                        .describedAs("Shows the sync status of each content item on each host.")
+                        .withQuery("brief", "If true, omits the rows that are Synced.")
                         .returnsList(RestViews.SyncRow.class)
                         .returns(RestViews.Unsynced.class),
                 Route.of("POST", "/sync/retry", Role.OPERATOR, exchange -> catalog.retryNow())
@@ -98,15 +98,16 @@ public final class ContentRoutes implements Routes, EventSource {
     }
 
     private void retireFolder(Exchange exchange) throws IOException {
-        String folder = exchange.query("folder").orElseThrow(() -> Exchange.invalid("folder is missing"));
+        String folder =
+                exchange.query("folder").orElseThrow(() -> Exchange.invalid("The parameter folder is required"));
         catalog.retireFolder(folder, exchange.actor());
     }
 
     private void download(Exchange exchange) throws IOException {
         CatalogItem item = item(exchange);
         long size = store.size(item.digest())
-                .orElseThrow(() ->
-                        new RefusedException(Refusal.CONTENT_NOT_HERE, item.name() + " is not whole on this host"));
+                .orElseThrow(() -> new RefusedException(
+                        Refusal.CONTENT_NOT_HERE, item.name() + " has not been fully synced to this host"));
         new Download(item, size, store).respond(ServletExchange.of(exchange));
     }
 
@@ -118,22 +119,23 @@ public final class ContentRoutes implements Routes, EventSource {
     private CatalogItem item(Exchange exchange) throws RefusedException {
         Digest digest = digest(exchange.pathParameter("digest"));
         CatalogItem item = catalog.item(digest)
-                .orElseThrow(() -> new RefusedException(Refusal.CONTENT_UNKNOWN, "The group has no " + digest));
-        if (!exchange.role().covers(Role.ADMIN) && !isListed(digest)) {
+                .orElseThrow(
+                        () -> new RefusedException(Refusal.CONTENT_UNKNOWN, "The catalog does not contain " + digest));
+        if (!exchange.role().covers(Role.ADMIN) && !isInCatalog(digest)) {
             throw new RefusedException(
                     Refusal.FORBIDDEN,
-                    "It was set aside: this needs admin, you are "
+                    "Set-aside content requires the role admin, but you have the role "
                             + exchange.role().word());
         }
         return item;
     }
 
-    private boolean isListed(Digest digest) {
+    private boolean isInCatalog(Digest digest) {
         return catalog.items().stream().anyMatch(item -> item.digest().equals(digest));
     }
 
     /**
-     * The digest of that text.
+     * Parses a digest.
      *
      * @throws RefusedException {@code CONTENT_DIGEST_INVALID}
      */
@@ -141,7 +143,8 @@ public final class ContentRoutes implements Routes, EventSource {
         try {
             return new Digest(text);
         } catch (IllegalArgumentException e) {
-            throw new RefusedException(Refusal.CONTENT_DIGEST_INVALID, "It has " + text.length() + " characters", e);
+            throw new RefusedException(
+                    Refusal.CONTENT_DIGEST_INVALID, "The given digest has " + text.length() + " characters", e);
         }
     }
 }

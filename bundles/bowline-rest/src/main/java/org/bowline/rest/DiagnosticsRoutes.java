@@ -26,8 +26,8 @@ import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
 
 /**
- * {@code /api/v1/diagnostics/state}: what this host holds as agreed by its group, the same as long as nothing was
- * changed; no presence, no live token.
+ * Serves {@code /api/v1/diagnostics/state}: this host's copy of the replicated state. The response changes only when
+ * that state does, because it excludes presence and the current pairing token.
  */
 @Component
 @RoutePaths("/diagnostics/state")
@@ -43,7 +43,7 @@ public final class DiagnosticsRoutes implements Routes {
 
     private record State(HostId identity, GroupState group, Map<String, Map<String, Entry<JsonText>>> slices) {}
 
-    /** A value of any slice. As text it takes much less memory than a tree. */
+    /** A value from any slice, held as JSON text, which needs much less memory than a tree. */
     public record JsonText(@JsonValue @JsonRawValue String json) {
         @JsonCreator(mode = JsonCreator.Mode.DELEGATING)
         public static JsonText of(JsonNode value) {

@@ -10,12 +10,12 @@ import org.bowline.api.content.ContentStore;
 import org.bowline.rest.http.ServletExchange;
 
 /**
- * The bytes of one content bundle, whole or one range of them (RFC 9110, 14): the digest is the entity tag, so a
- * download that broke off goes on for sure with the same bytes.
+ * Sends a content item, or one byte range of it (RFC 9110, section 14). The digest is the entity tag, so a resumed
+ * download is guaranteed to continue with the same content.
  *
- * @param item what is sent
- * @param size its bytes
- * @param store holds them
+ * @param item the content item to send
+ * @param size the size of the item in bytes
+ * @param store the store that contains the item
  */
 record Download(CatalogItem item, long size, ContentStore store) {
 
@@ -28,9 +28,9 @@ record Download(CatalogItem item, long size, ContentStore store) {
             response.setStatus(HttpServletResponse.SC_NOT_MODIFIED);
             return;
         }
-        boolean same = exchange.header("If-Range").map(tag::equals).orElse(true);
-        Optional<String> asked = exchange.header("Range").filter(range -> same);
-        Optional<ByteRange> range = asked.flatMap(text -> ByteRange.of(text, size));
+        boolean unchanged = exchange.header("If-Range").map(tag::equals).orElse(true);
+        Optional<String> requested = exchange.header("Range").filter(range -> unchanged);
+        Optional<ByteRange> range = requested.flatMap(text -> ByteRange.of(text, size));
         if (range.isPresent() && range.get().length() == 0) {
             response.setHeader("Content-Range", "bytes */" + size);
             response.setStatus(HttpServletResponse.SC_REQUESTED_RANGE_NOT_SATISFIABLE);

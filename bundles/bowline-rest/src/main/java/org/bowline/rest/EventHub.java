@@ -36,59 +36,61 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Tells every open page what changed: a snapshot first, then each topic whole when it differs, and a ping every 15 s.
- * Changes are sent at once, as long as they are no more than two a second per topic; a busier topic is sent twice a
- * second. It outlives the modules that it tells of.
+ * Publishes changes to all connected clients. A client first receives a snapshot, then the complete value of each topic
+ * that changes, and a ping every 15 s. Changes are sent immediately, but each topic is limited to two events per
+ * second. The hub keeps running while the modules that provide the topics are replaced.
  *
- * <p>A page that comes back with the id of the last event it has seen is sent what changed since instead of all: of
- * each topic the newest value, so nothing but one fingerprint for each is kept for it, and no absence is too long. An
- * id names this hub and the role it was sent for; any other is answered by a snapshot.
+ * <p>A client that reconnects with its last event id receives only the latest value of each topic that has changed
+ * since. The hub therefore stores just one fingerprint per topic, and a client can resume after any length of time. An
+ * event id is valid only for the hub and role that it was issued for. A client with any other id receives a snapshot.
  *
- * <p>Owns one thread, {@code bowline-events}, that lives while somebody listens.
+ * <p>Owns one thread, {@code bowline-events}, which runs while at least one client is connected.
  */
 @Component(service = EventHub.class)
 public final class EventHub {
     private static final Logger LOG = LoggerFactory.getLogger(EventHub.class);
     static final Duration PACE = Duration.ofMillis(500);
 
-    /** Events of one topic that are sent without a pause once it was calm for two seconds. */
+    /** The number of events that a topic may send without delay after it has been idle for two seconds. */
     private static final int BURST = 4;
 
-    private static final long PING = TimeUnit.SECONDS.toNanos(15);
+    private static final long PING_INTERVAL = TimeUnit.SECONDS.toNanos(15);
 
-    /** How often to see whether modules and pages are still there. */
-    private static final long UPKEEP = TimeUnit.MILLISECONDS.toNanos(250);
+    /** The interval at which the hub checks for added or removed sources and for disconnected clients. */
+    private static final long POLL_INTERVAL = TimeUnit.MILLISECONDS.toNanos(250);
 
     private static final int MAX_STREAMS = 200;
-    private static final long MAX_UNSENT = 24 << 20; // bytes in all streams; a catalog of 20 000 items takes 6 MB
-    private static final String PINGED = "ping";
+    private static final long MAX_UNSENT = 24 << 20; // bytes, across all streams; a catalog of 20 000 items takes 6 MB
+    private static final String PING_EVENT = "ping";
     private static final byte[] END = {'\n', '\n'};
 
-    /** What is no news by itself is sent no more often. */
-    private static final long CALM = TimeUnit.SECONDS.toNanos(5);
+    /** The minimum interval between events in which only volatile fields changed. */
+    private static final long VOLATILE_INTERVAL = TimeUnit.SECONDS.toNanos(5);
 
-    /** What every stream knows of a topic, by which event, and since which nanoTime. */
-    private record Sent(String fingerprint, String pulse, long event, long at) {
+    /** The last event that was sent for a topic: its fingerprints, its number, and its {@code nanoTime}. */
+    private record Sent(String fingerprint, String fullFingerprint, long event, long at) {
         boolean covers(Topic topic, long now) {
-            return fingerprint.equals(topic.fingerprint()) && (pulse.equals(topic.pulse()) || now - at < CALM);
+            return fingerprint.equals(topic.fingerprint())
+                    && (fullFingerprint.equals(topic.fullFingerprint()) || now - at < VOLATILE_INTERVAL);
         }
     }
 
     private final List<EventSource> sources = new CopyOnWriteArrayList<>();
     private final Set<EventStream> streams = ConcurrentHashMap.newKeySet();
     private final LongSupplier nanos;
-    private final String start = Long.toHexString(new SecureRandom().nextLong()); // tells this hub's ids from others
+    private final String hubId = Long.toHexString(new SecureRandom().nextLong()); // the prefix of all event ids
     private final Map<String, Sent> sent = new ConcurrentHashMap<>(); // by topic
     private final long pace; // ns
-    private final Semaphore changes = new Semaphore(0); // wakes the thread
+    private final Semaphore changes = new Semaphore(0); // wakes the sender thread
     private volatile boolean stopped;
 
-    // By when the events sent would have gone out one pace after another, nanoTime by topic; guarded by this.
+    // Rate limit: for each topic, the nanoTime at which all its events would have been sent if spaced evenly. Guarded
+    // by this.
     private final Map<String, Long> paced = new HashMap<>();
 
     private @Nullable Thread thread; // guarded by this
     private long events; // guarded by this
-    private boolean failing; // the thread's own
+    private boolean failing; // accessed only by the sender thread
 
     @Activate // wiring only
     public EventHub() {
@@ -112,12 +114,12 @@ public final class EventHub {
     }
 
     /**
-     * Sends that stream a snapshot, or what changed since the event it names, and from now on what changes.
+     * Subscribes a stream. It receives a snapshot, or the changes since its last event, and then all future changes.
      *
-     * @param seen the id of the last event that it has seen
-     * @return false if there are too many
+     * @param lastEventId the id of the last event that the client received
+     * @return false if there are too many streams or the hub has stopped
      */
-    synchronized boolean join(EventStream stream, Optional<String> seen) {
+    synchronized boolean join(EventStream stream, Optional<String> lastEventId) {
         if (streams.size() >= MAX_STREAMS || stopped) {
             return false;
         }
@@ -126,13 +128,13 @@ public final class EventHub {
                 .toList();
         if (streams.isEmpty()) {
             paced.clear();
-            now.forEach(this::send); // nobody looked since the last one left
+            now.forEach(this::send); // changes are not tracked while no client is connected
         }
-        // What is away is news to this stream when it returns, as it is then.
+        // Forget unavailable topics, so that they are sent to this stream when they become available again.
         sent.keySet().retainAll(now.stream().map(Topic::name).toList());
         now.forEach(topic -> sent.computeIfAbsent(topic.name(), unknown -> next(topic)));
         Audience to = stream.audience();
-        OptionalLong last = seen.map(id -> number(id, to.role())).orElse(OptionalLong.empty());
+        OptionalLong last = lastEventId.map(id -> number(id, to.role())).orElse(OptionalLong.empty());
         if (last.isPresent()) {
             resume(stream, now, last.getAsLong());
         } else {
@@ -151,7 +153,7 @@ public final class EventHub {
         return true;
     }
 
-    /** The ping at the end tells the page that it is up to date. */
+    /** Sends the topics that changed after the given event, then a ping to signal that the client is up to date. */
     private void resume(EventStream stream, List<Topic> now, long last) {
         Audience to = stream.audience();
         now.stream()
@@ -159,14 +161,14 @@ public final class EventHub {
                 .sorted(Comparator.comparingLong(topic -> sent.get(topic.name()).event()))
                 .forEach(topic ->
                         stream.offer(topic.name(), event(sent.get(topic.name()).event(), to, topic)));
-        stream.offer(PINGED, event(++events, to.role(), PINGED, Map.of()));
+        stream.offer(PING_EVENT, event(++events, to.role(), PING_EVENT, Map.of()));
     }
 
-    /** The number of an event of this hub for that role; empty for any other id. */
+    /** Returns the event number in an id, or empty if this hub did not issue the id for the given role. */
     private OptionalLong number(String id, Role role) {
         String[] parts = id.split("-");
-        boolean own = parts.length == 3 && parts[0].equals(start) && parts[1].equals(role.word());
-        return own && parts[2].matches("[0-9]{1,18}")
+        boolean valid = parts.length == 3 && parts[0].equals(hubId) && parts[1].equals(role.word());
+        return valid && parts[2].matches("[0-9]{1,18}")
                 ? OptionalLong.of(Long.parseLong(parts[2]))
                 : OptionalLong.empty();
     }
@@ -189,18 +191,19 @@ public final class EventHub {
     private void run() {
         List<WatchedSource> modules = new ArrayList<>();
         try {
-            long pinged = System.nanoTime();
-            while (!stopped && isNeeded(modules)) {
+            long lastPing = System.nanoTime();
+            while (!stopped && sendPending(modules)) {
                 long now = System.nanoTime();
-                if (now - pinged >= PING) {
-                    pinged = now;
+                if (now - lastPing >= PING_INTERVAL) {
+                    lastPing = now;
                     ping();
                 }
                 long due = modules.stream()
                         .mapToLong(module -> module.throttle().untilDue(now))
                         .min()
-                        .orElse(UPKEEP);
-                if (changes.tryAcquire(Math.max(0, failing ? UPKEEP : Math.min(UPKEEP, due)), TimeUnit.NANOSECONDS)) {
+                        .orElse(POLL_INTERVAL);
+                if (changes.tryAcquire(
+                        Math.max(0, failing ? POLL_INTERVAL : Math.min(POLL_INTERVAL, due)), TimeUnit.NANOSECONDS)) {
                     changes.drainPermits();
                 }
             }
@@ -211,28 +214,28 @@ public final class EventHub {
         }
     }
 
-    /** Sends what changed, and whether the thread is still needed; a round that fails does not end it. */
-    private boolean isNeeded(List<WatchedSource> modules) {
+    /** Sends pending changes and returns whether the thread is still needed. A failure does not stop the thread. */
+    private boolean sendPending(List<WatchedSource> modules) {
         try {
             if (!hasStreams()) {
                 return false;
             }
-            follow(modules);
+            syncSources(modules);
             modules.forEach(this::send);
             failing = false;
         } catch (RuntimeException e) {
             if (failing) {
-                LOG.debug("Events still fail", e);
+                LOG.debug("Sending events is still failing", e);
             } else {
-                LOG.warn("Events could not be sent; tried again in a moment", e);
+                LOG.warn("Cannot send events; retrying shortly", e);
             }
             failing = true;
         }
         return true;
     }
 
-    /** Watches exactly the sources that are registered now. */
-    private void follow(List<WatchedSource> watched) {
+    /** Updates the watched sources to match the currently registered ones. */
+    private void syncSources(List<WatchedSource> watched) {
         for (WatchedSource one : List.copyOf(watched)) {
             if (!sources.contains(one.source())) {
                 watched.remove(one);
@@ -245,7 +248,7 @@ public final class EventHub {
         watched.forEach(WatchedSource::subscribe);
     }
 
-    /** Whether anybody listens; if not, there is no thread from now on. */
+    /** Removes closed streams and returns whether any remain. If none do, the sender thread must exit. */
     private synchronized boolean hasStreams() {
         streams.stream()
                 .filter(stream -> !stream.client().alive().getAsBoolean())
@@ -271,7 +274,7 @@ public final class EventHub {
                 }
             }
         } catch (RuntimeException e) {
-            LOG.warn("What changed could not be sent; it is tried with the next change", e);
+            LOG.warn("Cannot send an event; retrying at the next change", e);
         }
         module.throttle().done(began, System.nanoTime(), delay);
     }
@@ -280,16 +283,16 @@ public final class EventHub {
         long number = ++events;
         for (EventStream stream : streams) {
             Role role = stream.client().role();
-            stream.offer(PINGED, event(number, role, PINGED, Map.of()));
+            stream.offer(PING_EVENT, event(number, role, PING_EVENT, Map.of()));
         }
     }
 
-    /** The next event, which tells of that topic. */
+    /** Allocates the next event number for a topic. */
     private Sent next(Topic topic) {
-        return new Sent(topic.fingerprint(), topic.pulse(), ++events, nanos.getAsLong());
+        return new Sent(topic.fingerprint(), topic.fullFingerprint(), ++events, nanos.getAsLong());
     }
 
-    /** Sends a topic if it is news; nanoseconds it must wait for that, 0 if it need not. */
+    /** Sends a topic if it has changed. Returns the nanoseconds to wait if it is rate-limited, otherwise 0. */
     private long send(Topic topic) {
         Sent before = sent.get(topic.name());
         if (before != null && before.covers(topic, nanos.getAsLong())) {
@@ -342,10 +345,10 @@ public final class EventHub {
     }
 
     private byte[] event(long number, Role role, String name, Object data) {
-        String id = start + "-" + role.word() + "-" + number;
+        String id = hubId + "-" + role.word() + "-" + number;
         String text = "id: " + id + "\nevent: " + name + "\ndata: ";
         byte[] head = text.getBytes(StandardCharsets.UTF_8);
-        byte[] json = ApiJson.bytes(data); // megabytes in a large group: no copy more than it takes
+        byte[] json = ApiJson.bytes(data); // can be megabytes in a large group, so avoid extra copies
         ByteBuffer event = ByteBuffer.allocate(head.length + json.length + END.length);
         return event.put(head).put(json).put(END).array();
     }

@@ -18,8 +18,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One browser that listens. It never makes the sender wait: while its network is slow, of each subject only the newest
- * value is in its queue. Safe for use by any thread.
+ * The event stream of one client. It never blocks the sender: if the client is slow, only the latest value of each
+ * topic stays queued. Thread-safe.
  */
 final class EventStream implements WriteListener, AsyncListener {
     private static final Logger LOG = LoggerFactory.getLogger(EventStream.class);
@@ -30,15 +30,17 @@ final class EventStream implements WriteListener, AsyncListener {
     private final Audience audience;
     private final Map<String, byte[]> pending = new LinkedHashMap<>(); // guarded by this
 
-    private byte @Nullable [] writing; // which the container may still hold; guarded by this
+    private byte @Nullable [] writing; // the container may still reference it; guarded by this
     private volatile long progressAt = System.nanoTime();
     private boolean open; // guarded by this
     private boolean unflushed; // guarded by this
     private boolean closed; // guarded by this
 
     /**
-     * @param async begun already; this ends it
-     * @param audience what may be told on it
+     * Creates a stream.
+     *
+     * @param async a started context, which this stream completes when it closes
+     * @param audience determines which events the client may receive
      */
     EventStream(AsyncContext async, Client client, Audience audience) throws IOException {
         this.async = async;
@@ -47,35 +49,32 @@ final class EventStream implements WriteListener, AsyncListener {
         this.audience = audience;
     }
 
-    /** Begins to write; the container calls back from now on. */
+    /** Registers the listeners. From then on, the container calls back when it can accept data. */
     void begin() {
         async.addListener(this);
         out.setWriteListener(this);
     }
 
-    /** Who listens. */
     Client client() {
         return client;
     }
 
-    /** What may be told on it. */
     Audience audience() {
         return audience;
     }
 
-    /** Whether it has ended. */
     synchronized boolean closed() {
         return closed;
     }
 
-    /** Sends an event; takes the place of one of that subject that was not sent yet. */
+    /** Queues an event, replacing any unsent event with the same subject. */
     synchronized void offer(String subject, byte[] event) {
         pending.remove(subject);
         pending.put(subject, event);
         drain();
     }
 
-    /** The events that are in memory until the client reads them. Streams may share an event. */
+    /** Returns the events that are held in memory until the client reads them. Streams may share an event. */
     synchronized List<byte[]> unsent() {
         List<byte[]> events = new ArrayList<>(pending.values());
         if (writing != null) {
@@ -84,12 +83,12 @@ final class EventStream implements WriteListener, AsyncListener {
         return closed ? List.of() : events;
     }
 
-    /** When the connection last accepted data, as {@link System#nanoTime}. */
+    /** Returns the {@link System#nanoTime} at which the connection last accepted data. */
     long progressAt() {
         return progressAt;
     }
 
-    /** Ends it; what was not sent yet is dropped. */
+    /** Closes the stream and drops any unsent events. */
     synchronized void close() {
         if (!closed) {
             closed = true;
@@ -97,7 +96,7 @@ final class EventStream implements WriteListener, AsyncListener {
             try {
                 async.complete();
             } catch (IllegalStateException e) {
-                LOG.debug("The container ended this stream first", e);
+                LOG.debug("The container has already closed the event stream", e);
             }
         }
     }
@@ -127,13 +126,13 @@ final class EventStream implements WriteListener, AsyncListener {
                 }
             }
         } catch (IOException | IllegalStateException e) {
-            LOG.debug("The browser is gone, which is how every stream ends", e);
+            LOG.debug("The client of an event stream disconnected", e);
             close();
         }
     }
 
     @Override
-    public void onError(Throwable gone) {
+    public void onError(Throwable cause) {
         close();
     }
 
@@ -154,6 +153,6 @@ final class EventStream implements WriteListener, AsyncListener {
 
     @Override
     public void onStartAsync(AsyncEvent event) {
-        // begun once
+        // asynchronous processing is never restarted
     }
 }

@@ -4,12 +4,12 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
- * When to read a module: at once when it changes, but only for a tenth of the time if it changes without end. For one
- * thread, except {@link #changed}.
+ * Decides when to read an event source. A change is normally read immediately, but reading a source that changes
+ * constantly is limited to about a tenth of the time. Not thread-safe, except for {@link #changed}.
  */
 final class EventThrottle {
-    private static final long LEAST_PAUSE = TimeUnit.MILLISECONDS.toNanos(20);
-    private static final long LONGEST_PAUSE = TimeUnit.MILLISECONDS.toNanos(250);
+    private static final long MIN_PAUSE = TimeUnit.MILLISECONDS.toNanos(20);
+    private static final long MAX_PAUSE = TimeUnit.MILLISECONDS.toNanos(250);
 
     private final AtomicBoolean changed = new AtomicBoolean(true);
     private final Runnable wakeUp;
@@ -18,21 +18,23 @@ final class EventThrottle {
     private long delayEnds; // nanoTime
 
     /**
-     * @param wakeUp wakes the thread that reads
-     * @param now of {@link System#nanoTime}
+     * Creates a throttle.
+     *
+     * @param wakeUp wakes the reading thread
+     * @param now the current {@link System#nanoTime}
      */
     EventThrottle(Runnable wakeUp, long now) {
         this.wakeUp = wakeUp;
         pauseEnds = now;
     }
 
-    /** The module changed. */
+    /** Signals that the source has changed. */
     void changed() {
         changed.set(true);
         wakeUp.run();
     }
 
-    /** Whether to read now; if so, the changes so far count as read. */
+    /** Returns whether the source should be read now. If so, marks all pending changes as read. */
     boolean take(long now) {
         if (untilDue(now) > 0) {
             return false;
@@ -43,17 +45,17 @@ final class EventThrottle {
     }
 
     /**
-     * Notes that the module was read.
+     * Records that the source was read.
      *
-     * @param delay nanoseconds after which it is to be read again, as an event had to wait; 0 if none had to
+     * @param delay the nanoseconds after which to read it again because an event was rate-limited, or 0
      */
     void done(long began, long now, long delay) {
-        pauseEnds = now + Math.min(LONGEST_PAUSE, Math.max(LEAST_PAUSE, 9 * (now - began)));
+        pauseEnds = now + Math.min(MAX_PAUSE, Math.max(MIN_PAUSE, 9 * (now - began)));
         delayed = delay > 0;
         delayEnds = now + delay;
     }
 
-    /** Nanoseconds until the module is to be read, as far as is known. */
+    /** Returns the nanoseconds until the next read is due, assuming no further changes. */
     long untilDue(long now) {
         long pause = pauseEnds - now;
         if (changed.get()) {

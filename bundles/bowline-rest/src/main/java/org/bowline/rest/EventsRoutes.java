@@ -14,8 +14,8 @@ import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
 
 /**
- * {@code /api/v1/events}: server-sent events, a snapshot first, or with {@code Last-Event-ID} what changed since; then
- * what changes.
+ * Serves {@code /api/v1/events} as server-sent events. The stream starts with a snapshot, or with the changes since
+ * {@code Last-Event-ID}, and continues with each new change.
  */
 @Component
 @RoutePaths("/events")
@@ -30,11 +30,11 @@ public final class EventsRoutes implements Routes {
     @Override
     public List<Route> routes() {
         return List.of(Route.of("GET", "/events", Role.VIEWER, exchange -> listen(ServletExchange.of(exchange)))
-                .describedAs(
-                        "Streams server-sent events: a snapshot of all topics, each topic that changes, and a ping every 15 s."
-                                + " A topic such as hosts has the same JSON as the route of that name.")
-                .withHeader("Last-Event-ID", "Replaces the snapshot by what changed since that event.")
-                .withQuery("brief", "With true, the sync status omits rows that are synced.")
+                .describedAs("Streams server-sent events: first a snapshot of all topics, then each topic that changes,"
+                        + " and a ping every 15 s. A topic such as hosts has the same JSON as the route"
+                        + " of that name.")
+                .withHeader("Last-Event-ID", "Sends only the changes since that event, instead of a snapshot.")
+                .withQuery("brief", "If true, the sync topic omits the rows that are Synced.")
                 .returns(200, "text/event-stream"));
     }
 

@@ -28,32 +28,32 @@ final class Fingerprints {
 
     private Fingerprints() {}
 
-    /** Releases the classes of modules that were removed. */
+    /** Clears Jackson's caches, so that the classes of removed modules can be unloaded. */
     static void clearCaches() {
         MAPPER.clearCaches();
         ApiJson.MAPPER.clearCaches();
     }
 
     /**
-     * A short text, the same for equal values: the keys of maps are in order. However large the value is, its JSON is
-     * never in memory.
+     * Returns a hash of the value's JSON. Map keys are sorted, so equal values have equal hashes. The JSON is streamed
+     * and never held in memory.
      *
-     * @param restless names of fields of which it only counts whether they have a value
+     * @param volatileFields the fields whose values are ignored; only their presence affects the hash
      */
-    static String of(Object value, Set<String> restless) {
+    static String of(Object value, Set<String> volatileFields) {
         try {
             MessageDigest hash = Sha256.digest();
             OutputStream hashed = new DigestOutputStream(OutputStream.nullOutputStream(), hash);
-            PropertyFilter filter = new PresenceFilter(restless);
+            PropertyFilter filter = new PresenceFilter(volatileFields);
             MAPPER.writer(new SimpleFilterProvider().addFilter(PresenceFilter.ID, filter))
                     .writeValue(hashed, value);
             return Sha256.hex(hash);
         } catch (IOException e) {
-            throw new IllegalStateException("no fingerprint of " + value.getClass(), e);
+            throw new IllegalStateException("cannot compute the fingerprint of " + value.getClass(), e);
         }
     }
 
-    /** Writes of some fields only whether they have a value. */
+    /** Replaces the values of the named fields with a flag that shows whether they are present. */
     private static final class PresenceFilter extends SimpleBeanPropertyFilter {
         static final String ID = "presence";
 
@@ -63,15 +63,15 @@ final class Fingerprints {
             this.names = names;
         }
 
-        /** Brings the filter to every type. */
+        /** A mix-in that applies the filter to every type. */
         @JsonFilter(ID)
         interface Everywhere {}
 
         @Override
         public void serializeAsField(Object bean, JsonGenerator out, SerializerProvider provider, PropertyWriter field)
                 throws Exception {
-            if (field instanceof BeanPropertyWriter known && names.contains(field.getName())) {
-                Object value = known.get(bean);
+            if (field instanceof BeanPropertyWriter writer && names.contains(field.getName())) {
+                Object value = writer.get(bean);
                 out.writeBooleanField(field.getName(), value != null && !value.equals(Optional.empty()));
             } else {
                 field.serializeAsField(bean, out, provider);

@@ -22,11 +22,11 @@ import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
 
-/** {@code /api/v1/hosts}: the table of linked hosts, and actions on one of them. */
+/** Serves {@code /api/v1/hosts}: the table of linked hosts, and actions on a single host. */
 @Component
 @RoutePaths("/hosts")
 public final class HostsRoutes implements Routes, EventSource {
-    private record Wanted(List<String> addresses) {}
+    private record AddressChange(List<String> addresses) {}
 
     private final Pairing pairing;
     private final Readiness readiness;
@@ -47,11 +47,11 @@ public final class HostsRoutes implements Routes, EventSource {
                         .describedAs("Shows a linked host.")
                         .returns(HostRow.class),
                 Route.of("PATCH", "/hosts/{id}", Role.OPERATOR, this::change)
-                        .describedAs("Explains why a host's addresses cannot be changed.")
-                        .withBody(Wanted.class),
+                        .describedAs("Refuses to change a host's addresses, and explains why.")
+                        .withBody(AddressChange.class),
                 Route.of("DELETE", "/hosts/{id}", Role.OPERATOR, this::remove)
-                        .describedAs("Unlinks a follower, on its leader or on itself.")
-                        .withQuery("forget", "With true, a leader removes an unreachable follower.")
+                        .describedAs("Unlinks a follower. Send the request to a leader or to the follower itself.")
+                        .withQuery("forget", "If true, the leader removes an unreachable follower.")
                         .withDryRun(ActionPlan.class)
                         .returns(204),
                 Route.of(
@@ -59,7 +59,7 @@ public final class HostsRoutes implements Routes, EventSource {
                                 "/hosts/{id}/check",
                                 Role.OPERATOR,
                                 exchange -> exchange.respond(pairing.check(exchange.host("id"))))
-                        .describedAs("Checks each address of a host from here.")
+                        .describedAs("Checks whether each address of a host is reachable from this host.")
                         .returns(ReachabilityCheck.class));
     }
 
@@ -85,12 +85,13 @@ public final class HostsRoutes implements Routes, EventSource {
         exchange.respond(row(exchange.host("id")));
     }
 
-    /** Addresses are the host's own: pairing refuses every change with the rule. */
+    /** A host determines its own addresses, so the pairing module refuses every change with an explanation. */
     private void change(Exchange exchange) throws IOException {
-        pairing.changeAddresses(exchange.host("id"), exchange.body(Wanted.class).addresses(), exchange.actor());
+        pairing.changeAddresses(
+                exchange.host("id"), exchange.body(AddressChange.class).addresses(), exchange.actor());
     }
 
-    /** Unlinks a host, on a leader a follower, on a follower itself; or forgets it. */
+    /** Unlinks or forgets a host. A leader can unlink any follower; a follower can unlink only itself. */
     private void remove(Exchange exchange) throws IOException {
         boolean forget = exchange.flag("forget");
         HostRow row = row(exchange.host("id"));

@@ -17,7 +17,7 @@ import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
 
-/** {@code /api/v1/images/{digest}}: the images in one content bundle, and what they share with others. */
+/** Serves {@code /api/v1/images/{digest}}: the images in an archive, and the layers they share with others. */
 @Component
 @RoutePaths("/images")
 public final class ImagesRoutes implements Routes {
@@ -41,7 +41,8 @@ public final class ImagesRoutes implements Routes {
         CatalogItem archive = images.archives().stream()
                 .filter(item -> item.digest().equals(digest))
                 .findFirst()
-                .orElseThrow(() -> new RefusedException(Refusal.CONTENT_UNKNOWN, "No archive of images is " + digest));
+                .orElseThrow(() ->
+                        new RefusedException(Refusal.CONTENT_UNKNOWN, "No image archive has the digest " + digest));
         exchange.respond(new ItemList<>(images.sharing(archive)));
     }
 }

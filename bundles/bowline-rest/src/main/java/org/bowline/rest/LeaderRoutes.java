@@ -25,8 +25,8 @@ import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
 
 /**
- * {@code /api/v1/leader}: starts and stops token generation, shows the token that is good now, and decides who leads
- * after the leader was lost.
+ * Serves {@code /api/v1/leader}: starts and stops token generation, shows the current pairing token, and handles
+ * takeovers after the leader is lost.
  */
 @Component
 @RoutePaths("/leader")
@@ -46,7 +46,7 @@ public final class LeaderRoutes implements Routes, EventSource {
                                 "/leader",
                                 Role.VIEWER,
                                 exchange -> exchange.respond(RestViews.leader(leader(exchange), exchange.role())))
-                        .describedAs("Shows whether this host leads. Viewers do not see the token.")
+                        .describedAs("Shows whether this host is a leader. Viewers do not see the token.")
                         .returns(LeaderView.class),
                 Route.of("POST", "/leader", Role.OPERATOR, this::start)
                         .describedAs("Starts token generation.")
@@ -64,13 +64,13 @@ public final class LeaderRoutes implements Routes, EventSource {
                                 "Follows the host that took over. Changes that only this host accepted are set aside.")
                         .returns(LinkView.class)
                         .withDryRun(ActionPlan.class),
-                Route.of("GET", "/leader/token", Role.OPERATOR, exchange -> exchange.respond(shown(exchange)))
-                        .describedAs("Shows the pairing token; a new one if the current one is about to expire.")
+                Route.of("GET", "/leader/token", Role.OPERATOR, exchange -> exchange.respond(token(exchange)))
+                        .describedAs("Shows the pairing token, and renews it first if it is about to expire.")
                         .returns(TokenView.class),
                 Route.of("GET", "/leader/token.txt", Role.OPERATOR, this::text)
-                        .describedAs("Shows the pairing token as one line.")
+                        .describedAs("Shows the pairing token as one line of plain text.")
                         .returns(200, "text/plain"),
-                Route.of("GET", "/leader/token.svg", Role.OPERATOR, this::picture)
+                Route.of("GET", "/leader/token.svg", Role.OPERATOR, this::qrCode)
                         .describedAs("Shows the current token as a QR code.")
                         .returns(200, "image/svg+xml"));
     }
@@ -78,7 +78,7 @@ public final class LeaderRoutes implements Routes, EventSource {
     @Override
     public List<EventTopic> topics() {
         LeaderView now = pairing.leader();
-        // Pages count down the seconds that a token has left, so only another token causes an event.
+        // The UI counts down the token's remaining time itself, so only a new token causes an event.
         Object state = List.of(RestViews.leader(now, Role.VIEWER), now.token().map(TokenView::text));
         return List.of(EventTopic.of("leader", Role.VIEWER, state)
                 .withView(to -> RestViews.leader(pairing.leader(to.reachedAt()), to.role())));
@@ -117,16 +117,16 @@ public final class LeaderRoutes implements Routes, EventSource {
     }
 
     private void text(Exchange exchange) throws IOException {
-        byte[] line = (shown(exchange).text() + "\n").getBytes(StandardCharsets.US_ASCII);
+        byte[] line = (token(exchange).text() + "\n").getBytes(StandardCharsets.US_ASCII);
         exchange.stream("text/plain; charset=utf-8", out -> out.write(line));
     }
 
-    /** The token that the page shows beside it, so this never makes a new one. */
-    private void picture(Exchange exchange) throws IOException {
-        TokenView shown = leader(exchange)
+    /** Never renews the token, because the QR code must match the token that is displayed next to it. */
+    private void qrCode(Exchange exchange) throws IOException {
+        TokenView token = leader(exchange)
                 .token()
-                .orElseThrow(() -> new RefusedException(Refusal.NOT_LEADING, "No token is shown on this host"));
-        byte[] svg = QrPicture.svg(shown.text()).getBytes(StandardCharsets.US_ASCII);
+                .orElseThrow(() -> new RefusedException(Refusal.NOT_LEADING, "This host has no current pairing token"));
+        byte[] svg = QrPicture.svg(token.text()).getBytes(StandardCharsets.US_ASCII);
         exchange.stream("image/svg+xml", out -> out.write(svg));
     }
 
@@ -134,7 +134,7 @@ public final class LeaderRoutes implements Routes, EventSource {
         return pairing.leader(ServletExchange.of(exchange).reachedAt());
     }
 
-    private TokenView shown(Exchange exchange) throws RefusedException {
+    private TokenView token(Exchange exchange) throws RefusedException {
         return pairing.token(ServletExchange.of(exchange).reachedAt());
     }
 }

@@ -21,13 +21,13 @@ import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
 
 /**
- * {@code /api/v1/link}: links this host to another and unlinks it. Linking needs an admin, because the admins of the
- * group become admins of this host.
+ * Serves {@code /api/v1/link}: links this host to another host, and unlinks it. Linking requires the admin role,
+ * because the admins of the group become admins of this host.
  */
 @Component
 @RoutePaths("/link")
 public final class LinkRoutes implements Routes, EventSource {
-    private record Pasted(Optional<String> token) {
+    private record TokenRequest(Optional<String> token) {
         @Override
         public String toString() {
             return "pasted token";
@@ -45,26 +45,27 @@ public final class LinkRoutes implements Routes, EventSource {
     public List<Route> routes() {
         return List.of(
                 Route.of("GET", "/link", Role.VIEWER, this::show)
-                        .describedAs("Shows this host's leader and its recent links.")
+                        .describedAs("Shows this host's leader and its recent link operations.")
                         .returns(LinkView.class),
                 Route.of("POST", "/link", Role.ADMIN, this::link)
                         .describedAs(
-                                "Links this host to a token's leader. On a follower, finds its own leader at a new address.")
-                        .withBody(Pasted.class)
+                                "Links this host to the leader that generated the token. On a follower, a token from"
+                                        + " its own leader reconnects it to that leader at a new address.")
+                        .withBody(TokenRequest.class)
                         .withQuery("wait", WaitParameter.DESCRIPTION)
                         .withDryRun(LinkPreview.class)
                         .returns(LinkView.Operation.class)
                         .returns(202, LinkView.Operation.class),
                 Route.of("POST", "/link/preview", Role.ADMIN, this::preview)
-                        .describedAs("Shows what linking would do, and changes nothing.")
-                        .withBody(Pasted.class)
+                        .describedAs("Shows what linking would do, without changing anything.")
+                        .withBody(TokenRequest.class)
                         .withDryRun(LinkPreview.class),
                 Route.of("DELETE", "/link", Role.OPERATOR, this::unlink)
                         .describedAs("Unlinks this host from its leader.")
                         .withDryRun(ActionPlan.class)
                         .returns(204),
                 Route.of("POST", "/link/identity", Role.ADMIN, this::newIdentity)
-                        .describedAs("Gives a copied host a new key. It keeps its content, settings and users.")
+                        .describedAs("Generates a new key for a cloned host. Content, settings and users are kept.")
                         .withDryRun(ActionPlan.class)
                         .returns(204));
     }
@@ -93,15 +94,15 @@ public final class LinkRoutes implements Routes, EventSource {
             return;
         }
         Duration wait = WaitParameter.of(exchange);
-        LinkView.Operation begun = pairing.link(token(exchange), exchange.actor());
-        LinkView.Operation now =
-                WaitParameter.until(link -> link.status().over(), pairing::watch, () -> known(begun.id()), begun, wait);
-        exchange.locateOperation(begun.id());
+        LinkView.Operation started = pairing.link(token(exchange), exchange.actor());
+        LinkView.Operation now = WaitParameter.until(
+                link -> link.status().over(), pairing::watch, () -> findOperation(started.id()), started, wait);
+        exchange.locateOperation(started.id());
         exchange.respond(now.status().over() ? 200 : 202, now);
     }
 
     private static String token(Exchange exchange) throws IOException {
-        return exchange.body(Pasted.class).token().orElse("");
+        return exchange.body(TokenRequest.class).token().orElse("");
     }
 
     private void unlink(Exchange exchange) throws IOException {
@@ -120,7 +121,7 @@ public final class LinkRoutes implements Routes, EventSource {
         }
     }
 
-    private Optional<LinkView.Operation> known(String id) {
+    private Optional<LinkView.Operation> findOperation(String id) {
         return pairing.link().operations().stream()
                 .filter(operation -> operation.id().equals(id))
                 .findFirst();

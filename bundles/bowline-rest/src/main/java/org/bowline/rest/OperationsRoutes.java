@@ -23,17 +23,17 @@ import org.osgi.service.component.annotations.ReferencePolicy;
 import org.osgi.service.component.annotations.ReferencePolicyOption;
 
 /**
- * {@code /api/v1/operations}: what goes on after its order was answered, whichever module does it. It outlives those
- * modules, so that a rollout can be followed that replaces one of them.
+ * Serves {@code /api/v1/operations}: the long-running actions of all modules. These routes stay available while those
+ * modules are replaced, so a client can follow a rollout that updates one of them.
  */
 @Component
 @RoutePaths("/operations")
 public final class OperationsRoutes implements Routes {
-    /** The agent's own modules with operations: pairing, update and cluster. */
-    private static final int OWN_PROVIDERS = 3;
+    /** The number of built-in modules that provide operations: pairing, update and cluster. */
+    private static final int BUILT_IN_PROVIDERS = 3;
 
-    /** Of the agent's own packages; a plug-in's may be there or not. */
-    private static final String OWN = "org.bowline.";
+    /** The package prefix of built-in providers. Providers from plug-ins are optional and are not counted. */
+    private static final String BUILT_IN_PREFIX = "org.bowline.";
 
     @Reference(policy = ReferencePolicy.DYNAMIC, policyOption = ReferencePolicyOption.GREEDY)
     volatile List<Operations> providers = List.of();
@@ -47,12 +47,13 @@ public final class OperationsRoutes implements Routes {
                         .describedAs("Lists background operations, newest first.")
                         .returnsList(Operation.class),
                 Route.of("GET", "/operations/{id}", Role.VIEWER, this::show)
-                        .describedAs("Shows an operation. A wait also ends when it is paused.")
+                        .describedAs("Shows an operation. With wait, also returns when the operation is paused.")
                         .withQuery("wait", WaitParameter.DESCRIPTION)
                         .returns(Operation.class),
                 Route.of("DELETE", "/operations/{id}", Role.DEPLOYER, this::cancel)
                         .describedAs(
-                                "Cancels an operation. For the creation of a cluster, requires the role for deleting it."));
+                                "Cancels an operation. Cancelling the creation of a cluster requires the same role as"
+                                        + " deleting the cluster."));
     }
 
     private void list(Exchange exchange) throws IOException {
@@ -67,7 +68,7 @@ public final class OperationsRoutes implements Routes {
         exchange.respond(WaitParameter.until(
                 now -> now.over() || now.status() == Operation.Status.PAUSED,
                 found.provider()::watch,
-                () -> known(found.operation().id()).map(Found::operation),
+                () -> lookUp(found.operation().id()).map(Found::operation),
                 found.operation(),
                 WaitParameter.of(exchange)));
     }
@@ -81,19 +82,20 @@ public final class OperationsRoutes implements Routes {
     }
 
     private Found find(String id) throws RefusedException {
-        return known(id)
-                .orElseThrow(() -> ownProviders() < OWN_PROVIDERS
-                        ? new RefusedException(Refusal.STARTING, "Its module may be away")
+        return lookUp(id)
+                .orElseThrow(() -> builtInProviders() < BUILT_IN_PROVIDERS
+                        ? new RefusedException(
+                                Refusal.STARTING, "The module that runs this operation may be unavailable")
                         : new RefusedException(Refusal.NOT_FOUND, "No operation has the id " + id));
     }
 
-    private long ownProviders() {
+    private long builtInProviders() {
         return providers.stream()
-                .filter(provider -> provider.getClass().getName().startsWith(OWN))
+                .filter(provider -> provider.getClass().getName().startsWith(BUILT_IN_PREFIX))
                 .count();
     }
 
-    private Optional<Found> known(String id) {
+    private Optional<Found> lookUp(String id) {
         return providers.stream()
                 .flatMap(provider -> operations(provider).stream().map(it -> new Found(provider, it)))
                 .filter(found -> found.operation().id().equals(id))
@@ -104,7 +106,7 @@ public final class OperationsRoutes implements Routes {
         try {
             return provider.operations();
         } catch (IllegalStateException e) {
-            return List.of(); // its module was stopped meanwhile
+            return List.of(); // the provider's module has just been stopped
         }
     }
 }

@@ -19,15 +19,18 @@ import org.bowline.rest.http.RestContext;
 import org.bowline.rest.http.ServletExchange;
 import org.bowline.spi.rest.Exchange;
 
-/** Content that comes in one request, its bytes being the body; or the rest of it; or many files as a tar archive. */
+/**
+ * Handles uploads in a single request. The body is a whole file, the rest of an interrupted file, or a tar archive of
+ * files.
+ */
 final class PlainUpload {
-    /** RFC 9530 and, spelled the same for this hash, RFC 3230. */
+    /** Matches a SHA-256 digest in the header syntax of RFC 9530 or RFC 3230. */
     private static final Pattern SHA256 = Pattern.compile("(?i)(?:^|,)\\s*sha-256=:?([A-Za-z0-9+/]{43}=):?");
 
-    /** From, last and all bytes; of an empty file curl says {@code bytes 0--1/0}. */
+    /** Matches the first byte, last byte and total size. For an empty file, curl sends {@code bytes 0--1/0}. */
     private static final Pattern RANGE = Pattern.compile("(?i)bytes ([0-9]{1,18})-(-1|[0-9]{1,18})/([0-9]{1,18})");
 
-    /** What curl -d and -F send: the first without line breaks, the second with more around it. */
+    /** The media types of curl -F and -d. Both corrupt a file: -F wraps it in a form, and -d strips line breaks. */
     private static final List<String> FORMS = List.of("multipart/", "application/x-www-form-urlencoded");
 
     private final Uploads uploads;
@@ -38,15 +41,15 @@ final class PlainUpload {
         this.catalog = catalog;
     }
 
-    void take(Exchange exchange) throws IOException {
+    void upload(Exchange exchange) throws IOException {
         String media = exchange.header("Content-Type").orElse("").toLowerCase(Locale.ROOT);
         if (FORMS.stream().anyMatch(media::startsWith)) {
-            throw new RefusedException(Refusal.UPLOAD_IS_FORM, "Its Content-Type is " + media);
+            throw new RefusedException(Refusal.UPLOAD_IS_FORM, "The request's Content-Type is " + media);
         }
         if (exchange.flag("unpack")) {
             unpack(exchange);
         } else {
-            takeFile(exchange);
+            uploadFile(exchange);
         }
     }
 
@@ -56,7 +59,7 @@ final class PlainUpload {
         if (named
                 || expected(exchange).isPresent()
                 || exchange.header("Content-Range").isPresent()) {
-            throw Exchange.invalid("With unpack the archive names the files: send it whole, without name and digest");
+            throw Exchange.invalid("With unpack, send the whole archive in one request, without a name or digest");
         }
         Uploads.Unpacked unpacked = uploads.unpack(exchange.input(), exchange.actor());
         exchange.respond(
@@ -65,11 +68,11 @@ final class PlainUpload {
                         unpacked.items().stream().map(ContentItem::of).toList(), catalog.shortages(unpacked.added())));
     }
 
-    private void takeFile(Exchange exchange) throws IOException {
+    private void uploadFile(Exchange exchange) throws IOException {
         String name = name(exchange);
         Optional<Digest> expected = expected(exchange);
-        long coming = ServletExchange.of(exchange).request().getContentLengthLong();
-        Range range = range(exchange, coming);
+        long bodyLength = ServletExchange.of(exchange).request().getContentLengthLong();
+        Range range = range(exchange, bodyLength);
         Uploads.Taken taken = uploads.take(
                 new Uploads.Announced(name, range.length(), expected),
                 range.from(),
@@ -81,30 +84,30 @@ final class PlainUpload {
     }
 
     /**
-     * What of a file the body is.
+     * The position of the request body within the file.
      *
-     * @param length of the whole file, if it is known
+     * @param length the size of the whole file, if known
      */
     private record Range(long from, OptionalLong length) {}
 
-    /** The body is the rest of a file, from some byte to its end, or all of it. */
-    private static Range range(Exchange exchange, long coming) throws RefusedException {
+    /** Parses {@code Content-Range}. The body must be either the whole file or everything from an offset to the end. */
+    private static Range range(Exchange exchange, long bodyLength) throws RefusedException {
         Optional<String> header = exchange.header("Content-Range");
         if (header.isEmpty()) {
-            return new Range(0, coming < 0 ? OptionalLong.empty() : OptionalLong.of(coming));
+            return new Range(0, bodyLength < 0 ? OptionalLong.empty() : OptionalLong.of(bodyLength));
         }
         Matcher range = RANGE.matcher(header.get().strip());
         if (!range.matches()) {
-            throw Exchange.invalid("Content-Range, expected: bytes FROM-LAST/ALL");
+            throw Exchange.invalid("Content-Range must have the form bytes FIRST-LAST/TOTAL");
         }
         long from = Long.parseLong(range.group(1));
         long last = Long.parseLong(range.group(2));
-        long all = Long.parseLong(range.group(3));
-        if (last != all - 1 || coming >= 0 && coming != all - from) {
-            throw Exchange.invalid("Content-Range names a part that does not go to the end of the file, or that is"
-                    + " not as long as the body; to send a file in parts use tus");
+        long total = Long.parseLong(range.group(3));
+        if (last != total - 1 || bodyLength >= 0 && bodyLength != total - from) {
+            throw Exchange.invalid("Content-Range must extend to the end of the file and match the length of the body."
+                    + " To upload a file in parts, use tus");
         }
-        return new Range(from, OptionalLong.of(all));
+        return new Range(from, OptionalLong.of(total));
     }
 
     private static String name(Exchange exchange) throws RefusedException {
@@ -113,8 +116,8 @@ final class PlainUpload {
             return inPath;
         }
         return exchange.query("name")
-                .orElseThrow(() ->
-                        new RefusedException(Refusal.CONTENT_NAME_INVALID, "Name it: PUT /uploads/NAME or ?name=NAME"));
+                .orElseThrow(() -> new RefusedException(
+                        Refusal.CONTENT_NAME_INVALID, "The upload has no name. Use PUT /uploads/NAME or ?name=NAME"));
     }
 
     private static Optional<Digest> expected(Exchange exchange) throws RefusedException {
@@ -125,7 +128,7 @@ final class PlainUpload {
         Optional<String> header = exchange.header("Repr-Digest").or(() -> exchange.header("Digest"));
         Matcher sha256 = SHA256.matcher(header.orElse(""));
         if (!sha256.find()) {
-            return Optional.empty(); // none, or of another hash, which proves nothing here
+            return Optional.empty(); // no digest, or one with an unsupported algorithm
         }
         byte[] hash = Base64.getDecoder().decode(sha256.group(1));
         return Optional.of(new Digest(Digest.PREFIX + HexFormat.of().formatHex(hash)));

@@ -8,20 +8,20 @@ import com.google.zxing.qrcode.QRCodeWriter;
 import com.google.zxing.qrcode.decoder.ErrorCorrectionLevel;
 import java.util.Map;
 
-/** Draws a text as a QR code (ISO/IEC 18004) in SVG, one unit for each of its squares. */
+/** Renders text as a QR code (ISO/IEC 18004) in SVG. Each square of the code is one SVG unit. */
 final class QrPicture {
     private static final Map<EncodeHintType, Object> HINTS = Map.of(
             EncodeHintType.ERROR_CORRECTION,
             ErrorCorrectionLevel.M,
             EncodeHintType.MARGIN,
-            4); // squares of light around it, as the standard wants
+            4); // the quiet zone that the standard requires, in squares
 
     private QrPicture() {}
 
     /**
-     * The picture of a text.
+     * Returns the QR code for the text as an SVG document.
      *
-     * @throws IllegalArgumentException if it is longer than such a picture can be
+     * @throws IllegalArgumentException if the text is too long for a QR code
      */
     static String svg(String text) {
         BitMatrix squares = squares(text);
@@ -52,7 +52,7 @@ final class QrPicture {
         try {
             return new QRCodeWriter().encode(text, BarcodeFormat.QR_CODE, 0, 0, HINTS);
         } catch (WriterException e) {
-            throw new IllegalArgumentException("no QR code holds a text of " + text.length() + " characters", e);
+            throw new IllegalArgumentException("text is too long for a QR code: " + text.length() + " characters", e);
         }
     }
 }

@@ -16,7 +16,7 @@ import org.osgi.service.component.annotations.Reference;
 import org.osgi.service.component.annotations.ReferenceCardinality;
 import org.osgi.service.component.annotations.ReferencePolicy;
 
-/** Whether the modules for linking and content are running, also as {@code /api/v1/health}. Thread-safe. */
+/** Reports whether the modules for linking and content are running, and serves {@code /api/v1/health}. Thread-safe. */
 @Component(service = {Readiness.class, Routes.class})
 @RoutePaths("/health")
 public final class Readiness implements Routes {
@@ -49,12 +49,12 @@ public final class Readiness implements Routes {
                         .returns(Health.class));
     }
 
-    /** Whether this host can link and hold content now. */
+    /** Returns whether this host is ready to link and to store content. */
     boolean ready() {
         return group != null && pairing != null && catalog != null;
     }
 
-    /** Why this host is not ready, for people; empty if it is. */
+    /** Returns a human-readable reason why this host is not ready, or an empty string if it is ready. */
     private String reason() {
         String problem = StartupProblem.trouble(installer);
         if (ready() || !problem.isEmpty()) {

@@ -19,36 +19,36 @@ import org.bowline.api.pairing.LeaderView;
 import org.bowline.spi.rest.ItemList;
 import org.bowline.spi.rest.Role;
 
-/** What this API says otherwise than the records of the modules do; routes and events share it. */
+/** Response types that differ from the modules' own records. Shared by routes and events. */
 final class RestViews {
     private RestViews() {}
 
     /**
      * The table of linked hosts.
      *
-     * @param ready whether this host can link and hold content now
+     * @param ready whether this host is ready to link and to store content
      */
     record Hosts(List<HostRow> items, boolean ready) {}
 
     /**
-     * A file that was taken in.
+     * The result of uploading a file.
      *
-     * @param noSpaceOn hosts on which it will not fit until something is freed there
+     * @param noSpaceOn the hosts that do not have enough free space for the file
      */
     record Taken(@JsonUnwrapped ContentItem item, List<Catalog.Shortage> noSpaceOn) {}
 
     /**
-     * The files of an archive that were taken in.
+     * The result of uploading and unpacking an archive.
      *
-     * @param noSpaceOn hosts on which they will not fit until something is freed there
+     * @param noSpaceOn the hosts that do not have enough free space for the files
      */
     record Unpacked(List<ContentItem> items, List<Catalog.Shortage> noSpaceOn) {}
 
-    /** How far one content bundle is on one host. */
+    /** The sync status of one content item on one host. */
     record SyncRow(
             HostId host, Digest digest, @JsonUnwrapped HostContentStatus status) {}
 
-    /** The token is a secret, so those who may not use it do not see it. */
+    /** Removes the pairing token, which is a secret, from the view unless the role is allowed to use it. */
     static LeaderView leader(LeaderView view, Role role) {
         return role.covers(Role.OPERATOR)
                 ? view
@@ -63,9 +63,9 @@ final class RestViews {
     }
 
     /**
-     * That something was set aside; its values are for admins alone.
+     * A summary of set-aside changes. It omits the values, which only admins may see.
      *
-     * @param count of its items
+     * @param count the number of changes
      */
     record SetAsideRow(String id, String group, long generation, String successor, Instant time, int count) {
         static SetAsideRow of(SetAsideChanges aside) {
@@ -83,15 +83,15 @@ final class RestViews {
         return new ItemList<>(group.aside().stream().map(SetAsideRow::of).toList());
     }
 
-    /** The whole matrix: thousands of rows in a large group. */
+    /** Returns the status of every item on every host. In a large group, that is thousands of rows. */
     static ItemList<SyncRow> sync(Catalog catalog) {
         return new ItemList<>(rows(catalog.holdings(), held -> true));
     }
 
     /**
-     * The matrix without what is synced.
+     * The sync status without the rows that are Synced.
      *
-     * @param hosts that hold all of the digests, but for what the items say
+     * @param hosts the hosts, each of which has all of {@code digests} except those listed in {@code items}
      */
     record Unsynced(List<HostId> hosts, List<Digest> digests, List<SyncRow> items) {}
 
@@ -107,10 +107,10 @@ final class RestViews {
     }
 
     private static List<SyncRow> rows(
-            Map<HostId, Map<Digest, HostContentStatus>> holdings, Predicate<HostContentStatus> wanted) {
+            Map<HostId, Map<Digest, HostContentStatus>> holdings, Predicate<HostContentStatus> filter) {
         List<SyncRow> rows = new ArrayList<>();
         holdings.forEach((host, all) -> all.forEach((digest, status) -> {
-            if (wanted.test(status)) {
+            if (filter.test(status)) {
                 rows.add(new SyncRow(host, digest, status));
             }
         }));

@@ -34,13 +34,13 @@ import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
 
 /**
- * {@code /api/v1/group/aside}: what this host alone held of a group when it followed the takeover of it. Deleting it is
- * recorded here, because the group is not told who asks.
+ * Serves {@code /api/v1/group/aside}: changes that only this host had accepted when it yielded to a takeover. Deletions
+ * are audited here, because the group module does not know who requested them.
  */
 @Component
 @RoutePaths("/group/aside")
 public final class SetAsideRoutes implements Routes, EventSource {
-    /** An item whose value is JSON again, as its module wrote it. */
+    /** A set-aside change with its value parsed back into JSON. */
     private record SetAsideItem(
             SetAsideChanges.What what,
             String slice,
@@ -72,7 +72,7 @@ public final class SetAsideRoutes implements Routes, EventSource {
         }
     }
 
-    /** The same fields as an {@code ActionPlan}. */
+    /** The plan for a deletion. It has the same fields as an {@code ActionPlan}. */
     private record Drop(String action, List<Change> changes, List<String> stays, Optional<Reason> refused) {
         private record Change(String host, String what) {}
     }
@@ -128,8 +128,8 @@ public final class SetAsideRoutes implements Routes, EventSource {
         GroupView view = group.view();
         return new Drop(
                 "drop-aside",
-                List.of(new Drop.Change(view.name(view.self()), what + " are deleted here, for good")),
-                List.of("What the group holds stays as it is on every host"),
+                List.of(new Drop.Change(view.name(view.self()), what + " are permanently deleted from this host")),
+                List.of("The group's current state stays unchanged on every host"),
                 Optional.empty());
     }
 
@@ -137,10 +137,10 @@ public final class SetAsideRoutes implements Routes, EventSource {
         return group.aside().stream()
                 .filter(aside -> aside.id().equals(id))
                 .findFirst()
-                .orElseThrow(() -> new RefusedException(Refusal.NOT_FOUND, "Nothing set aside has that id"));
+                .orElseThrow(() -> new RefusedException(Refusal.NOT_FOUND, "No set-aside changes have that id"));
     }
 
-    /** What is not JSON, or deeper than this API reads, is told as text. */
+    /** Parses a value as JSON. A value that is not valid JSON, or is nested too deeply, is returned as a string. */
     private static JsonNode json(byte[] value) {
         try {
             return ApiJson.MAPPER.readTree(value);

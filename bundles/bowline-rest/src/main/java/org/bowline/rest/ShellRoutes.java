@@ -16,7 +16,8 @@ import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
 
 /**
- * {@code /api/v1/shell}: carries one command of {@code bin/bowline --host}. Request and response flow at the same time.
+ * Serves {@code /api/v1/shell}, which runs one command for {@code bin/bowline --host}. The request and the response are
+ * streamed concurrently.
  */
 @Component
 @RoutePaths("/shell")
@@ -52,7 +53,10 @@ public final class ShellRoutes implements Routes {
                 .ifPresent(exchange.client().forbidden());
     }
 
-    /** A client sends something every few seconds, so a revoked token soon ends a command that follows a log. */
+    /**
+     * Ends the input once the client's credentials are revoked. Clients send data every few seconds, so even a command
+     * that follows a log stops promptly.
+     */
     private static InputStream whileSignedIn(ServletExchange exchange) throws IOException {
         return new FilterInputStream(exchange.input()) {
             @Override

@@ -16,15 +16,15 @@ import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
 
 /**
- * {@code /api/v1/link/transport}: over which transports this host talks with others, and which one it prefers. A change
- * is recorded here, because the module of transports is in a lower layer than the audit.
+ * Serves {@code /api/v1/link/transport}: the transports that this host uses to reach other hosts, and the preferred
+ * one. Changes are audited here, because the peers module is in a lower layer than the audit log.
  */
 @Component
 @RoutePaths("/link/transport")
 public final class TransportRoutes implements Routes {
     private static final String ACTION = "transport.prefer";
 
-    private record Wanted(String preferred) {}
+    private record Preference(String preferred) {}
 
     private final Transports transports;
     private final SignInAudit records;
@@ -42,8 +42,8 @@ public final class TransportRoutes implements Routes {
                         .describedAs("Shows the transports in use and the preferred one.")
                         .returns(Transports.View.class),
                 Route.of("PUT", "/link/transport", Role.ADMIN, this::prefer)
-                        .describedAs("Prefers another transport, such as ssh. Hosts stay linked.")
-                        .withBody(Wanted.class)
+                        .describedAs("Sets the preferred transport, such as ssh. Hosts stay linked.")
+                        .withBody(Preference.class)
                         .returns(Transports.View.class));
     }
 
@@ -52,7 +52,7 @@ public final class TransportRoutes implements Routes {
     }
 
     private void prefer(Exchange exchange) throws IOException {
-        String preferred = exchange.body(Wanted.class).preferred();
+        String preferred = exchange.body(Preference.class).preferred();
         String before = transports.offered().get(0);
         try {
             transports.prefer(preferred);
@@ -61,7 +61,7 @@ public final class TransportRoutes implements Routes {
             throw e;
         }
         if (!preferred.equals(before)) {
-            String change = preferred + ", before it " + before;
+            String change = preferred + ", previously " + before;
             records.record(AuditEvent.done(exchange.actor(), ACTION, "", change));
         }
         show(exchange);

@@ -22,27 +22,28 @@ import org.bowline.rest.http.RestContext;
 import org.bowline.spi.rest.Exchange;
 
 /**
- * Resumable uploads by tus 1.0.0 (tus.io/protocols/resumable-upload): core, creation, termination, checksum. The last
- * part answers once the content is the group's. Safe for use by any thread.
+ * Implements resumable uploads with tus 1.0.0 (tus.io/protocols/resumable-upload): the core protocol and the creation,
+ * termination and checksum extensions. The request with the last part returns once the item is in the catalog.
+ * Thread-safe.
  */
 final class TusUploads {
     private static final String VERSION = "1.0.0";
     static final String MEDIA_TYPE = "application/offset+octet-stream";
     private static final int CHECKSUM_MISMATCH = 460;
-    private static final int REMEMBERED = 100;
+    private static final int MAX_COMPLETED = 100;
 
-    /** What is said when an upload begins. */
-    record Begun(List<Catalog.Shortage> noSpaceOn) {}
+    /** The response to the creation of an upload. */
+    record Created(List<Catalog.Shortage> noSpaceOn) {}
 
     private final Uploads uploads;
     private final Catalog catalog;
     private final SignInAudit records;
 
-    /** What ended lately, so that a sender whose last answer was lost learns that it is done. */
-    private final Map<String, CatalogItem> ended = Collections.synchronizedMap(new LinkedHashMap<>() {
+    /** Recently completed uploads, so that a client that missed the final response can learn that it succeeded. */
+    private final Map<String, CatalogItem> completed = Collections.synchronizedMap(new LinkedHashMap<>() {
         @Override
         protected boolean removeEldestEntry(Map.Entry<String, CatalogItem> oldest) {
-            return size() > REMEMBERED;
+            return size() > MAX_COMPLETED;
         }
     });
 
@@ -60,25 +61,25 @@ final class TusUploads {
     }
 
     void create(Exchange exchange) throws IOException {
-        begin(exchange);
+        checkVersion(exchange);
         long length = number(exchange, "Upload-Length");
         String name = name(exchange.header("Upload-Metadata").orElse(""));
         Uploads.Upload upload = uploads.create(name, OptionalLong.of(length), exchange.actor());
-        finishIfWhole(upload); // an empty one has no last part
+        finishIfComplete(upload); // an empty file is complete immediately
         exchange.setHeader("Location", RestContext.PATH + "/uploads/" + upload.id());
         exchange.setHeader("Upload-Offset", "0");
-        exchange.respond(201, new Begun(catalog.shortages(length)));
+        exchange.respond(201, new Created(catalog.shortages(length)));
     }
 
     void offset(Exchange exchange) throws IOException {
-        begin(exchange);
+        checkVersion(exchange);
         String id = exchange.pathParameter("id");
-        CatalogItem done = ended.get(id);
+        CatalogItem done = completed.get(id);
         Optional<Uploads.Upload> upload = Optional.empty();
         if (done == null) {
             upload = Optional.of(find(exchange));
-            finishIfWhole(upload.get()); // else nobody would: all here means done to its sender
-            done = ended.get(upload.get().id());
+            finishIfComplete(upload.get()); // the client sends nothing more once the offset equals the length
+            done = completed.get(upload.get().id());
         }
         long offset = done != null ? done.size() : upload.orElseThrow().offset();
         OptionalLong length = done != null
@@ -90,23 +91,23 @@ final class TusUploads {
     }
 
     void append(Exchange exchange) throws IOException {
-        begin(exchange);
+        checkVersion(exchange);
         String id = exchange.pathParameter("id");
         long offset = number(exchange, "Upload-Offset");
         if (exchange.header("Content-Range").isPresent()) {
-            throw Exchange.invalid("By tus Upload-Offset says where a part goes, not Content-Range");
+            throw Exchange.invalid("A tus upload must use Upload-Offset, not Content-Range");
         }
         if (!MEDIA_TYPE.equals(exchange.header("Content-Type").orElse(""))) {
-            throw Exchange.invalid("The body is not " + MEDIA_TYPE);
+            throw Exchange.invalid("Content-Type must be " + MEDIA_TYPE);
         }
-        CatalogItem done = ended.get(id);
+        CatalogItem done = completed.get(id);
         if (done != null && offset == done.size()) {
             exchange.setHeader("Upload-Offset", Long.toString(offset));
             return;
         }
         try (InputStream part = UploadPart.open(exchange)) {
             Uploads.Upload upload = uploads.append(id, offset, part);
-            finishIfWhole(upload);
+            finishIfComplete(upload);
             exchange.setHeader("Upload-Offset", Long.toString(upload.offset()));
         } catch (RefusedException e) {
             if (e.refusal() != Refusal.CHECKSUM_MISMATCH) {
@@ -116,29 +117,29 @@ final class TusUploads {
         }
     }
 
-    private void finishIfWhole(Uploads.Upload upload) throws IOException {
+    private void finishIfComplete(Uploads.Upload upload) throws IOException {
         if (upload.length().isPresent() && upload.offset() == upload.length().getAsLong()) {
-            ended.put(upload.id(), uploads.finish(upload.id(), Optional.empty()));
+            completed.put(upload.id(), uploads.finish(upload.id(), Optional.empty()));
         }
     }
 
     void cancel(Exchange exchange) throws IOException {
-        begin(exchange);
+        checkVersion(exchange);
         Uploads.Upload upload = find(exchange);
         uploads.cancel(upload.id());
         records.record(AuditEvent.done(exchange.actor(), "content.cancel", "", upload.name()));
     }
 
-    private static void begin(Exchange exchange) throws IOException {
+    private static void checkVersion(Exchange exchange) throws IOException {
         exchange.setHeader("Tus-Resumable", VERSION);
         String version = exchange.header("Tus-Resumable").orElse(VERSION);
         if (!version.equals(VERSION)) {
             exchange.setHeader("Tus-Version", VERSION);
-            throw Exchange.invalid("tus " + version + ", expected " + VERSION);
+            throw Exchange.invalid("Unsupported tus version " + version + "; expected " + VERSION);
         }
     }
 
-    /** By its id; what came in one request and broke off by its name, for the one who sent it. */
+    /** Finds an upload by id. The sender of an interrupted single-request upload can also find it by name. */
     private Uploads.Upload find(Exchange exchange) throws RefusedException {
         String id = exchange.pathParameter("id");
         return uploads.find(id)
@@ -149,12 +150,14 @@ final class TusUploads {
     private static long number(Exchange exchange, String header) throws RefusedException {
         String text = exchange.header(header).orElse("");
         if (!text.matches("[0-9]{1,18}")) {
-            throw Exchange.invalid(header + " is not a number of bytes");
+            throw Exchange.invalid(header + " must be a number of bytes");
         }
         return Long.parseLong(text);
     }
 
-    /** The value of {@code filename} or {@code name}: pairs of a key and base64, with commas. */
+    /**
+     * Extracts {@code filename} or {@code name} from the metadata, a comma-separated list of keys with base64 values.
+     */
     private static String name(String metadata) throws RefusedException {
         for (String pair : metadata.split(",")) {
             String[] parts = pair.strip().split(" ");
@@ -163,7 +166,8 @@ final class TusUploads {
                     byte[] name = Base64.getDecoder().decode(parts[1]);
                     return new String(name, StandardCharsets.UTF_8);
                 } catch (IllegalArgumentException e) {
-                    throw new RefusedException(Refusal.CONTENT_NAME_INVALID, "Its metadata is not base64", e);
+                    throw new RefusedException(
+                            Refusal.CONTENT_NAME_INVALID, "The filename in Upload-Metadata is not valid base64", e);
                 }
             }
         }

@@ -29,22 +29,22 @@ import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
 
 /**
- * {@code /api/v1/updates}: releases, rollouts, and the freeze that forbids them. An id is that of a rollout,
- * {@code rollout} for the newest whatever its id, or the digest of a release.
+ * Serves {@code /api/v1/updates}: releases, rollouts and the update freeze. The id in a path is a rollout id, the word
+ * {@code rollout} for the latest rollout, or the digest of a release.
  */
 @Component
 @RoutePaths({"/updates", "/hosts/{id}/bundles"})
 public final class UpdatesRoutes implements Routes, EventSource {
-    /** Names the rollout in progress, or the last. */
-    private static final String NEWEST = "rollout";
+    /** The alias for the current or most recent rollout. */
+    private static final String LATEST = "rollout";
 
-    /** Without a number no host may fail. */
-    private record Order(String release, int maxFailures, Optional<List<String>> first) {}
+    /** If {@code maxFailures} is omitted, no host may fail. */
+    private record RolloutRequest(String release, int maxFailures, Optional<List<String>> first) {}
 
-    private record Why(String reason) {}
+    private record FreezeRequest(String reason) {}
 
-    /** A rollout that has begun. */
-    private record Begun(String id) {}
+    /** The response when a rollout has started. */
+    private record Started(String id) {}
 
     private final Updates updates;
 
@@ -57,42 +57,44 @@ public final class UpdatesRoutes implements Routes, EventSource {
     public List<Route> routes() {
         return List.of(
                 Route.of("GET", "/updates", Role.VIEWER, exchange -> exchange.respond(updates.view()))
-                        .describedAs("Shows releases, the newest rollout, and the history.")
+                        .describedAs("Shows the releases, the latest rollout, and the update history.")
                         .returns(UpdatesView.class),
                 Route.of("POST", "/updates", Role.DEPLOYER, this::start)
                         .describedAs(
-                                "Rolls out a release, beginning with the hosts in first. It stops if more than maxFailures hosts fail.")
-                        .withBody(Order.class)
+                                "Rolls out a release, starting with the hosts listed in the first field. The rollout"
+                                        + " stops if more than maxFailures hosts fail.")
+                        .withBody(RolloutRequest.class)
                         .withDryRun(UpdatePlan.class)
-                        .returns(202, Begun.class),
+                        .returns(202, Started.class),
                 Route.of("POST", "/updates/freeze", Role.ADMIN, this::freeze)
-                        .describedAs("Forbids rollouts and pauses the current one.")
-                        .withBody(Why.class),
+                        .describedAs("Blocks new rollouts and pauses the current one.")
+                        .withBody(FreezeRequest.class),
                 Route.of("DELETE", "/updates/freeze", Role.ADMIN, this::unfreeze)
                         .describedAs("Allows rollouts again."),
                 Route.of("DELETE", "/updates/plugins/{name}", Role.DEPLOYER, this::remove)
                         .describedAs("Removes a plug-in from all hosts.")
                         .withDryRun(UpdatePlan.class)
-                        .returns(202, Begun.class),
+                        .returns(202, Started.class),
                 Route.of("GET", "/updates/{id}", Role.VIEWER, this::show)
-                        .describedAs("Shows a rollout (the id rollout means the newest), or a release by its digest.")
+                        .describedAs(
+                                "Shows a rollout by id, or a release by digest. The id 'rollout' means the latest.")
                         .withQuery("wait", WaitParameter.DESCRIPTION)
                         .returns(RolloutView.class)
                         .returns(ReleaseView.class),
                 Route.of("POST", "/updates/{id}/pause", Role.DEPLOYER, this::pause)
-                        .describedAs("Pauses a rollout. Hosts that have begun finish."),
+                        .describedAs("Pauses a rollout. Hosts that are already updating will finish."),
                 Route.of("POST", "/updates/{id}/resume", Role.DEPLOYER, this::resume)
                         .describedAs("Resumes a rollout and retries failed hosts."),
                 Route.of("POST", "/updates/{id}/rollback", Role.DEPLOYER, this::rollBack)
-                        .describedAs("Reverts a rollout on all hosts.")
+                        .describedAs("Rolls back a rollout on all hosts.")
                         .withDryRun(UpdatePlan.class)
-                        .returns(202, Begun.class),
+                        .returns(202, Started.class),
                 Route.of(
                                 "GET",
                                 "/hosts/{id}/bundles",
                                 Role.VIEWER,
                                 exchange -> exchange.respond(updates.inventory(exchange.host("id"))))
-                        .describedAs("Lists a host's OSGi bundles and components; waits at most 10 s for it.")
+                        .describedAs("Lists a host's OSGi bundles and components. Waits up to 10 s for the host.")
                         .returns(Inventory.class));
     }
 
@@ -107,23 +109,26 @@ public final class UpdatesRoutes implements Routes, EventSource {
     }
 
     private void start(Exchange exchange) throws IOException {
-        Order order = exchange.body(Order.class);
-        if (order.maxFailures() < 0) {
-            throw Exchange.invalid("maxFailures is a number of hosts, 0 or more");
+        RolloutRequest request = exchange.body(RolloutRequest.class);
+        if (request.maxFailures() < 0) {
+            throw Exchange.invalid("The field maxFailures must not be negative");
         }
-        Digest release = ContentRoutes.digest(order.release());
+        Digest release = ContentRoutes.digest(request.release());
         if (exchange.dryRun()) {
-            exchange.respond(updates.plan(release, first(order)));
+            exchange.respond(updates.plan(release, first(request)));
         } else {
-            begun(exchange, updates.start(release, order.maxFailures(), first(order), exchange.actor()));
+            respondStarted(exchange, updates.start(release, request.maxFailures(), first(request), exchange.actor()));
         }
     }
 
-    private static Set<HostId> first(Order order) throws RefusedException {
+    private static Set<HostId> first(RolloutRequest request) throws RefusedException {
         try {
-            return order.first().stream().flatMap(List::stream).map(HostId::new).collect(Collectors.toSet());
+            return request.first().stream()
+                    .flatMap(List::stream)
+                    .map(HostId::new)
+                    .collect(Collectors.toSet());
         } catch (IllegalArgumentException e) {
-            throw Exchange.invalid("first is a list of host ids");
+            throw Exchange.invalid("The field first must be a list of host ids");
         }
     }
 
@@ -132,46 +137,46 @@ public final class UpdatesRoutes implements Routes, EventSource {
         if (exchange.dryRun()) {
             exchange.respond(updates.planRemoval(name));
         } else {
-            begun(exchange, updates.remove(name, exchange.actor()));
+            respondStarted(exchange, updates.remove(name, exchange.actor()));
         }
     }
 
     private void rollBack(Exchange exchange) throws IOException {
-        mustBeNewest(exchange);
+        requireLatest(exchange);
         if (exchange.dryRun()) {
             exchange.respond(updates.planRollBack());
         } else {
-            begun(exchange, updates.rollBack(exchange.actor()));
+            respondStarted(exchange, updates.rollBack(exchange.actor()));
         }
     }
 
-    private static void begun(Exchange exchange, String id) throws IOException {
+    private static void respondStarted(Exchange exchange, String id) throws IOException {
         exchange.locateOperation(id);
-        exchange.respond(202, new Begun(id));
+        exchange.respond(202, new Started(id));
     }
 
     private void pause(Exchange exchange) throws IOException {
-        mustBeNewest(exchange);
+        requireLatest(exchange);
         updates.pause(exchange.actor());
     }
 
     private void resume(Exchange exchange) throws IOException {
-        mustBeNewest(exchange);
+        requireLatest(exchange);
         updates.resume(exchange.actor());
     }
 
-    /** So that nobody rolls back another rollout than the one they looked at. */
-    private void mustBeNewest(Exchange exchange) throws RefusedException {
+    /** Prevents a client from acting on a different rollout than the one it last saw. */
+    private void requireLatest(Exchange exchange) throws RefusedException {
         String id = exchange.pathParameter("id");
-        if (!id.equals(NEWEST) && rollout(id).isEmpty()) {
-            throw new RefusedException(Refusal.NO_ROLLOUT, "The newest is not " + id);
+        if (!id.equals(LATEST) && rollout(id).isEmpty()) {
+            throw new RefusedException(Refusal.NO_ROLLOUT, "The latest rollout does not have the id " + id);
         }
     }
 
     private void freeze(Exchange exchange) throws IOException {
-        String reason = exchange.body(Why.class).reason();
+        String reason = exchange.body(FreezeRequest.class).reason();
         if (reason.isBlank()) {
-            throw Exchange.invalid("A freeze has a reason, for people");
+            throw Exchange.invalid("A freeze requires a reason");
         }
         updates.freeze(reason.strip(), exchange.actor());
     }
@@ -188,8 +193,7 @@ public final class UpdatesRoutes implements Routes, EventSource {
         }
         Duration wait = WaitParameter.of(exchange);
         RolloutView now = rollout(id)
-                .orElseThrow(() ->
-                        new RefusedException(Refusal.NOT_FOUND, "No rollout that is still known has the id " + id));
+                .orElseThrow(() -> new RefusedException(Refusal.NOT_FOUND, "No known rollout has the id " + id));
         exchange.respond(WaitParameter.until(
                 last -> last.state() != RolloutView.State.RUNNING, updates::watch, () -> rollout(now.id()), now, wait));
     }
@@ -198,11 +202,11 @@ public final class UpdatesRoutes implements Routes, EventSource {
         return updates.view().releases().stream()
                 .filter(release -> release.digest().equals(digest))
                 .findFirst()
-                .orElseThrow(
-                        () -> new RefusedException(Refusal.CONTENT_UNKNOWN, "No release of the group is " + digest));
+                .orElseThrow(() -> new RefusedException(
+                        Refusal.CONTENT_UNKNOWN, "No release in the catalog has the digest " + digest));
     }
 
     private Optional<RolloutView> rollout(String id) {
-        return updates.view().rollout().filter(now -> id.equals(NEWEST) || id.equals(now.id()));
+        return updates.view().rollout().filter(now -> id.equals(LATEST) || id.equals(now.id()));
     }
 }

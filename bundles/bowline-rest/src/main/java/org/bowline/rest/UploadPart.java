@@ -16,11 +16,11 @@ import org.bowline.base.hash.Sha256;
 import org.bowline.spi.rest.Exchange;
 
 /**
- * The bytes of one part of an upload. With a checksum they wait in a file of their own until it is proven: the upload
- * must not take one byte of a part that is wrong. Without, they stream.
+ * Reads one part of an upload. A part with a checksum is buffered in a temporary file until it is verified, so that no
+ * byte of a corrupt part reaches the upload. A part without a checksum is streamed directly.
  */
 final class UploadPart {
-    /** The one algorithm. */
+    /** The only supported checksum algorithm. */
     static final String ALGORITHM = "sha256";
 
     private static final long MAX_CHECKED = 64 << 20;
@@ -28,7 +28,7 @@ final class UploadPart {
     private UploadPart() {}
 
     /**
-     * The body of the request; the caller closes it.
+     * Returns the request body, which the caller must close.
      *
      * @throws RefusedException {@code CHECKSUM_MISMATCH}, {@code REQUEST_INVALID}, {@code REQUEST_TOO_LARGE}
      */
@@ -45,9 +45,9 @@ final class UploadPart {
                 return hash;
             }
         } catch (IllegalArgumentException e) {
-            throw new RefusedException(Refusal.REQUEST_INVALID, "Upload-Checksum is not base64", e);
+            throw new RefusedException(Refusal.REQUEST_INVALID, "Upload-Checksum is not valid base64", e);
         }
-        throw Exchange.invalid("Upload-Checksum, expected: sha256 and a hash in base64");
+        throw Exchange.invalid("Upload-Checksum must be sha256 followed by a base64-encoded hash");
     }
 
     private static InputStream checked(InputStream body, byte[] expected) throws IOException {
@@ -56,10 +56,11 @@ final class UploadPart {
             String hash = Sha256.copy(body, MAX_CHECKED + 1, Channels.newOutputStream(file));
             if (file.position() > MAX_CHECKED) {
                 throw new RefusedException(
-                        Refusal.REQUEST_TOO_LARGE, "A part with a checksum has at most " + MAX_CHECKED + " bytes");
+                        Refusal.REQUEST_TOO_LARGE, "A part with a checksum must not exceed " + MAX_CHECKED + " bytes");
             }
             if (!hash.equals(HexFormat.of().formatHex(expected))) {
-                throw new RefusedException(Refusal.CHECKSUM_MISMATCH, "This part is not what was sent");
+                throw new RefusedException(
+                        Refusal.CHECKSUM_MISMATCH, "The uploaded part does not match its Upload-Checksum");
             }
             return Channels.newInputStream(file.position(0));
         } catch (IOException | RuntimeException e) {
@@ -68,7 +69,7 @@ final class UploadPart {
         }
     }
 
-    /** A file that has no name any more: whatever happens, nothing of it stays. */
+    /** Opens a temporary file that is unlinked immediately, so that nothing is left behind after a crash. */
     private static FileChannel unnamedFile() throws IOException {
         Path path = Files.createTempFile("bowline-slice", null);
         return FileChannel.open(

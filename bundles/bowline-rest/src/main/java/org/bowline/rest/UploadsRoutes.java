@@ -17,16 +17,20 @@ import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
 
 /**
- * {@code /api/v1/uploads} takes content in. In parts, by tus 1.0 (core, creation, termination, checksum with sha256):
- * an upload goes on at its offset, also after a restart. Or in one go: {@code curl -T FILE
- * https://HOST:5080/api/v1/uploads/NAME}, optionally with the digest that is expected in {@code ?digest=sha256:…},
- * {@code Repr-Digest} or {@code Digest}; one that breaks off goes on with {@code curl -C OFFSET}, where HEAD tells the
- * offset, or is sent again. With {@code ?unpack=true} the body is a tar archive, and each of its files becomes an item.
+ * Serves {@code /api/v1/uploads}, which accepts content in two ways.
+ *
+ * <p>A tus 1.0 upload (core protocol, creation, termination, and SHA-256 checksums) is sent in parts and can be
+ * resumed, even after a restart.
+ *
+ * <p>A plain upload is a single request: {@code curl -T FILE https://HOST:5080/api/v1/uploads/NAME}. The client can
+ * pass the expected digest in {@code ?digest=sha256:…}, {@code Repr-Digest} or {@code Digest}. If the upload is
+ * interrupted, the client can send it again, or get the offset with HEAD and resume with {@code curl -C OFFSET}. With
+ * {@code ?unpack=true}, the body is a tar archive, and each file in it becomes a content item.
  */
 @Component
 @RoutePaths("/uploads")
 public final class UploadsRoutes implements Routes {
-    /** Whoever knows the whole id may fill the upload or drop it, so admins alone are told. */
+    /** Only admins see the full id, because anyone who knows it can append to the upload or cancel it. */
     private record UploadRow(
             String id, String name, long offset, OptionalLong length, String by, OptionalLong sending) {
         static UploadRow of(Uploads.Upload upload, Role role) {
@@ -56,22 +60,30 @@ public final class UploadsRoutes implements Routes {
     public List<Route> routes() {
         return List.of(
                 Route.of("GET", "/uploads", Role.OPERATOR, this::list)
-                        .describedAs("Lists uploads in progress. Only admins see whole ids.")
+                        .describedAs("Lists uploads in progress. Only admins see the full ids.")
                         .returnsList(UploadRow.class),
                 Route.of("OPTIONS", "/uploads", Role.ANYONE, tus::options)
-                        .describedAs("Lists the supported extensions of tus 1.0 in headers."),
-                upload("POST", "/uploads", "Begins a tus upload; without Tus-Resumable, like PUT.", this::create)
-                        .returns(201, TusUploads.Begun.class),
-                upload("PUT", "/uploads", "Uploads a file, or a tar archive of files.", plain::take),
-                upload("PUT", "/uploads/{id}", "Uploads a file under this name: curl -T FILE.", plain::take),
+                        .describedAs("Lists the supported tus 1.0 extensions in the response headers."),
+                upload(
+                                "POST",
+                                "/uploads",
+                                "Starts a tus upload. Without the Tus-Resumable header, behaves like PUT.",
+                                this::create)
+                        .returns(201, TusUploads.Created.class),
+                upload("PUT", "/uploads", "Uploads a file, or a tar archive of files.", plain::upload),
+                upload(
+                        "PUT",
+                        "/uploads/{id}",
+                        "Uploads a file with the name in the path, as curl -T FILE does.",
+                        plain::upload),
                 Route.of("GET", "/uploads/{id}", Role.OPERATOR, tus::offset)
-                        .describedAs(
-                                "Reports Upload-Offset and Upload-Length, by id or by the name of your interrupted PUT.")
+                        .describedAs("Returns the Upload-Offset and Upload-Length headers of an upload. Pass its id, or"
+                                + " the file name if it is your own interrupted PUT.")
                         .returns(200),
                 Route.of("PATCH", "/uploads/{id}", Role.OPERATOR, tus::append)
                         .describedAs("Appends a part to a tus upload.")
-                        .withHeader("Upload-Offset", "Where the part begins; required.")
-                        .withHeader("Upload-Checksum", "sha256 and the hash in base64; for at most 64 MiB.")
+                        .withHeader("Upload-Offset", "The offset of the part in the file. Required.")
+                        .withHeader("Upload-Checksum", "sha256 followed by the base64 hash. Limits the part to 64 MiB.")
                         .withBody(TusUploads.MEDIA_TYPE),
                 Route.of("DELETE", "/uploads/{id}", Role.OPERATOR, tus::cancel).describedAs("Cancels an upload."));
     }
@@ -80,9 +92,9 @@ public final class UploadsRoutes implements Routes {
         return Route.of(method, path, Role.OPERATOR, handler)
                 .describedAs(summary)
                 .withQuery("name", "The name of the file, unless it is in the path.")
-                .withQuery("digest", "The expected digest; the headers Repr-Digest and Digest work too.")
-                .withQuery("unpack", "With true, the body is a tar archive, and each file becomes an item.")
-                .withHeader("Content-Range", "Resumes an upload, to the end of the file: curl -C OFFSET.")
+                .withQuery("digest", "The expected digest. Alternatively, send a Repr-Digest or Digest header.")
+                .withQuery("unpack", "If true, the body is a tar archive, and each file in it becomes a content item.")
+                .withHeader("Content-Range", "Resumes an upload with the rest of the file, as curl -C OFFSET does.")
                 .withBody("application/octet-stream")
                 .returns(201, RestViews.Taken.class)
                 .returns(201, RestViews.Unpacked.class);
@@ -91,14 +103,14 @@ public final class UploadsRoutes implements Routes {
     private void list(Exchange exchange) throws IOException {
         Role role = exchange.role();
         exchange.respond(new ItemList<>(
-                uploads.all().stream().map(one -> UploadRow.of(one, role)).toList()));
+                uploads.all().stream().map(upload -> UploadRow.of(upload, role)).toList()));
     }
 
     private void create(Exchange exchange) throws IOException {
         if (exchange.header("Tus-Resumable").isPresent()) {
             tus.create(exchange);
         } else {
-            plain.take(exchange);
+            plain.upload(exchange);
         }
     }
 }

@@ -15,56 +15,58 @@ import org.bowline.api.Subscription;
 import org.bowline.rest.http.HttpsListener;
 import org.bowline.spi.rest.Exchange;
 
-/** How {@code ?wait=30s} waits for a module. */
+/** Implements long polling for the {@code wait} query parameter, as in {@code ?wait=30s}. */
 final class WaitParameter {
 
-    /** Each of them holds a thread of the {@link HttpsListener}, which others need too. */
-    static final int MOST_WAITING = 8;
+    /** The maximum number of waiting requests. Each one occupies a thread of the {@link HttpsListener}. */
+    static final int MAX_WAITING = 8;
 
-    private static final Semaphore FREE = new Semaphore(MOST_WAITING);
+    private static final Semaphore PERMITS = new Semaphore(MAX_WAITING);
 
-    static final String DESCRIPTION =
-            "How long to wait for the end, 0s to 60s. If 8 requests already wait, it returns at once.";
+    static final String DESCRIPTION = "How long to wait for completion, from 0s to 60s."
+            + " If 8 requests are already waiting, the request returns immediately.";
 
     private WaitParameter() {}
 
-    /** How long the client asks to wait: zero to a minute. */
+    /** Returns the requested wait time, between zero and one minute. */
     static Duration of(Exchange exchange) throws RefusedException {
         String value = exchange.query("wait").orElse("0s");
         if (!value.matches("([0-5]?[0-9]|60)s?")) {
-            throw Exchange.invalid("wait is " + value + ", expected 0s to 60s");
+            throw Exchange.invalid("The parameter wait must be between 0s and 60s, but is " + value);
         }
         return Duration.ofSeconds(Integer.parseInt(value.replace("s", "")));
     }
 
     /**
-     * Waits until it has ended or the time is over; answers it as it is then. While {@link #MOST_WAITING} others wait
-     * it answers at once, as if the time were over.
+     * Waits until the value is final or the time has elapsed, and returns the latest value. Returns immediately if
+     * {@link #MAX_WAITING} other requests are already waiting.
      *
-     * @param watch the module's own watch
-     * @param look reads it as it is now; empty if that is not known any more, then the last value counts
-     * @param first the value of a moment ago
+     * @param watch subscribes to the module's changes
+     * @param current reads the current value; if it returns empty, the previous value is used
+     * @param initial the value that the caller has just read
      */
     static <T> T until(
-            Predicate<T> ended,
+            Predicate<T> isFinal,
             Function<Runnable, Subscription> watch,
-            Supplier<Optional<T>> look,
-            T first,
+            Supplier<Optional<T>> current,
+            T initial,
             Duration wait)
             throws IOException {
-        if (wait.isZero() || !FREE.tryAcquire()) {
-            return first;
+        if (wait.isZero() || !PERMITS.tryAcquire()) {
+            return initial;
         }
-        AtomicReference<T> now = new AtomicReference<>(first);
+        AtomicReference<T> latest = new AtomicReference<>(initial);
         try {
             ConditionWait.until(
-                    watch, () -> ended.test(now.updateAndGet(last -> look.get().orElse(last))), wait);
-            return now.get();
+                    watch,
+                    () -> isFinal.test(latest.updateAndGet(last -> current.get().orElse(last))),
+                    wait);
+            return latest.get();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new InterruptedIOException("interrupted while a request waited");
+            throw new InterruptedIOException("interrupted while waiting for an operation to complete");
         } finally {
-            FREE.release();
+            PERMITS.release();
         }
     }
 }

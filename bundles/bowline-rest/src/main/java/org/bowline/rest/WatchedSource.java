@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The subscription to one {@link EventSource}. For one thread. */
+/** The subscription to one {@link EventSource}. Not thread-safe. */
 final class WatchedSource implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(WatchedSource.class);
 
@@ -22,10 +22,10 @@ final class WatchedSource implements AutoCloseable {
     /**
      * A topic with its fingerprints.
      *
-     * @param fingerprint ignores the values of volatile fields
-     * @param pulse includes them
+     * @param fingerprint a hash that ignores the values of volatile fields
+     * @param fullFingerprint a hash that includes volatile fields, or an empty string if the topic has none
      */
-    record Topic(EventTopic topic, String fingerprint, String pulse) {
+    record Topic(EventTopic topic, String fingerprint, String fullFingerprint) {
         static Topic of(EventTopic topic) {
             String fingerprint = Fingerprints.of(topic.value(), topic.volatileFields());
             return new Topic(
@@ -43,13 +43,13 @@ final class WatchedSource implements AutoCloseable {
         }
     }
 
-    /** @param wakeUp wakes the thread that reads */
+    /** @param wakeUp wakes the reading thread */
     WatchedSource(EventSource source, Runnable wakeUp) {
         this.source = source;
         this.throttle = new EventThrottle(wakeUp, System.nanoTime());
     }
 
-    /** The current topics of a source; none if it fails, so that it cannot disturb the others. */
+    /** Returns the current topics of a source, or none if it fails, so that it cannot affect other sources. */
     static List<Topic> read(EventSource source) {
         try {
             return source.topics().stream().map(Topic::of).toList();
@@ -67,7 +67,7 @@ final class WatchedSource implements AutoCloseable {
         return throttle;
     }
 
-    /** Subscribes, unless that has succeeded before. */
+    /** Subscribes to the source, unless already subscribed. */
     void subscribe() {
         if (subscription != null) {
             return;

@@ -1,4 +1,4 @@
-/** The REST API, {@code /api/v1}: one servlet for each module, each gone while its module is away. */
+/** The REST API at {@code /api/v1}. The routes of a module are unavailable while that module is stopped. */
 @NullMarked
 package org.bowline.rest;
 

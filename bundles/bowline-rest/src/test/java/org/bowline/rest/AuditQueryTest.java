@@ -25,12 +25,12 @@ import org.junit.jupiter.api.Test;
 class AuditQueryTest {
     private static final Actor ANN = new Actor("ann", "rest");
 
-    /** A log whose lines have the times that a test gives them, in seconds. */
+    /** An audit log whose record timestamps, in seconds, are set by the test. */
     private static final class Log implements Audit {
-        final List<AuditLine> lines = new ArrayList<>(); // the newest first
+        final List<AuditLine> lines = new ArrayList<>(); // newest first
         int reads;
-        int mostReads = Integer.MAX_VALUE;
-        int awayFrom; // the read from which on the other host does not answer
+        int maxReads = Integer.MAX_VALUE;
+        int unreachableFrom; // the first read at which the other host is unreachable
 
         void add(long second, String action) {
             lines.add(
@@ -44,26 +44,28 @@ class AuditQueryTest {
         }
 
         @Override
-        public AuditPage own(int most, Optional<Instant> before) throws IOException {
-            if (++reads > mostReads) {
-                throw new IOException("the disk is gone");
+        public AuditPage own(int limit, Optional<Instant> before) throws IOException {
+            if (++reads > maxReads) {
+                throw new IOException("simulated disk failure");
             }
             List<AuditLine> older = lines.stream()
                     .filter(line ->
-                            before.filter(limit -> !line.time().isBefore(limit)).isEmpty())
+                            before.filter(time -> !line.time().isBefore(time)).isEmpty())
                     .toList();
-            boolean more = older.size() > most;
-            List<AuditLine> page = more ? older.subList(0, most) : older;
-            Optional<Instant> next = more ? Optional.of(page.get(most - 1).time()) : Optional.empty();
+            boolean more = older.size() > limit;
+            List<AuditLine> page = more ? older.subList(0, limit) : older;
+            Optional<Instant> next = more ? Optional.of(page.get(limit - 1).time()) : Optional.empty();
             return new AuditPage(page, next, Map.of());
         }
 
         @Override
-        public AuditPage merged(int most, Optional<Instant> before) throws IOException {
-            AuditPage own = own(most, before);
-            boolean away = reads >= awayFrom;
+        public AuditPage merged(int limit, Optional<Instant> before) throws IOException {
+            AuditPage own = own(limit, before);
+            boolean unreachable = reads >= unreachableFrom;
             return new AuditPage(
-                    own.lines(), own.before(), away ? Map.of(FakePairing.OTHER, "It does not answer") : Map.of());
+                    own.lines(),
+                    own.before(),
+                    unreachable ? Map.of(FakePairing.OTHER, "The host is unreachable") : Map.of());
         }
 
         @Override
@@ -79,7 +81,7 @@ class AuditQueryTest {
 
     private final Log log = new Log();
 
-    private static AuditQuery query(int most, Optional<Instant> before, String action) {
+    private static AuditQuery query(int limit, Optional<Instant> before, String action) {
         return new AuditQuery(
                 new AuditSearch(
                         false,
@@ -87,17 +89,17 @@ class AuditQueryTest {
                         Optional.of(action).filter(word -> !word.isEmpty()),
                         Optional.empty(),
                         Optional.empty()),
-                Optional.of(most),
+                Optional.of(limit),
                 before);
     }
 
-    /** Every line that somebody sees who follows {@code next} to the end. */
-    private List<Long> numbers(int most, String action) throws IOException {
+    /** Returns the numbers of all records that a client sees by following {@code next} to the end. */
+    private List<Long> numbers(int limit, String action) throws IOException {
         List<Long> seen = new ArrayList<>();
         Optional<Instant> next = Optional.empty();
         do {
-            AuditSearch.Result page = query(most, next, action).page(log);
-            assertThat(page.items()).hasSizeLessThanOrEqualTo(most);
+            AuditSearch.Result page = query(limit, next, action).page(log);
+            assertThat(page.items()).hasSizeLessThanOrEqualTo(limit);
             page.items().forEach(line -> seen.add(line.number()));
             next = page.next();
         } while (next.isPresent());
@@ -105,14 +107,14 @@ class AuditQueryTest {
     }
 
     @Test
-    void pageByPageEveryLineComesOnce() throws IOException {
+    void pagingReturnsEveryRecordExactlyOnce() throws IOException {
         IntStream.range(0, 95).forEach(second -> log.add(second, "link.join"));
 
         assertThat(numbers(10, "")).hasSize(95).doesNotHaveDuplicates();
     }
 
     @Test
-    void findsTheFewThatFitAmongThousands() throws IOException {
+    void findsAFewMatchesAmongThousandsOfRecords() throws IOException {
         IntStream.range(0, 5000).forEach(second -> log.add(second, second % 500 == 0 ? "leader.start" : "link.join"));
 
         assertThat(numbers(4, "leader"))
@@ -120,7 +122,7 @@ class AuditQueryTest {
     }
 
     @Test
-    void linesOfOneTimeStayTogether() throws IOException {
+    void recordsWithTheSameTimestampStayOnOnePage() throws IOException {
         log.add(1, "link.join");
         log.add(2, "link.join");
         log.add(2, "link.join");
@@ -133,7 +135,7 @@ class AuditQueryTest {
     }
 
     @Test
-    void looksThroughSoMuchAndThenTellsWhereToGoOn() throws IOException {
+    void stopsAtTheScanLimitAndReturnsACursor() throws IOException {
         IntStream.range(0, 30_000).forEach(second -> log.add(second, "link.join"));
 
         AuditSearch.Result page = query(10, Optional.empty(), "leader").page(log);
@@ -144,7 +146,7 @@ class AuditQueryTest {
     }
 
     @Test
-    void namesTheHostsWhoseLinesAreMissing() throws IOException {
+    void reportsHostsWhoseRecordsAreMissing() throws IOException {
         log.add(1, "link.join");
         AuditQuery all = new AuditQuery(
                 new AuditSearch(true, Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty()),
@@ -155,7 +157,7 @@ class AuditQueryTest {
     }
 
     @Test
-    void aFileHasEveryLineToTheOldest() throws IOException {
+    void anExportContainsEveryRecord() throws IOException {
         IntStream.range(0, 2500).forEach(second -> log.add(second, "link.join"));
 
         List<String> lines = exported(false).lines().toList();
@@ -165,9 +167,9 @@ class AuditQueryTest {
     }
 
     @Test
-    void aFileThatBreaksOffSaysSo() throws IOException {
+    void anExportReportsAReadFailure() throws IOException {
         IntStream.range(0, 2500).forEach(second -> log.add(second, "link.join"));
-        log.mostReads = 2;
+        log.maxReads = 2;
 
         List<String> lines = exported(false).lines().toList();
 
@@ -177,19 +179,20 @@ class AuditQueryTest {
     }
 
     @Test
-    void aFileNamesAtItsEndWhoWasAwayOnAnyPage() throws IOException {
+    void anExportListsHostsThatWereUnreachableOnAnyPage() throws IOException {
         IntStream.range(0, 2500).forEach(second -> log.add(second, "link.join"));
-        log.awayFrom = 2;
+        log.unreachableFrom = 2;
 
         List<String> lines = exported(true).lines().toList();
 
         assertThat(lines).hasSize(2501);
         assertThat(lines.get(2500))
-                .isEqualTo("{\"missing\":{\"%s\":\"It does not answer\"},\"next\":null}".formatted(FakePairing.OTHER));
+                .isEqualTo("{\"missing\":{\"%s\":\"The host is unreachable\"},\"next\":null}"
+                        .formatted(FakePairing.OTHER));
     }
 
     @Test
-    void aFileOfALogWithoutEndTellsWhereToGoOn() throws IOException {
+    void anExportStopsAtThePageLimitAndReturnsACursor() throws IOException {
         Audit endless = (Audit) Proxy.newProxyInstance(
                 Audit.class.getClassLoader(),
                 new Class<?>[] {Audit.class},
@@ -198,7 +201,7 @@ class AuditQueryTest {
 
         new AuditExport(endless, everything(false)).send(endlessPage(++log.reads), out);
 
-        assertThat(log.reads).isEqualTo(AuditExport.MOST_PAGES);
+        assertThat(log.reads).isEqualTo(AuditExport.MAX_PAGES);
         assertThat(out.toString(StandardCharsets.UTF_8))
                 .isEqualTo("{\"missing\":{},\"next\":\"%s\"}\n", time(log.reads));
     }
@@ -212,7 +215,7 @@ class AuditQueryTest {
     }
 
     @Test
-    void oneHostsLinesAreWithoutTheOthersLinesAndFaults() throws IOException {
+    void aQueryForOneHostExcludesRecordsAndErrorsOfOtherHosts() throws IOException {
         log.add(1, "link.join");
         AuditQuery other = of(FakePairing.OTHER);
         AuditQuery self = of(FakePairing.SELF);

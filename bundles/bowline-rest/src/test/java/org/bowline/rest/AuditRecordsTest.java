@@ -15,9 +15,9 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What this module tells the audit of its own. */
+/** Tests the audit records that this module writes itself. */
 class AuditRecordsTest {
-    private static final String RIGHT = "{\"name\":\"ann\",\"password\":\"correct horse\"}";
+    private static final String CREDENTIALS = "{\"name\":\"ann\",\"password\":\"correct horse\"}";
 
     @TempDir
     Path data;
@@ -38,7 +38,7 @@ class AuditRecordsTest {
         return api.send(api.to(path).header("Content-Type", "application/json").POST(BodyPublishers.ofString(body)));
     }
 
-    private List<String> told() {
+    private List<String> recorded() {
         return api.audit.acts().stream()
                 .map(event -> String.join(
                         " ",
@@ -51,8 +51,8 @@ class AuditRecordsTest {
     }
 
     @Test
-    void whoSignsInAndOut() throws Exception {
-        HttpResponse<String> in = post("/session", RIGHT);
+    void recordsSignInAndSignOut() throws Exception {
+        HttpResponse<String> in = post("/session", CREDENTIALS);
         String cookie = in.headers().firstValue("Set-Cookie").orElseThrow().split(";")[0];
 
         api.send(api.to("/session")
@@ -61,19 +61,19 @@ class AuditRecordsTest {
                 .DELETE());
         api.send(api.to("/session").DELETE());
 
-        assertThat(told()).containsExactly("ann session.open ann done ", "ann session.close ann done ");
+        assertThat(recorded()).containsExactly("ann session.open ann done ", "ann session.close ann done ");
         assertThat(api.audit.acts().get(0).detail()).isEqualTo("From 127.0.0.1");
     }
 
     @Test
-    void whoIsRefusedButNeverThePassword() throws Exception {
-        post("/session", RIGHT.replace("horse", "cow"));
+    void recordsFailedSignInsWithoutThePassword() throws Exception {
+        post("/session", CREDENTIALS.replace("horse", "cow"));
         post("/session", "{\"name\":\"battery staple\",\"password\":\"\"}");
         api.send(api.to("/hosts").header("Authorization", "Bearer bowline_guessed"));
         api.send(api.to("/hosts").header("Authorization", "Bearer "));
         api.send(api.to("/hosts"));
 
-        assertThat(told())
+        assertThat(recorded())
                 .containsExactly(
                         "anybody session.refused ann refused sign-in-failed",
                         "anybody session.refused unknown user refused sign-in-failed",
@@ -86,48 +86,48 @@ class AuditRecordsTest {
     }
 
     @Test
-    void tooManyFailedSignIns() throws Exception {
+    void recordsThrottledSignIns() throws Exception {
         for (int i = 0; i < 6; i++) {
-            post("/session", RIGHT.replace("horse", "cow"));
+            post("/session", CREDENTIALS.replace("horse", "cow"));
         }
 
-        assertThat(told()).hasSize(6);
-        assertThat(told().get(5)).isEqualTo("anybody session.refused ann refused sign-in-throttled");
+        assertThat(recorded()).hasSize(6);
+        assertThat(recorded().get(5)).isEqualTo("anybody session.refused ann refused sign-in-throttled");
     }
 
     @Test
-    void apiTokensThatAreMadeAndTakenAwayButNeverTheirText() throws Exception {
-        var made = api.send("admin", "POST", "/tokens", "{\"name\":\"ci\",\"role\":\"viewer\"}");
-        String id = TestApi.json(made).path("id").asText();
+    void recordsTokenCreationAndRevocationWithoutTheSecret() throws Exception {
+        var created = api.send("admin", "POST", "/tokens", "{\"name\":\"ci\",\"role\":\"viewer\"}");
+        String id = TestApi.json(created).path("id").asText();
         api.send("admin", "DELETE", "/tokens/" + id, "");
 
-        assertThat(told())
+        assertThat(recorded())
                 .containsExactly(
                         "admin-token token.make " + id + " done ", "admin-token token.remove " + id + " done ");
         assertThat(api.audit.acts().toString())
-                .doesNotContain(TestApi.json(made).path("token").asText());
+                .doesNotContain(TestApi.json(created).path("token").asText());
     }
 
     @Test
-    void whoWantsMoreThanTheirRoleMay() throws Exception {
+    void recordsRequestsThatExceedTheRole() throws Exception {
         api.send("viewer", "DELETE", "/link", "");
 
-        assertThat(told()).containsExactly("viewer-token request.refused DELETE /api/v1/link refused forbidden");
+        assertThat(recorded()).containsExactly("viewer-token request.refused DELETE /api/v1/link refused forbidden");
     }
 
     @Test
-    void whatAnotherSiteOrAnotherNameSends() throws Exception {
+    void recordsCrossSiteRequestsAndUnknownHostNames() throws Exception {
         api.send(api.to("/hosts").header("Origin", "https://evil.example"));
         api.send(api.to("/hosts?secret=1").header("Host", "evil.example"));
 
-        assertThat(told())
+        assertThat(recorded())
                 .containsExactly(
                         "anybody request.refused GET /api/v1/hosts refused cross-site",
                         "anybody request.refused GET /api/v1/hosts refused host-name-unknown");
     }
 
     @Test
-    void theFirstRunAndWhoGuessesAtIt(@TempDir Path fresh) throws Exception {
+    void recordsSetupAndFailedSetupAttempts(@TempDir Path fresh) throws Exception {
         try (TestApi first = new TestApi(fresh, TestRestSettings.fresh(5080))) {
             setUp(first, "guess");
             String code = Files.readString(fresh.resolve("ui/setup-code")).strip();
@@ -153,43 +153,43 @@ class AuditRecordsTest {
     }
 
     @Test
-    void strangersCannotFillTheDisk() throws Exception {
+    void anonymousClientsCannotFillTheDisk() throws Exception {
         for (int i = 0; i < 70; i++) {
             api.send(api.to("/hosts").header("Origin", "https://evil.example"));
         }
-        assertThat(told()).hasSize(60);
+        assertThat(recorded()).hasSize(60);
 
         api.access.pass(Duration.ofMinutes(1));
         api.send(api.to("/hosts").header("Origin", "https://evil.example"));
 
-        assertThat(told()).hasSize(61);
-        assertThat(api.audit.acts().get(60).detail()).contains("10 more before it");
+        assertThat(recorded()).hasSize(61);
+        assertThat(api.audit.acts().get(60).detail()).contains("10 earlier refusals");
     }
 
     @Test
-    void guessingIsNotHiddenBehindWhatElseIsRefused() throws Exception {
+    void otherRefusalsDoNotHidePasswordGuessing() throws Exception {
         for (int i = 0; i < 70; i++) {
             api.send(api.to("/hosts").header("Origin", "https://evil.example"));
             api.send(api.to("/hosts").header("Authorization", "Bearer guess" + i));
         }
 
-        post("/session", RIGHT.replace("horse", "cow"));
+        post("/session", CREDENTIALS.replace("horse", "cow"));
 
-        assertThat(told()).hasSize(121);
-        assertThat(told().get(120)).endsWith("refused sign-in-failed");
-        assertThat(api.audit.acts().get(120).detail()).doesNotContain("more before it");
+        assertThat(recorded()).hasSize(121);
+        assertThat(recorded().get(120)).endsWith("refused sign-in-failed");
+        assertThat(api.audit.acts().get(120).detail()).doesNotContain("earlier refusals");
     }
 
     @Test
-    void whatHappensWhileTheModuleOfTheAuditIsAwayIsWrittenWhenItIsBack() throws Exception {
+    void eventsAreQueuedWhileTheAuditModuleIsUnavailable() throws Exception {
         api.access.audits();
-        assertThat(post("/session", RIGHT).statusCode()).isEqualTo(200);
+        assertThat(post("/session", CREDENTIALS).statusCode()).isEqualTo(200);
         assertThat(api.audit.acts()).isEmpty();
 
         api.access.audits(api.audit);
         api.get("viewer", "/hosts");
 
-        assertThat(told()).containsExactly("ann session.open ann done ");
+        assertThat(recorded()).containsExactly("ann session.open ann done ");
         assertThat(api.audit.acts().get(0).detail()).contains(", at 1970-01-01T00:00:01Z");
     }
 }

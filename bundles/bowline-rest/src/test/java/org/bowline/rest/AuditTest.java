@@ -29,8 +29,8 @@ class AuditTest {
     void start() throws Exception {
         api = new TestApi(data);
         api.audit.record(AuditEvent.done(ANN, "link.join", "", "Linked to leader-1"));
-        api.audit.record(AuditEvent.refused(BOB, "link.join", "", "token-used", "It was used"));
-        api.audit.record(AuditEvent.done(BOB, "leader.start", "", "Leads"));
+        api.audit.record(AuditEvent.refused(BOB, "link.join", "", "token-used", "The token was already used"));
+        api.audit.record(AuditEvent.done(BOB, "leader.start", "", "Started token generation"));
     }
 
     @AfterEach
@@ -48,14 +48,14 @@ class AuditTest {
     }
 
     @Test
-    void showsTheNewestFirst() throws Exception {
+    void listsTheNewestRecordsFirst() throws Exception {
         assertThat(acts("")).containsExactly("leader.start by bob", "link.join by bob", "link.join by ann");
         assertThat(acts("?most=1")).containsExactly("leader.start by bob");
         assertThat(acts("?host=all&most=2")).hasSize(2);
     }
 
     @Test
-    void showsWhatFits() throws Exception {
+    void filtersRecords() throws Exception {
         assertThat(acts("?action=link")).containsExactly("link.join by bob", "link.join by ann");
         assertThat(acts("?action=link.join&actor=ann")).containsExactly("link.join by ann");
         assertThat(acts("?outcome=refused")).containsExactly("link.join by bob");
@@ -64,7 +64,7 @@ class AuditTest {
     }
 
     @Test
-    void showsOneHost() throws Exception {
+    void filtersByHost() throws Exception {
         assertThat(acts("?host=" + api.identity.id())).hasSize(3);
         assertThat(acts("?host=" + FakePairing.OTHER)).isEmpty();
     }
@@ -80,12 +80,12 @@ class AuditTest {
                 "host=edge-2",
                 "format=xml"
             })
-    void refusesAQuestionThatItDoesNotUnderstand(String query) throws Exception {
+    void refusesAnInvalidQuery(String query) throws Exception {
         assertThat(TestApi.problem(api.get("operator", "/audit?" + query))).isEqualTo("request-invalid");
     }
 
     @Test
-    void givesAllOfItAsAFile() throws Exception {
+    void exportsAllMatchingRecordsAsAFile() throws Exception {
         HttpResponse<String> file = api.get("operator", "/audit?format=jsonl&action=link");
 
         assertThat(file.headers().firstValue("Content-Type")).hasValue("application/jsonl");
@@ -102,7 +102,7 @@ class AuditTest {
     }
 
     @Test
-    void tellsThatAnotherHostCouldNotBeAsked() throws Exception {
+    void reportsAnUnreachableHost() throws Exception {
         api.unreadable.add(FakePairing.OTHER);
 
         assertThat(TestApi.problem(api.get("operator", "/audit/verify?host=" + FakePairing.OTHER)))
@@ -110,7 +110,7 @@ class AuditTest {
     }
 
     @Test
-    void verifiesItsOwnLogOrAnothers() throws Exception {
+    void verifiesTheLogOfThisHostOrAnotherHost() throws Exception {
         JsonNode own = TestApi.json(api.get("operator", "/audit/verify"));
         JsonNode other = TestApi.json(api.get("operator", "/audit/verify?host=" + FakePairing.OTHER));
 

@@ -41,7 +41,7 @@ class AuthenticationFilterTest {
     }
 
     @Test
-    void asksForASignInAndTellsNothingElse() throws Exception {
+    void anonymousRequestsRequireSignIn() throws Exception {
         HttpResponse<String> anonymous = api.send(api.to("/hosts"));
 
         assertThat(TestApi.problem(anonymous)).isEqualTo("sign-in-required");
@@ -49,7 +49,7 @@ class AuthenticationFilterTest {
     }
 
     @Test
-    void knowsNoTokenThatWasNotProvisioned() throws Exception {
+    void refusesUnknownTokensAndOtherSchemes() throws Exception {
         var forged = api.to("/hosts").header("Authorization", "Bearer provisioned-root");
         var basic = api.to("/hosts").header("Authorization", "Basic YW5uOmFubg==");
 
@@ -58,40 +58,40 @@ class AuthenticationFilterTest {
     }
 
     @Test
-    void sendsTheHeadersOfACarefulServerWithEveryAnswer() throws Exception {
-        for (HttpResponse<String> answer : List.of(api.get("viewer", "/hosts"), api.send(api.to("/no")))) {
-            assertThat(answer.headers().firstValue("Content-Security-Policy").orElse(""))
+    void sendsSecurityHeadersWithEveryResponse() throws Exception {
+        for (HttpResponse<String> response : List.of(api.get("viewer", "/hosts"), api.send(api.to("/no")))) {
+            assertThat(response.headers().firstValue("Content-Security-Policy").orElse(""))
                     .startsWith("default-src 'none'");
-            assertThat(answer.headers().firstValue("X-Content-Type-Options")).hasValue("nosniff");
-            assertThat(answer.headers().firstValue("Cache-Control")).hasValue("no-store");
+            assertThat(response.headers().firstValue("X-Content-Type-Options")).hasValue("nosniff");
+            assertThat(response.headers().firstValue("Cache-Control")).hasValue("no-store");
         }
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"127.0.0.1", "localhost", "[::1]", "192.0.2.7", "edge-1", "EDGE.example"})
-    void answersByItsOwnNames(String name) throws Exception {
-        var asked = api.as("viewer", "/hosts").header("Host", name + ":5080");
+    void acceptsItsOwnHostNames(String name) throws Exception {
+        var request = api.as("viewer", "/hosts").header("Host", name + ":5080");
 
-        assertThat(api.send(asked).statusCode()).isEqualTo(200);
+        assertThat(api.send(request).statusCode()).isEqualTo(200);
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"[2001:db8::7]", "[2001:DB8:0:0::7]"})
-    void answersByItsAddressHoweverThatIsWritten(String name) throws Exception {
+    void acceptsItsAddressInAnyNotation(String name) throws Exception {
         Endpoint long6 = new Endpoint("tls", "2001:db8:0:0:0:0:0:7", 5082);
         api.host.describe(api.host.facts().withEndpoints(List.of(long6)));
 
-        var asked = api.as("viewer", "/hosts").header("Host", name + ":5080");
+        var request = api.as("viewer", "/hosts").header("Host", name + ":5080");
 
-        assertThat(api.send(asked).statusCode()).isEqualTo(200);
+        assertThat(api.send(request).statusCode()).isEqualTo(200);
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"evil.example", "192.0.2.9", "127.0.0.1.evil.example", "edge-2"})
-    void explainsThatItIsNotKnownByAnotherName(String name) throws Exception {
-        var asked = api.as("viewer", "/hosts").header("Host", name);
+    void refusesAnUnknownHostNameWithAnExplanation(String name) throws Exception {
+        var request = api.as("viewer", "/hosts").header("Host", name);
 
-        HttpResponse<String> refused = api.send(asked);
+        HttpResponse<String> refused = api.send(request);
 
         assertThat(refused.statusCode()).isEqualTo(421);
         assertThat(TestApi.problem(refused)).isEqualTo("host-name-unknown");
@@ -114,18 +114,18 @@ class AuthenticationFilterTest {
                 "/hosts/%5c",
                 "/hosts/%252e"
             })
-    void refusesPathsThatCouldMeanTwoThings(String path) throws Exception {
-        String answer = raw("GET /api/v1" + path + " HTTP/1.1\r\n", "");
+    void refusesAmbiguousPaths(String path) throws Exception {
+        String response = raw("GET /api/v1" + path + " HTTP/1.1\r\n", "");
 
-        assertThat(answer).startsWith("HTTP/1.1 400");
-        assertThat(answer).contains("application/problem+json").contains("request-invalid");
+        assertThat(response).startsWith("HTTP/1.1 400");
+        assertThat(response).contains("application/problem+json").contains("request-invalid");
     }
 
     @Test
-    void refusesLengthsThatContradictOneAnother() throws Exception {
-        String answer = raw("POST /api/v1/leader HTTP/1.1\r\n", "Content-Length: 2\r\nContent-Length: 3\r\n");
+    void refusesConflictingContentLengths() throws Exception {
+        String response = raw("POST /api/v1/leader HTTP/1.1\r\n", "Content-Length: 2\r\nContent-Length: 3\r\n");
 
-        assertThat(answer).startsWith("HTTP/1.1 400").contains("request-invalid");
+        assertThat(response).startsWith("HTTP/1.1 400").contains("request-invalid");
         assertThat(api.pairing.acts).isEmpty();
     }
 
@@ -163,7 +163,7 @@ class AuthenticationFilterTest {
     }
 
     @Test
-    void whoSendsAWholeFileBeforeReadingTheAnswerIsToldWhyItIsRefused() throws Exception {
+    void aClientThatSendsAWholeFileBeforeReadingStillReceivesTheRefusal() throws Exception {
         var upload = api.as("viewer", "/uploads/large.bin").PUT(BodyPublishers.ofByteArray(new byte[64 << 20]));
 
         assertThat(TestApi.problem(api.send(upload))).isEqualTo("forbidden");
@@ -171,7 +171,7 @@ class AuthenticationFilterTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"viewer", "nobody"})
-    void aBodyThatComesAfterTheAnswerLeavesTheConnectionOpen(String role) throws Exception {
+    void aBodyThatArrivesAfterTheResponseKeepsTheConnectionOpen(String role) throws Exception {
         String request = "POST /api/v1/leader HTTP/1.1\r\nHost: localhost\r\nContent-Length: 2\r\n"
                 + "Authorization: Bearer provisioned-%s\r\n\r\n".formatted(role);
         try (Socket socket = new Socket("127.0.0.1", api.port())) {
@@ -180,13 +180,13 @@ class AuthenticationFilterTest {
                 out.write(request.getBytes(StandardCharsets.US_ASCII));
                 assertThat(new String(socket.getInputStream().readNBytes(8))).isEqualTo("HTTP/1.1");
                 out.write("{}".getBytes(StandardCharsets.US_ASCII));
-                readAnswer(socket.getInputStream());
+                readResponse(socket.getInputStream());
             }
         }
     }
 
-    /** To the end of its headers, and as many bytes as they say. */
-    private static void readAnswer(InputStream in) throws IOException {
+    /** Reads the headers, and then as many bytes as Content-Length specifies. */
+    private static void readResponse(InputStream in) throws IOException {
         StringBuilder headers = new StringBuilder();
         while (headers.indexOf("\r\n\r\n") < 0) {
             int next = in.read();
@@ -200,7 +200,7 @@ class AuthenticationFilterTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"{", "[]", "null", "{\"token\":{}}", "{\"token\":\"a\",\"token\":\"b\"}", "{} x"})
-    void refusesWhatIsNotTheJsonThatItExpects(String body) throws Exception {
+    void refusesInvalidJson(String body) throws Exception {
         HttpResponse<String> refused = api.send("admin", "POST", "/link", body);
 
         assertThat(TestApi.problem(refused)).isEqualTo("request-invalid");
@@ -208,21 +208,21 @@ class AuthenticationFilterTest {
     }
 
     @Test
-    void refusesNestingThatHasNoEnd() throws Exception {
+    void refusesDeeplyNestedJson() throws Exception {
         String deep = "{\"a\":" + "[".repeat(30_000) + "]".repeat(30_000) + "}";
 
         assertThat(TestApi.problem(api.send("admin", "POST", "/link", deep))).isEqualTo("request-invalid");
     }
 
     @Test
-    void neverQuotesABodyThatMayHoldASecret() throws Exception {
+    void neverQuotesTheRequestBody() throws Exception {
         String body = "{\"token\":[\"hunter2\"]}";
 
         assertThat(api.send("admin", "POST", "/link", body).body()).doesNotContain("hunter2");
     }
 
     @Test
-    void tellsAServletThatWasTakenAwayAtThatMomentFromAFailure() throws Exception {
+    void reportsAnUnregisteredServletAsUnavailable() throws Exception {
         HttpResponse<String> refused = api.get("viewer", UnregisteredServlet.PATH);
 
         assertThat(TestApi.problem(refused)).isEqualTo("starting");
@@ -230,7 +230,7 @@ class AuthenticationFilterTest {
     }
 
     @Test
-    void felixStillSaysItInTheseWords() throws Exception {
+    void felixStillUsesTheExpectedErrorMessage() throws Exception {
         String handler = "/org/apache/felix/http/base/internal/handler/ServletHandler.class";
         try (InputStream code = AuthenticationFilterTest.class.getResourceAsStream(handler)) {
             assertThat(new String(code.readAllBytes(), StandardCharsets.ISO_8859_1))
@@ -239,7 +239,7 @@ class AuthenticationFilterTest {
     }
 
     @Test
-    void namesTheVerbsThatARouteHas() throws Exception {
+    void listsTheAllowedMethods() throws Exception {
         HttpResponse<String> refused = api.send("admin", "PUT", "/leader", "");
 
         assertThat(TestApi.problem(refused)).isEqualTo("method-not-allowed");
@@ -247,7 +247,7 @@ class AuthenticationFilterTest {
     }
 
     @Test
-    void keepsTheCauseOfAFailureToItself() throws Exception {
+    void doesNotLeakTheCauseOfAnInternalError() throws Exception {
         api.pairing.breaks = Optional.of(new IllegalStateException("secret cause"));
 
         HttpResponse<String> failed = api.get("viewer", "/hosts");

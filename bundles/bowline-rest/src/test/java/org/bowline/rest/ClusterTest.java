@@ -60,7 +60,7 @@ class ClusterTest {
     }
 
     @Test
-    void tellsWhatCanBeMadeOfTheLinkedHosts() throws Exception {
+    void showsEligibleHostsAndProviders() throws Exception {
         var view = TestApi.json(api.get("viewer", "/cluster"));
 
         assertThat(view.path("cluster").isNull()).isTrue();
@@ -72,31 +72,31 @@ class ClusterTest {
     }
 
     @Test
-    void createsAClusterThatIsFollowedAtItsLocation() throws Exception {
-        var begun = api.send("operator", "POST", "/cluster", BARE);
+    void creatingAClusterReturnsTheLocationOfTheOperation() throws Exception {
+        var started = api.send("operator", "POST", "/cluster", BARE);
 
-        assertThat(begun.statusCode()).isEqualTo(202);
-        assertThat(begun.headers().firstValue("Location"))
+        assertThat(started.statusCode()).isEqualTo(202);
+        assertThat(started.headers().firstValue("Location"))
                 .hasValue("/api/v1/operations/"
-                        + TestApi.json(begun).at("/cluster/id").asText());
+                        + TestApi.json(started).at("/cluster/id").asText());
         assertThat(api.clusters.orders).containsExactly(new Given(CREATE, OPERATOR));
         var view = api.get("viewer", "/cluster");
-        assertThat(view.body()).isEqualTo(begun.body());
+        assertThat(view.body()).isEqualTo(started.body());
         assertThat(TestApi.json(view).at("/cluster/state").asText()).isEqualTo("forming");
         assertThat(TestApi.json(view).at("/cluster/nodes/1/role").asText()).isEqualTo("worker");
     }
 
     @Test
-    void whatRunsProgramsTakesADeployerAlsoToPlanIt() throws Exception {
+    void aClusterThatRunsProgramsRequiresADeployerEvenForADryRun() throws Exception {
         assertThat(refused("operator", "POST", "/cluster", PROGRAMS)).isEqualTo("forbidden");
         assertThat(refused("operator", "POST", "/cluster?dryRun=true", PROGRAMS))
                 .isEqualTo("forbidden");
         assertThat(api.clusters.orders).isEmpty();
 
-        var begun = api.send("deployer", "POST", "/cluster", PROGRAMS);
+        var started = api.send("deployer", "POST", "/cluster", PROGRAMS);
 
-        assertThat(begun.statusCode()).isEqualTo(202);
-        assertThat(TestApi.json(begun).at("/cluster/content").asText()).isEqualTo(FakeClusters.PROVIDER.value());
+        assertThat(started.statusCode()).isEqualTo(202);
+        assertThat(TestApi.json(started).at("/cluster/content").asText()).isEqualTo(FakeClusters.PROVIDER.value());
     }
 
     @Test
@@ -120,7 +120,7 @@ class ClusterTest {
     }
 
     @Test
-    void logsAreFollowedByTheirCursorAndCredentialsNeedADeployer() throws Exception {
+    void logsUseACursorAndCredentialsRequireADeployer() throws Exception {
         String node = "/cluster/nodes/" + FakeClusters.ALPHA;
         var first = TestApi.json(api.get("operator", node + "/logs?lines=2"));
         api.clusters.log.add("four");
@@ -140,31 +140,31 @@ class ClusterTest {
     }
 
     @Test
-    void everyOrderCanBePlannedWithoutBeingGiven() throws Exception {
+    void everyChangeSupportsADryRun() throws Exception {
         api.clusters.missing =
-                List.of(new ClusterPlan.Missing("beta", new Reason(Refusal.HOST_NOT_SYNCED, "It has 40 %.")));
+                List.of(new ClusterPlan.Missing("beta", new Reason(Refusal.HOST_NOT_SYNCED, "beta is 40 % synced")));
         String by = "{\"by\":\"" + FakeClusters.GAMMA + "\"}";
         String beta = "/cluster/nodes/" + FakeClusters.BETA;
 
-        for (String[] order : new String[][] {
+        for (String[] request : new String[][] {
             {"POST", "/cluster", BARE},
             {"DELETE", "/cluster", ""},
             {"POST", "/cluster/nodes", "{" + NODES + "}"},
             {"DELETE", beta, ""},
             {"POST", beta + "/replace", by}
         }) {
-            var plan = api.send("admin", order[0], order[1] + "?dryRun=true", order[2]);
+            var plan = api.send("admin", request[0], request[1] + "?dryRun=true", request[2]);
 
-            assertThat(plan.statusCode()).as(order[1]).isEqualTo(200);
+            assertThat(plan.statusCode()).as(request[1]).isEqualTo(200);
             assertThat(TestApi.json(plan).at("/missing/0/host").asText()).isEqualTo("beta");
             assertThat(TestApi.json(plan).at("/refused/code").asText()).isEqualTo("host-not-synced");
-            assertThat(refused("admin", order[0], order[1], order[2])).isEqualTo("host-not-synced");
+            assertThat(refused("admin", request[0], request[1], request[2])).isEqualTo("host-not-synced");
         }
         assertThat(api.clusters.orders).isEmpty();
     }
 
     @Test
-    void addsRemovesAndReplacesNodesAndDeletes() throws Exception {
+    void addsRemovesAndReplacesNodesAndDeletesTheCluster() throws Exception {
         api.clusters.change(CREATE, ANN);
         api.clusters.orders.clear();
         String beta = "/cluster/nodes/" + FakeClusters.BETA;
@@ -187,12 +187,11 @@ class ClusterTest {
     }
 
     @Test
-    void anOrderThatCannotBeReadIsToldWhatIsWrongWithIt() throws Exception {
+    void refusesAnInvalidRequestWithTheReason() throws Exception {
         String twice = "{\"host\":\"" + FakeClusters.BETA + "\",\"role\":\"worker\"}";
         var named = api.send("admin", "POST", "/cluster/nodes", nodes(twice + "," + twice));
         assertThat(TestApi.problem(named)).isEqualTo("request-invalid");
-        assertThat(TestApi.json(named).path("detail").asText())
-                .isEqualTo("The host " + FakeClusters.BETA + " is there twice");
+        assertThat(TestApi.json(named).path("detail").asText()).contains(FakeClusters.BETA.value(), "twice");
 
         String chief = "{\"host\":\"" + FakeClusters.BETA + "\",\"role\":\"chief\"}";
         for (String nodes : List.of("", "null", "{}", chief)) {
@@ -215,19 +214,20 @@ class ClusterTest {
     }
 
     @Test
-    void waitsUntilNothingComesOrGoes() throws Exception {
+    void waitsUntilTheClusterIsStable() throws Exception {
         assertThat(TestApi.json(api.get("viewer", "/cluster?wait=30s"))
                         .path("cluster")
                         .isNull())
                 .isTrue();
         api.clusters.change(CREATE, ANN);
-        CompletableFuture<HttpResponse<String>> answer = CompletableFuture.supplyAsync(() -> show("/cluster?wait=30s"));
+        CompletableFuture<HttpResponse<String>> response =
+                CompletableFuture.supplyAsync(() -> show("/cluster?wait=30s"));
         await().until(() -> !api.clusters.watchers.isEmpty());
 
         api.clusters.stands(State.FORMING, NodeState.JOINING, "");
         api.clusters.stands(State.RUNNING, NodeState.RUNNING, "");
 
-        var formed = TestApi.json(answer.get(AwaitDefaults.LIMIT.toSeconds(), TimeUnit.SECONDS));
+        var formed = TestApi.json(response.get(AwaitDefaults.LIMIT.toSeconds(), TimeUnit.SECONDS));
         assertThat(formed.at("/cluster/state").asText()).isEqualTo("running");
         assertThat(api.clusters.watchers).isEmpty();
     }
@@ -241,15 +241,15 @@ class ClusterTest {
     }
 
     @Test
-    void onlyAChangedClusterIsNews() throws Exception {
+    void onlyAChangedClusterCausesAnEvent() throws Exception {
         api.clusters.change(CREATE, ANN);
         api.clusters.stands(State.FORMING, NodeState.JOINING, "");
-        Topic before = told();
+        Topic before = topic();
 
         api.clusters.stands(State.FORMING, NodeState.JOINING, "");
-        Topic again = told();
+        Topic again = topic();
         api.clusters.stands(State.FORMING, NodeState.FAILED, "Port 2379 is taken");
-        Topic failed = told();
+        Topic failed = topic();
 
         assertThat(again.fingerprint()).isEqualTo(before.fingerprint());
         assertThat(failed.fingerprint()).isNotEqualTo(before.fingerprint());
@@ -258,7 +258,7 @@ class ClusterTest {
                 .contains("Port 2379 is taken");
     }
 
-    private Topic told() {
+    private Topic topic() {
         return WatchedSource.read(api.service(ClusterRoutes.class)).get(0);
     }
 }

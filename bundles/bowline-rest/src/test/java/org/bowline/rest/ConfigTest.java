@@ -44,7 +44,7 @@ class ConfigTest {
     }
 
     @Test
-    void changesWhatWasReadAndTellsTheNewRevision() throws Exception {
+    void changesASettingAndReturnsTheNewRevision() throws Exception {
         HttpResponse<String> read = api.get("viewer", NTP);
         String tag = read.headers().firstValue("ETag").orElseThrow();
 
@@ -58,7 +58,7 @@ class ConfigTest {
     }
 
     @Test
-    void aStaleEditIsAnsweredWithBothVersions() throws Exception {
+    void aStaleEditIsRefusedWithBothVersions() throws Exception {
         api.config.change(MemorySettings.NTP, Map.of("servers", List.of("a")), 0, ANN);
 
         HttpResponse<String> stale = put(NTP, "\"0\"", "{\"servers\":\"b\"}");
@@ -70,7 +70,7 @@ class ConfigTest {
     }
 
     @Test
-    void nobodyOverwritesUnseenUnlessTheySaySo() throws Exception {
+    void aChangeRequiresAValidIfMatchHeader() throws Exception {
         String body = "{\"values\":{\"servers\":\"b\"}}";
         assertThat(TestApi.problem(api.send("admin", "PUT", NTP, body))).isEqualTo("request-invalid");
         assertThat(TestApi.problem(put(NTP, "1", "{}"))).isEqualTo("request-invalid");
@@ -79,7 +79,7 @@ class ConfigTest {
     }
 
     @Test
-    void aSingleValueIsAListOfOneAndNullAnEmptyList() throws Exception {
+    void acceptsASingleValueOrNullInPlaceOfAList() throws Exception {
         put(NTP, "*", "{\"servers\":[\"a\"]}");
 
         HttpResponse<String> emptied = put(NTP, "*", "{\"servers\":null}");
@@ -102,7 +102,7 @@ class ConfigTest {
     }
 
     @Test
-    void theJournalIsReadByAllAndRevertedByAdmins() throws Exception {
+    void viewersReadTheJournalAndAdminsRevertChanges() throws Exception {
         put(NTP, "*", "{\"servers\":[\"a\"]}");
         put(NTP, "*", "{\"servers\":[\"b\"]}");
         String newest = "/config/journal/2/revert";
@@ -115,13 +115,13 @@ class ConfigTest {
         var lines = TestApi.json(api.get("viewer", "/config/journal")).path("items");
         assertThat(lines).hasSize(3);
         assertThat(lines.at("/0/hosts/1/state").asText()).isEqualTo("failed");
-        assertThat(lines.at("/1/hosts")).as("it was changed again").isEmpty();
+        assertThat(lines.at("/1/hosts")).as("hosts of a superseded change").isEmpty();
         assertThat(TestApi.problem(api.send("admin", "POST", "/config/journal/9/revert", "")))
                 .isEqualTo("setting-unknown");
     }
 
     @Test
-    void aFollowerSaysWhereTheGroupsSettingsAreChanged() throws Exception {
+    void aFollowerRefersGroupChangesToTheLeader() throws Exception {
         api.config.closed = Optional.of(new Reason(Refusal.USE_THE_LEADER, "Use edge-1"));
 
         assertThat(TestApi.problem(put(NTP, "*", "{\"servers\":\"a\"}"))).isEqualTo("use-the-leader");
@@ -133,15 +133,15 @@ class ConfigTest {
     }
 
     @Test
-    void openPagesAreToldOfEveryChange() throws Exception {
-        Topic before = told();
+    void everyChangeCausesAnEvent() throws Exception {
+        Topic before = topic();
 
         put(NTP, "*", "{\"servers\":\"a\"}");
 
-        assertThat(told().fingerprint()).isNotEqualTo(before.fingerprint());
+        assertThat(topic().fingerprint()).isNotEqualTo(before.fingerprint());
     }
 
-    private Topic told() {
+    private Topic topic() {
         return WatchedSource.read(api.service(ConfigRoutes.class)).get(0);
     }
 }

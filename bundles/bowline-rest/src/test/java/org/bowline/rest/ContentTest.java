@@ -65,7 +65,7 @@ class ContentTest {
     }
 
     @Test
-    void aBriefMatrixNamesOnlyWhatIsNotSynced() throws Exception {
+    void theBriefSyncStatusListsOnlyUnsyncedItems() throws Exception {
         api.content.list("here", BYTES);
         Digest digest = api.content.list("on its way", new byte[2]).digest();
         HostContentStatus half = new HostContentStatus(HostContentStatus.State.SYNCING, 50, 1, "", 0, "", "");
@@ -81,7 +81,7 @@ class ContentTest {
     }
 
     @Test
-    void whatIsRememberedOfAToldMatrixDoesNotGrowWithIt() {
+    void theFingerprintOfTheSyncStatusHasAFixedSize() {
         api.content.list("one", BYTES);
         String one = WatchedSource.read(api.service(ContentRoutes.class)).get(1).fingerprint();
 
@@ -92,7 +92,7 @@ class ContentTest {
     }
 
     @Test
-    void retiresAndRetries() throws Exception {
+    void removesContentAndRetriesTransfers() throws Exception {
         Digest digest = api.content.list("bundle", BYTES).digest();
 
         assertThat(api.send("operator", "DELETE", "/content/" + digest, "").statusCode())
@@ -105,7 +105,7 @@ class ContentTest {
     }
 
     @Test
-    void namesADigestThatIsNoneOrUnknown() throws Exception {
+    void refusesAnInvalidOrUnknownDigest() throws Exception {
         String unknown = "sha256:" + "0".repeat(64);
 
         assertThat(TestApi.problem(api.get("viewer", "/content/abc"))).isEqualTo("content-digest-invalid");
@@ -115,7 +115,7 @@ class ContentTest {
     }
 
     @Test
-    void downloadsAllOfIt() throws Exception {
+    void downloadsAWholeItem() throws Exception {
         Digest digest = api.content.list("a b.tar", BYTES).digest();
 
         HttpResponse<String> all = api.get("operator", "/content/" + digest + "/data");
@@ -127,7 +127,7 @@ class ContentTest {
     }
 
     @Test
-    void whatWasSetAsideIsForAdmins() throws Exception {
+    void setAsideContentRequiresAnAdmin() throws Exception {
         Digest digest = api.content.list("a b.tar", BYTES).digest();
         api.content.aside.put(digest, api.content.listed.remove(digest));
 
@@ -141,7 +141,7 @@ class ContentTest {
     }
 
     @Test
-    void downloadsOneRangeOfIt() throws Exception {
+    void downloadsAByteRange() throws Exception {
         HttpResponse<String> middle = download("bytes=2-4");
 
         assertThat(middle.statusCode()).isEqualTo(206);
@@ -153,7 +153,7 @@ class ContentTest {
     }
 
     @Test
-    void refusesARangeBehindTheEnd() throws Exception {
+    void refusesARangeBeyondTheEnd() throws Exception {
         HttpResponse<String> behind = download("bytes=10-");
 
         assertThat(behind.statusCode()).isEqualTo(416);
@@ -162,14 +162,14 @@ class ContentTest {
     }
 
     @Test
-    void ignoresRangesThatItDoesNotUnderstand() throws Exception {
+    void ignoresUnsupportedRanges() throws Exception {
         assertThat(download("bytes=0-1,4-5").body()).isEqualTo("0123456789");
         assertThat(download("lines=1-2").statusCode()).isEqualTo(200);
         assertThat(download("bytes=5-2").statusCode()).isEqualTo(200);
     }
 
     @Test
-    void tellsThatContentIsNotWholeHere() throws Exception {
+    void refusesToDownloadContentThatIsNotOnThisHost() throws Exception {
         Digest digest = api.content.list("bundle", BYTES).digest();
         api.content.stored.clear();
 
@@ -178,19 +178,19 @@ class ContentTest {
     }
 
     @Test
-    void takesAFileInOneGo() throws Exception {
-        HttpResponse<String> taken = put("/uploads/my%20file.tar", BYTES);
+    void uploadsAFileInOneRequest() throws Exception {
+        HttpResponse<String> uploaded = put("/uploads/my%20file.tar", BYTES);
 
-        assertThat(taken.statusCode()).isEqualTo(201);
-        assertThat(TestApi.json(taken).path("name").asText()).isEqualTo("my file.tar");
-        assertThat(TestApi.json(taken).path("size").asInt()).isEqualTo(10);
-        assertThat(taken.headers().firstValue("Location")).hasValue("/api/v1/content/" + FakeContent.digest(BYTES));
+        assertThat(uploaded.statusCode()).isEqualTo(201);
+        assertThat(TestApi.json(uploaded).path("name").asText()).isEqualTo("my file.tar");
+        assertThat(TestApi.json(uploaded).path("size").asInt()).isEqualTo(10);
+        assertThat(uploaded.headers().firstValue("Location")).hasValue("/api/v1/content/" + FakeContent.digest(BYTES));
         assertThat(put("/uploads?name=again.tar", BYTES).statusCode()).isEqualTo(201);
         assertThat(TestApi.problem(put("/uploads", BYTES))).isEqualTo("content-name-invalid");
     }
 
     @Test
-    void checksTheDigestThatTheSenderExpects() throws Exception {
+    void verifiesTheExpectedDigest() throws Exception {
         byte[] hash = MessageDigest.getInstance("SHA-256").digest(BYTES);
         String base64 = Base64.getEncoder().encodeToString(hash);
         HttpRequest.Builder right = api.as("operator", "/uploads/a")
@@ -213,7 +213,7 @@ class ContentTest {
     }
 
     @Test
-    void whatIsNotAWholeFileIsNotTakenForOne() throws Exception {
+    void aPartialFileIsNeverAcceptedAsComplete() throws Exception {
         for (String range : List.of("bytes 0-2/6", "bytes 3-5/*", "bytes 3-6/7", "3-5/6")) {
             assertThat(TestApi.problem(api.send(part(range, "def")))).isEqualTo("request-invalid");
         }
@@ -223,34 +223,34 @@ class ContentTest {
     }
 
     @Test
-    void aFileThatBrokeOffGoesOnWhereItsNameTells() throws Exception {
+    void anInterruptedUploadCanBeResumedByName() throws Exception {
         Actor sender = new Actor("operator-token", "rest");
         String id = api.content.create("f", OptionalLong.of(6), sender).id();
         api.content.append(id, 0, new ByteArrayInputStream("abc".getBytes()));
         assertThat(head("/uploads/f").headers().firstValue("Upload-Offset")).hasValue("3");
 
         api.content.shortages = List.of(new Catalog.Shortage(FakePairing.SELF, "beta", 6, 1));
-        HttpResponse<String> taken = api.send(part("bytes 3-5/6", "def"));
+        HttpResponse<String> uploaded = api.send(part("bytes 3-5/6", "def"));
 
-        assertThat(taken.statusCode()).isEqualTo(201);
-        assertThat(TestApi.json(taken).path("size").asInt()).isEqualTo(6);
-        assertThat(TestApi.json(taken).at("/noSpaceOn/0/name").asText()).isEqualTo("beta");
+        assertThat(uploaded.statusCode()).isEqualTo(201);
+        assertThat(TestApi.json(uploaded).path("size").asInt()).isEqualTo(6);
+        assertThat(TestApi.json(uploaded).at("/noSpaceOn/0/name").asText()).isEqualTo("beta");
     }
 
     @Test
-    void takesTheFilesOfAnArchiveWhichAloneNamesThem() throws Exception {
+    void unpacksAnArchiveAndRefusesAnExplicitName() throws Exception {
         byte[] archive = "maps/a\nmaps/b".getBytes(StandardCharsets.US_ASCII);
         api.content.shortages = List.of(new Catalog.Shortage(FakePairing.SELF, "beta", 6, 1));
 
         assertThat(TestApi.problem(put("/uploads/f?unpack=true", archive))).isEqualTo("request-invalid");
-        var taken = TestApi.json(put("/uploads?unpack=true", archive));
+        var uploaded = TestApi.json(put("/uploads?unpack=true", archive));
 
-        assertThat(taken.path("items").findValuesAsText("name")).containsExactly("maps/a", "maps/b");
-        assertThat(taken.at("/noSpaceOn/0/name").asText()).isEqualTo("beta");
+        assertThat(uploaded.path("items").findValuesAsText("name")).containsExactly("maps/a", "maps/b");
+        assertThat(uploaded.at("/noSpaceOn/0/name").asText()).isEqualTo("beta");
     }
 
     @Test
-    void aFormIsRefusedWithTheCommandThatSendsTheFile() throws Exception {
+    void aFormUploadIsRefusedWithTheCorrectCurlCommand() throws Exception {
         for (String form : List.of("application/x-www-form-urlencoded", "Multipart/form-data")) {
             HttpResponse<String> refused = api.send(api.as("operator", "/uploads/f")
                     .header("Content-Type", form)
@@ -262,7 +262,7 @@ class ContentTest {
     }
 
     @Test
-    void takesAFileInPartsByTus() throws Exception {
+    void uploadsAFileInPartsWithTus() throws Exception {
         String at = begin();
         assertThat(patch(at, 0, "01234", null).headers().firstValue("Upload-Offset"))
                 .hasValue("5");
@@ -280,7 +280,7 @@ class ContentTest {
     }
 
     @Test
-    void tellsASenderWhoseLastAnswerWasLostThatItIsDone() throws Exception {
+    void aClientThatMissedTheFinalResponseLearnsThatTheUploadIsComplete() throws Exception {
         String at = begin();
         patch(at, 0, "0123456789", null);
 
@@ -290,7 +290,7 @@ class ContentTest {
     }
 
     @Test
-    void takesNoByteOfAPartThatIsNotWhatWasSent() throws Exception {
+    void discardsAPartWithAWrongChecksum() throws Exception {
         String at = begin();
         byte[] hash = MessageDigest.getInstance("SHA-256").digest("01234".getBytes());
         String checksum = "sha256 " + Base64.getEncoder().encodeToString(hash);
@@ -304,9 +304,9 @@ class ContentTest {
     }
 
     @Test
-    void aWholeUploadIsDoneOnlyOnceTheGroupHasIt() throws Exception {
+    void anUploadIsCompleteOnlyAfterItIsCommitted() throws Exception {
         String at = begin();
-        api.content.withoutMajority = 2;
+        api.content.quorumFailures = 2;
 
         assertThat(TestApi.problem(patch(at, 0, "0123456789", null))).isEqualTo("no-quorum");
         assertThat(head(at).statusCode()).isEqualTo(503);
@@ -317,31 +317,31 @@ class ContentTest {
     }
 
     @Test
-    void anEmptyUploadHasNoPartThatEndsIt() throws Exception {
+    void anEmptyUploadCompletesImmediately() throws Exception {
         assertThat(head(begin(0)).headers().firstValue("Upload-Offset")).hasValue("0");
         assertThat(api.content.items()).hasSize(1);
     }
 
     @Test
-    void refusesAPartThatDoesNotFollow() throws Exception {
+    void refusesAPartWithAWrongOffsetOrUploadId() throws Exception {
         assertThat(TestApi.problem(patch(begin(), 3, "x", null))).isEqualTo("upload-offset");
         assertThat(TestApi.problem(patch("/uploads/none", 0, "x", null))).isEqualTo("upload-unknown");
     }
 
     @Test
-    void dropsAnUpload() throws Exception {
+    void cancelsAnUpload() throws Exception {
         String at = begin();
 
         assertThat(api.send(api.as("operator", at).DELETE()).statusCode()).isEqualTo(204);
 
         assertThat(head(at).statusCode()).isEqualTo(404);
         assertThat(api.content.running).isEmpty();
-        Actor who = new Actor("operator-token", "rest");
-        assertThat(api.audit.acts()).containsExactly(AuditEvent.done(who, "content.cancel", "", "a b.tar"));
+        Actor actor = new Actor("operator-token", "rest");
+        assertThat(api.audit.acts()).containsExactly(AuditEvent.done(actor, "content.cancel", "", "a b.tar"));
     }
 
     @Test
-    void tellsAdminsAloneHowToGoOnWithAnUploadOfOthers() throws Exception {
+    void onlyAdminsSeeFullUploadIds() throws Exception {
         String id = begin().substring("/uploads/".length());
 
         assertThat(api.get("admin", "/uploads").body()).contains(id);
@@ -349,7 +349,7 @@ class ContentTest {
     }
 
     @Test
-    void tellsWhatOfTusItSpeaks() throws Exception {
+    void listsTheSupportedTusExtensions() throws Exception {
         var options = api.to("/uploads").method("OPTIONS", BodyPublishers.noBody());
 
         assertThat(api.send(options).headers().firstValue("Tus-Extension")).hasValue("creation,termination,checksum");
@@ -361,13 +361,13 @@ class ContentTest {
 
     private String begin(int length) throws Exception {
         String name = Base64.getEncoder().encodeToString("a b.tar".getBytes());
-        HttpResponse<String> begun = api.send(api.as("operator", "/uploads")
+        HttpResponse<String> started = api.send(api.as("operator", "/uploads")
                 .header("Tus-Resumable", "1.0.0")
                 .header("Upload-Length", Integer.toString(length))
                 .header("Upload-Metadata", "filetype eA==,filename " + name)
                 .POST(BodyPublishers.noBody()));
-        assertThat(begun.statusCode()).isEqualTo(201);
-        return begun.headers().firstValue("Location").orElseThrow().substring("/api/v1".length());
+        assertThat(started.statusCode()).isEqualTo(201);
+        return started.headers().firstValue("Location").orElseThrow().substring("/api/v1".length());
     }
 
     private HttpResponse<String> patch(String at, long offset, String bytes, String checksum) throws Exception {

@@ -12,8 +12,8 @@ import org.bowline.spi.rest.ApiJson;
 import org.bowline.spi.rest.Route;
 
 /**
- * Holds answers against the generated OpenAPI document: path, verb, status, media type and body. A client may ignore
- * what it does not know, but here a field that is not written down is a fault.
+ * Validates responses against the generated OpenAPI document: path, method, status, media type and body. Real clients
+ * may ignore unknown fields, but here an undocumented field is an error.
  */
 final class Contract {
     // Generated once: every TestApi has the same routes.
@@ -29,65 +29,65 @@ final class Contract {
         }
     }
 
-    /** Fails if the answer is none of those that the document names. */
-    static void check(HttpResponse<String> answer) throws IOException {
-        String method = answer.request().method();
-        String path = answer.uri().getRawPath().substring(RestContext.PATH.length());
+    /** Fails if the document does not describe the response. */
+    static void check(HttpResponse<String> response) throws IOException {
+        String method = response.request().method();
+        String path = response.uri().getRawPath().substring(RestContext.PATH.length());
         String verb = method.equals("HEAD") ? "get" : method.toLowerCase();
         Optional<String> route =
                 template(path).filter(found -> document.at(pointer(found, verb)).isObject());
-        String told = method + " " + path + " answers " + answer.statusCode() + " " + answer.body();
+        String description = method + " " + path + " returned " + response.statusCode() + " " + response.body();
         if (route.isEmpty()) {
-            checkProblem(answer, told);
+            checkProblem(response, description);
             return;
         }
         String responses = pointer(route.get(), verb) + "/responses/";
-        String exact = responses + answer.statusCode();
-        boolean success = answer.statusCode() < 400;
+        String exact = responses + response.statusCode();
+        boolean success = response.statusCode() < 400;
         String at = document.at(exact).isMissingNode() && !success ? responses + "default" : exact;
         if (document.at(at).isMissingNode()) {
-            throw new AssertionError("the document does not know that " + told);
+            throw new AssertionError("undocumented response: " + description);
         }
         if (!method.equals("HEAD")) {
-            checkBody(answer, at, told);
+            checkBody(response, at, description);
         }
     }
 
-    private static void checkProblem(HttpResponse<String> answer, String told) throws IOException {
-        if (answer.request().method().equals("HEAD")) {
+    private static void checkProblem(HttpResponse<String> response, String description) throws IOException {
+        if (response.request().method().equals("HEAD")) {
             return;
         }
-        if (!media(answer).equals(Problem.MEDIA_TYPE)) {
-            throw new AssertionError("no problem where there is no route: " + told);
+        if (!media(response).equals(Problem.MEDIA_TYPE)) {
+            throw new AssertionError("expected a problem response for an unknown route: " + description);
         }
-        check("/components/schemas/Problem", ApiJson.MAPPER.readTree(answer.body()), told);
+        check("/components/schemas/Problem", ApiJson.MAPPER.readTree(response.body()), description);
     }
 
-    private static void checkBody(HttpResponse<String> answer, String at, String told) throws IOException {
+    private static void checkBody(HttpResponse<String> response, String at, String description) throws IOException {
         JsonNode content = document.at(at).path("content");
-        String media = media(answer);
-        if (answer.body().isEmpty()) {
-            boolean optional = content.isMissingNode() || answer.statusCode() == 201;
+        String media = media(response);
+        if (response.body().isEmpty()) {
+            boolean optional = content.isMissingNode() || response.statusCode() == 201;
             if (!optional && content.has("application/json")) {
-                throw new AssertionError("a body is missing: " + told);
+                throw new AssertionError("the response has no body: " + description);
             }
             return;
         }
         if (!content.has(media)) {
-            throw new AssertionError(media + " is not in the document: " + told);
+            throw new AssertionError(media + " is not in the document: " + description);
         }
         if (media.endsWith("json")) {
             String schema = at + "/content/" + media.replace("/", "~1") + "/schema";
-            check(schema, ApiJson.MAPPER.readTree(answer.body()), told);
+            check(schema, ApiJson.MAPPER.readTree(response.body()), description);
         }
     }
 
-    /** Fails if that value does not fit the schema at that place of the document. */
-    static void check(String at, JsonNode value, String told) {
-        schemas.check(at, value, told);
+    /** Fails if the value does not match the schema at the given JSON pointer. */
+    static void check(String at, JsonNode value, String description) {
+        schemas.check(at, value, description);
     }
 
-    /** Fails if an event differs from the responses of the route that has its name. */
+    /** Fails if an event does not match the response schema of the route with the same name. */
     static void checkEvent(String topic, JsonNode value) {
         if (topic.equals("snapshot")) {
             value.properties().forEach(part -> checkEvent(part.getKey(), part.getValue()));
@@ -96,26 +96,26 @@ final class Contract {
         }
     }
 
-    private static String media(HttpResponse<String> answer) {
-        return answer.headers().firstValue("Content-Type").orElse("").split(";")[0];
+    private static String media(HttpResponse<String> response) {
+        return response.headers().firstValue("Content-Type").orElse("").split(";")[0];
     }
 
     private static String pointer(String route, String verb) {
         return "/paths/" + route.replace("~", "~0").replace("/", "~1") + "/" + verb;
     }
 
-    /** The path of the document that this one is; one without names in braces goes first. */
+    /** Returns the path template that matches a path. A literal path takes precedence. */
     private static Optional<String> template(String path) {
         if (document.path("paths").has(path)) {
             return Optional.of(path);
         }
-        String[] asked = path.split("/", -1);
+        String[] segments = path.split("/", -1);
         for (var names = document.path("paths").fieldNames(); names.hasNext(); ) {
             String known = names.next();
             String[] parts = known.split("/", -1);
-            boolean same = parts.length == asked.length;
+            boolean same = parts.length == segments.length;
             for (int i = 0; same && i < parts.length; i++) {
-                same = parts[i].startsWith("{") || parts[i].equals(asked[i]);
+                same = parts[i].startsWith("{") || parts[i].equals(segments[i]);
             }
             if (same) {
                 return Optional.of(known);

@@ -13,7 +13,7 @@ class EventThrottleTest {
     private final EventThrottle throttle = new EventThrottle(wakeUps::incrementAndGet, START);
 
     @Test
-    void aChangeIsLookedAtAtOnceAndOnce() {
+    void aChangeIsReadImmediatelyAndOnlyOnce() {
         assertThat(throttle.take(START)).isTrue();
         throttle.done(START, START, 0);
         assertThat(throttle.take(START + ms(1000))).isFalse();
@@ -26,7 +26,7 @@ class EventThrottleTest {
     }
 
     @Test
-    void changesWithoutEndTakeATenthOfTheTime() {
+    void constantChangesAreReadForATenthOfTheTime() {
         throttle.take(START);
         throttle.done(START, START + ms(10), 0);
         throttle.changed();
@@ -40,7 +40,7 @@ class EventThrottleTest {
     }
 
     @Test
-    void aSlowLookDoesNotDelayTheNextForLong() {
+    void thePauseAfterASlowReadIsCapped() {
         throttle.take(START);
         throttle.done(START, START + ms(1000), 0);
         throttle.changed();
@@ -49,7 +49,7 @@ class EventThrottleTest {
     }
 
     @Test
-    void whatWasHeldBackIsLookedAtAgain() {
+    void aDelayedEventTriggersAnotherRead() {
         throttle.take(START);
         throttle.done(START, START, ms(200));
 

@@ -43,7 +43,7 @@ class EventsTest {
     }
 
     @Test
-    void beginsWithAllThatThereIs() throws Exception {
+    void startsWithASnapshotOfAllTopics() throws Exception {
         api.content.list("bundle", new byte[3]);
 
         ReceivedEvents page = new ReceivedEvents(api, "operator");
@@ -60,7 +60,7 @@ class EventsTest {
     }
 
     @Test
-    void tellsWhatChangedAndNothingElse() throws Exception {
+    void sendsOnlyTopicsThatChanged() throws Exception {
         ReceivedEvents page = new ReceivedEvents(api, "operator");
 
         api.pairing.leading = true;
@@ -74,11 +74,11 @@ class EventsTest {
     }
 
     @Test
-    void aHostThatWasHeardOfAgainIsToldWithOtherNewsOrAfterAWhile() throws Exception {
+    void aNewLastContactIsSentOnlyWithOtherChangesOrAfterADelay() throws Exception {
         ReceivedEvents page = new ReceivedEvents(api, "operator");
         await().until(() -> !api.pairing.watchers.isEmpty());
 
-        api.pairing.heard(Instant.EPOCH.plusSeconds(1));
+        api.pairing.setLastContact(Instant.EPOCH.plusSeconds(1));
         api.pairing.leading = true;
         api.pairing.changed();
         await().until(() -> page.events("leader") == 1);
@@ -96,27 +96,27 @@ class EventsTest {
     }
 
     @Test
-    void fourChangesAreToldAtOnceAndTheNextOfTheirSubjectWaits() throws Exception {
+    void aBurstOfFourChangesIsSentImmediatelyAndTheFifthWaits() throws Exception {
         api.close();
         api = new TestApi(data, TestRestSettings.provisioned(TestApi.ROLES), Duration.ofHours(1));
         ReceivedEvents page = new ReceivedEvents(api, "operator");
         await().until(() -> !api.pairing.watchers.isEmpty());
 
-        for (int told = 1; told <= 4; told++) {
-            lead(told % 2 == 1);
-            int events = told;
+        for (int change = 1; change <= 4; change++) {
+            lead(change % 2 == 1);
+            int events = change;
             await().until(() -> page.events("leader") == events);
         }
         api.pairing.rows.add(FakePairing.row(FakePairing.OTHER, false));
         lead(true);
-        await().until(() -> page.events("hosts") == 1); // of the same look
+        await().until(() -> page.events("hosts") == 1); // sent in the same pass as the leader topic
 
         assertThat(page.events("leader")).isEqualTo(4);
         assertThat(page.newest("leader").path("leading").asBoolean()).isFalse();
     }
 
     @Test
-    void aTopicThatChangesAllTheTimeIsToldTwiceASecond() throws Exception {
+    void aConstantlyChangingTopicIsSentTwiceASecond() throws Exception {
         api.close();
         api = new TestApi(data, TestRestSettings.provisioned(TestApi.ROLES), EventHub.PACE);
         ReceivedEvents page = new ReceivedEvents(api, "operator");
@@ -125,7 +125,7 @@ class EventsTest {
 
         await().pollInterval(Duration.ofMillis(10)).until(() -> {
             lead(!api.pairing.leading);
-            return page.events("leader") >= 4 + 4; // the first four do not wait
+            return page.events("leader") >= 4 + 4; // the first four are not delayed
         });
 
         assertThat(Duration.ofNanos(System.nanoTime() - began)).isGreaterThanOrEqualTo(Duration.ofSeconds(2));
@@ -137,12 +137,12 @@ class EventsTest {
     }
 
     @Test
-    void whatHadToWaitIsToldWithoutAnotherChange() throws Exception {
+    void aDelayedEventIsSentWithoutAFurtherChange() throws Exception {
         ReceivedEvents page = new ReceivedEvents(api, "operator");
         await().until(() -> !api.pairing.watchers.isEmpty());
-        for (int told = 1; told <= 4; told++) {
-            lead(told % 2 == 1);
-            int events = told;
+        for (int change = 1; change <= 4; change++) {
+            lead(change % 2 == 1);
+            int events = change;
             await().until(() -> page.events("leader") == events);
         }
 
@@ -153,11 +153,11 @@ class EventsTest {
     }
 
     @Test
-    void oneRoundThatFailsIsNotTheLast() throws Exception {
+    void retriesAFailedSubscription() throws Exception {
         ReceivedEvents page = new ReceivedEvents(api, "viewer");
         await().until(() -> !api.pairing.watchers.isEmpty());
         FakeContent next = new FakeContent();
-        next.breaks = 2;
+        next.watchFailures = 2;
 
         api.remove(api.service(ContentRoutes.class));
         api.add(new ContentRoutes(next, next));
@@ -168,7 +168,7 @@ class EventsTest {
     }
 
     @Test
-    void aTopicOfAnotherModuleReachesOnlyItsRoleAndABrokenSourceDisturbsNobody() throws Exception {
+    void aTopicReachesOnlyItsRoleAndABrokenSourceDoesNotAffectOthers() throws Exception {
         record Source(Supplier<Object> value) implements EventSource {
             @Override
             public List<EventTopic> topics() {
@@ -195,7 +195,7 @@ class EventsTest {
     }
 
     @Test
-    void tellsNewContent() throws Exception {
+    void publishesNewContent() throws Exception {
         ReceivedEvents page = new ReceivedEvents(api, "viewer");
         await().until(() -> !api.content.watchers.isEmpty());
 
@@ -207,7 +207,7 @@ class EventsTest {
     }
 
     @Test
-    void tellsOfTheMatrixAsMuchAsAPageWants() throws Exception {
+    void sendsTheFullOrBriefSyncStatusAsRequested() throws Exception {
         ReceivedEvents whole = new ReceivedEvents(api, "viewer");
         ReceivedEvents brief = new ReceivedEvents(api.as("viewer", "/events?brief=true"));
         await().until(() -> !api.content.watchers.isEmpty());
@@ -220,7 +220,7 @@ class EventsTest {
     }
 
     @Test
-    void tellsHowARolloutGoesOn() throws Exception {
+    void publishesTheProgressOfARollout() throws Exception {
         ReceivedEvents page = new ReceivedEvents(api, "viewer");
         await().until(() -> !api.updates.watchers.isEmpty());
 
@@ -244,7 +244,7 @@ class EventsTest {
     }
 
     @Test
-    void outlivesAModuleThatIsUpdated() throws Exception {
+    void aStreamSurvivesAModuleUpdate() throws Exception {
         ReceivedEvents page = new ReceivedEvents(api, "viewer");
         await().until(() -> !api.content.watchers.isEmpty());
         FakeContent next = new FakeContent();
@@ -261,7 +261,7 @@ class EventsTest {
     }
 
     @Test
-    void whoComesWhileAModuleIsUpdatedIsToldOfItWhenItIsBack() throws Exception {
+    void aClientThatConnectsDuringAModuleUpdateReceivesItsTopicsAfterwards() throws Exception {
         ReceivedEvents early = new ReceivedEvents(api, "viewer");
         await().until(() -> !api.content.watchers.isEmpty());
         api.remove(api.service(ContentRoutes.class));
@@ -276,52 +276,55 @@ class EventsTest {
     }
 
     @Test
-    void whoComesBackIsToldWhatChangedSinceAndNothingElse() throws Exception {
+    void aReconnectingClientReceivesOnlyMissedChanges() throws Exception {
         ReceivedEvents page = new ReceivedEvents(api, "operator");
         await().until(() -> !api.pairing.watchers.isEmpty());
-        String seen = page.seen();
+        String lastEventId = page.lastEventId();
         api.pairing.leading = true;
         api.pairing.changed();
         await().until(() -> page.events("leader") == 1);
         api.content.list("bundle", new byte[3]);
         await().until(() -> page.events("sync") == 1 && page.events("content") == 1);
 
-        ReceivedEvents back = new ReceivedEvents(api, "operator", seen);
+        ReceivedEvents reconnected = new ReceivedEvents(api, "operator", lastEventId);
 
-        assertThat(back.subjects()).startsWith("leader").endsWith("ping");
-        assertThat(back.subjects()).containsExactlyInAnyOrder("leader", "content", "sync", "ping");
-        assertThat(back.newest("leader").path("leading").asBoolean()).isTrue();
-        assertThat(new ReceivedEvents(api, "operator", back.seen()).subjects()).containsExactly("ping");
+        assertThat(reconnected.subjects()).startsWith("leader").endsWith("ping");
+        assertThat(reconnected.subjects()).containsExactlyInAnyOrder("leader", "content", "sync", "ping");
+        assertThat(reconnected.newest("leader").path("leading").asBoolean()).isTrue();
+        assertThat(new ReceivedEvents(api, "operator", reconnected.lastEventId()).subjects())
+                .containsExactly("ping");
     }
 
     @Test
-    void whoComesBackAfterNobodyListenedIsToldWhatChangedMeanwhile() throws Exception {
-        var made = api.send("admin", "POST", "/tokens", "{\"name\":\"x\",\"role\":\"viewer\"}");
-        String text = TestApi.json(made).path("token").asText();
+    void aReconnectingClientReceivesChangesMadeWhileNoClientWasConnected() throws Exception {
+        var created = api.send("admin", "POST", "/tokens", "{\"name\":\"x\",\"role\":\"viewer\"}");
+        String text = TestApi.json(created).path("token").asText();
         ReceivedEvents page = new ReceivedEvents(api.to("/events").header("Authorization", "Bearer " + text));
         await().until(() -> !api.pairing.watchers.isEmpty());
-        String seen = page.seen();
-        api.send("admin", "DELETE", "/tokens/" + TestApi.json(made).path("id").asText(), "");
+        String lastEventId = page.lastEventId();
+        api.send(
+                "admin", "DELETE", "/tokens/" + TestApi.json(created).path("id").asText(), "");
         await().until(() -> api.pairing.watchers.isEmpty());
         api.pairing.leading = true;
 
-        ReceivedEvents back = new ReceivedEvents(api, "viewer", seen);
+        ReceivedEvents reconnected = new ReceivedEvents(api, "viewer", lastEventId);
 
-        assertThat(back.subjects()).containsExactly("leader", "ping");
+        assertThat(reconnected.subjects()).containsExactly("leader", "ping");
     }
 
     @Test
-    void anIdOfAnotherStartOrOfAnotherRoleIsAnsweredByASnapshot() throws Exception {
-        String seen = new ReceivedEvents(api, "viewer").seen();
+    void anEventIdFromAnotherHubOrRoleYieldsASnapshot() throws Exception {
+        String lastEventId = new ReceivedEvents(api, "viewer").lastEventId();
 
-        assertThat(new ReceivedEvents(api, "operator", seen).subjects()).containsExactly("snapshot");
-        assertThat(new ReceivedEvents(api, "viewer", "0" + seen).subjects()).containsExactly("snapshot");
+        assertThat(new ReceivedEvents(api, "operator", lastEventId).subjects()).containsExactly("snapshot");
+        assertThat(new ReceivedEvents(api, "viewer", "0" + lastEventId).subjects())
+                .containsExactly("snapshot");
         assertThat(new ReceivedEvents(api, "viewer", "7").subjects()).containsExactly("snapshot");
-        assertThat(new ReceivedEvents(api, "viewer", seen).subjects()).containsExactly("ping");
+        assertThat(new ReceivedEvents(api, "viewer", lastEventId).subjects()).containsExactly("ping");
     }
 
     @Test
-    void tellsThatAnotherHostChallengesThisLeader() throws Exception {
+    void publishesAChallengeToTheLeader() throws Exception {
         ReceivedEvents page = new ReceivedEvents(api, "viewer");
         await().until(() -> !api.pairing.watchers.isEmpty());
 
@@ -334,7 +337,7 @@ class EventsTest {
     }
 
     @Test
-    void aLeaderThatIsLostForAnotherSecondIsNoNewsByItself() throws Exception {
+    void theTimeSinceTheLeaderWasLostDoesNotCauseAnEvent() throws Exception {
         ReceivedEvents page = new ReceivedEvents(api, "viewer");
         await().until(() -> !api.pairing.watchers.isEmpty());
         api.pairing.leaderLost = Optional.of(30L);
@@ -351,7 +354,7 @@ class EventsTest {
     }
 
     @Test
-    void tellsThatSomethingWasSetAsideButNotWhatItSays() throws Exception {
+    void publishesSetAsideChangesWithoutTheirValues() throws Exception {
         ReceivedEvents page = new ReceivedEvents(api, "viewer");
         await().until(() -> !api.group.watchers.isEmpty());
 
@@ -363,25 +366,26 @@ class EventsTest {
     }
 
     @Test
-    void endsWithTheTokenThatOpenedIt() throws Exception {
-        var made = api.send("admin", "POST", "/tokens", "{\"name\":\"x\",\"role\":\"viewer\"}");
+    void aStreamEndsWhenItsTokenIsRevoked() throws Exception {
+        var created = api.send("admin", "POST", "/tokens", "{\"name\":\"x\",\"role\":\"viewer\"}");
         AtomicBoolean ended = new AtomicBoolean();
         var request = api.to("/events")
                 .header(
                         "Authorization",
-                        "Bearer " + TestApi.json(made).path("token").asText());
+                        "Bearer " + TestApi.json(created).path("token").asText());
         HttpClient.newHttpClient()
                 .sendAsync(request.build(), HttpResponse.BodyHandlers.ofString())
-                .thenAccept(answer -> ended.set(true));
+                .thenAccept(response -> ended.set(true));
         await().until(() -> !api.pairing.watchers.isEmpty());
 
-        api.send("admin", "DELETE", "/tokens/" + TestApi.json(made).path("id").asText(), "");
+        api.send(
+                "admin", "DELETE", "/tokens/" + TestApi.json(created).path("id").asText(), "");
 
         await().untilTrue(ended);
     }
 
     @Test
-    void watchesNothingWhileNobodyListens() throws Exception {
+    void watchesNoSourcesWhileNoClientIsConnected() throws Exception {
         assertThat(api.pairing.watchers).isEmpty();
         ReceivedEvents page = new ReceivedEvents(api, "viewer");
         await().until(() -> !api.pairing.watchers.isEmpty());

@@ -32,22 +32,22 @@ import org.bowline.api.content.Kind;
 import org.bowline.api.content.Uploads;
 import org.bowline.api.identity.HostId;
 
-/** A module of content in memory. */
+/** An in-memory fake of the content module. */
 public final class FakeContent implements Catalog, ContentStore, Uploads {
     private record Running(String name, OptionalLong length, Actor actor, ByteArrayOutputStream bytes) {}
 
     final Map<Digest, byte[]> stored = new ConcurrentHashMap<>();
     final Map<Digest, CatalogItem> listed = new LinkedHashMap<>();
     final Map<Digest, CatalogItem> aside = new ConcurrentHashMap<>();
-    final Map<Digest, HostContentStatus> behind = new ConcurrentHashMap<>(); // what is not Synced here
+    final Map<Digest, HostContentStatus> behind = new ConcurrentHashMap<>(); // items that are not Synced on this host
     final List<Runnable> watchers = new CopyOnWriteArrayList<>();
     final Map<String, Running> running = new ConcurrentHashMap<>();
 
     volatile List<Shortage> shortages = List.of();
-    volatile int readable = Integer.MAX_VALUE; // bytes of anything, before the disk fails
+    volatile int readable = Integer.MAX_VALUE; // reads fail after this many bytes
     volatile int retries;
-    volatile int breaks; // as often a watch fails
-    volatile int withoutMajority; // as often an upload cannot be finished
+    volatile int watchFailures; // the number of calls to watch() that will fail
+    volatile int quorumFailures; // the number of calls to finish() that will fail
 
     CatalogItem list(String name, byte[] bytes) {
         Digest digest = digest(bytes);
@@ -123,8 +123,8 @@ public final class FakeContent implements Catalog, ContentStore, Uploads {
 
     @Override
     public Subscription watch(Runnable changed) {
-        if (breaks > 0) {
-            breaks--;
+        if (watchFailures > 0) {
+            watchFailures--;
             throw new IllegalStateException("the module is about to stop");
         }
         watchers.add(changed);
@@ -174,7 +174,8 @@ public final class FakeContent implements Catalog, ContentStore, Uploads {
         }
         if (upload.bytes().size() != offset) {
             throw new RefusedException(
-                    Refusal.UPLOAD_OFFSET, "It is at " + upload.bytes().size());
+                    Refusal.UPLOAD_OFFSET,
+                    "The upload is at offset " + upload.bytes().size());
         }
         bytes.transferTo(upload.bytes());
         return find(id).orElseThrow();
@@ -182,18 +183,18 @@ public final class FakeContent implements Catalog, ContentStore, Uploads {
 
     @Override
     public CatalogItem finish(String id, Optional<Digest> expected) throws IOException {
-        if (withoutMajority > 0) {
-            withoutMajority--;
-            throw new RefusedException(Refusal.NO_QUORUM, "Only one of three answers");
+        if (quorumFailures > 0) {
+            quorumFailures--;
+            throw new RefusedException(Refusal.NO_QUORUM, "Only one of three voters is reachable");
         }
         Running upload = running.get(id);
         byte[] bytes = upload.bytes().toByteArray();
         if (upload.length().isPresent() && upload.length().getAsLong() != bytes.length) {
-            throw new RefusedException(Refusal.UPLOAD_TRUNCATED, "It has " + bytes.length);
+            throw new RefusedException(Refusal.UPLOAD_TRUNCATED, "Received only " + bytes.length + " bytes");
         }
         running.remove(id);
         if (expected.isPresent() && !expected.get().equals(digest(bytes))) {
-            throw new RefusedException(Refusal.CHECKSUM_MISMATCH, "It is " + digest(bytes));
+            throw new RefusedException(Refusal.CHECKSUM_MISMATCH, "The actual digest is " + digest(bytes));
         }
         return list(upload.name(), bytes);
     }
@@ -209,7 +210,7 @@ public final class FakeContent implements Catalog, ContentStore, Uploads {
         return new Taken(item, item.size());
     }
 
-    /** Each line of the archive stands for a file of that name. */
+    /** Treats each line of the archive as the name of a file. */
     @Override
     public Unpacked unpack(InputStream archive, Actor actor) throws IOException {
         String text = new String(archive.readAllBytes(), StandardCharsets.UTF_8);

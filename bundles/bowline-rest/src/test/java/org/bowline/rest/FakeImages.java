@@ -14,7 +14,7 @@ import org.bowline.api.content.Image;
 import org.bowline.api.content.Images;
 import org.bowline.api.content.Kind;
 
-/** A host with one image. */
+/** A fake with one image archive. */
 final class FakeImages implements Images {
 
     private static final Digest DIGEST = new Digest(Digest.PREFIX + "1".repeat(64));

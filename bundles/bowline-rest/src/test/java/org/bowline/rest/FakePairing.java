@@ -25,7 +25,7 @@ import org.bowline.api.pairing.Pairing;
 import org.bowline.api.pairing.ReachabilityCheck;
 import org.bowline.api.pairing.TokenView;
 
-/** A module of pairing that does what it is told and remembers who asked. */
+/** A fake of the pairing module that records each action and its actor. */
 public final class FakePairing implements Pairing {
     static final HostId SELF = new HostId("a".repeat(26));
     static final HostId OTHER = new HostId("b".repeat(26));
@@ -61,31 +61,31 @@ public final class FakePairing implements Pairing {
                 Optional.empty(),
                 Optional.of(new HostRow.Moved(List.of("192.0.2.6"), List.of("192.0.2.7"), Instant.EPOCH)),
                 Optional.empty(),
-                Optional.of(new Reason(Refusal.HOST_REACHABLE, "It answers")));
+                Optional.of(new Reason(Refusal.HOST_REACHABLE, "The host is reachable")));
     }
 
-    /** This host was heard of then. */
-    void heard(Instant at) {
-        HostRow was = rows.get(0);
+    /** Sets the time of last contact with this host. */
+    void setLastContact(Instant at) {
+        HostRow previous = rows.get(0);
         rows.set(
                 0,
                 new HostRow(
-                        was.id(),
-                        was.name(),
-                        was.addresses(),
-                        was.uiPort(),
-                        was.leader(),
-                        was.role(),
-                        was.status(),
-                        was.content(),
-                        was.health(),
-                        was.version(),
+                        previous.id(),
+                        previous.name(),
+                        previous.addresses(),
+                        previous.uiPort(),
+                        previous.leader(),
+                        previous.role(),
+                        previous.status(),
+                        previous.content(),
+                        previous.health(),
+                        previous.version(),
                         Optional.of(at),
-                        was.self(),
+                        previous.self(),
                         Optional.empty(),
-                        was.moved(),
-                        was.cannotUnlink(),
-                        was.cannotForget()));
+                        previous.moved(),
+                        previous.cannotUnlink(),
+                        previous.cannotForget()));
     }
 
     void end(Status status) {
@@ -100,7 +100,7 @@ public final class FakePairing implements Pairing {
 
     @Override
     public LeaderView leader() {
-        boolean now = leading; // a test may set it meanwhile
+        boolean now = leading; // read once, because a test may change it concurrently
         Optional<TokenView> token = now
                 ? Optional.of(new TokenView(TOKEN, List.of("192.0.2.7"), Instant.EPOCH, Duration.ofSeconds(90)))
                 : Optional.empty();
@@ -109,18 +109,18 @@ public final class FakePairing implements Pairing {
                 token,
                 Optional.empty(),
                 Optional.empty(),
-                Optional.of(new Reason(Refusal.LEADER_REACHABLE, "It answers")),
+                Optional.of(new Reason(Refusal.LEADER_REACHABLE, "The leader is reachable")),
                 challenge,
                 joining);
     }
 
-    /** The token tells at which address it was asked for. */
+    /** Puts the address that the client used into the token, so that tests can check it. */
     @Override
     public LeaderView leader(String reachedAt) {
         LeaderView usual = leader();
         return new LeaderView(
                 usual.leading(),
-                usual.token().map(token -> naming(token, reachedAt)),
+                usual.token().map(token -> withAddress(token, reachedAt)),
                 usual.cannotStart(),
                 usual.cannotStop(),
                 usual.cannotTakeOver(),
@@ -128,7 +128,7 @@ public final class FakePairing implements Pairing {
                 usual.joining());
     }
 
-    private static TokenView naming(TokenView token, String address) {
+    private static TokenView withAddress(TokenView token, String address) {
         return new TokenView(token.text(), List.of(address), token.expiresAt(), token.left());
     }
 
@@ -150,7 +150,7 @@ public final class FakePairing implements Pairing {
 
     @Override
     public LinkView link() {
-        Optional<Long> lost = leaderLost; // a test may set it meanwhile
+        Optional<Long> lost = leaderLost; // read once, because a test may change it concurrently
         return new LinkView(
                 lost.isPresent(),
                 lost.map(seconds -> OTHER),
@@ -183,15 +183,15 @@ public final class FakePairing implements Pairing {
         }
         acts.add("link " + token);
         LinkView.Step step = new LinkView.Step("Ask", Status.IN_PROGRESS, Instant.EPOCH);
-        var begun = new LinkView.Operation(
+        var started = new LinkView.Operation(
                 "op" + (operations.size() + 1),
                 "192.0.2.8",
                 Status.PENDING,
                 new ArrayList<>(List.of(step)),
                 Optional.empty());
-        operations.add(0, begun);
+        operations.add(0, started);
         changed();
-        return begun;
+        return started;
     }
 
     @Override
@@ -224,7 +224,7 @@ public final class FakePairing implements Pairing {
     @Override
     public LinkView yield(Actor actor) throws IOException {
         if (challenge.isEmpty()) {
-            throw new RefusedException(Refusal.NOT_CHALLENGED, "Nobody took over");
+            throw new RefusedException(Refusal.NOT_CHALLENGED, "No host has taken over");
         }
         acts.add("yield by " + actor.name());
         return link();
@@ -234,7 +234,7 @@ public final class FakePairing implements Pairing {
     public ActionPlan plan(ActionPlan.Action action, Optional<HostId> host) {
         String on = host.map(HostId::value).orElse("this host");
         return new ActionPlan(
-                action, List.of(new ActionPlan.Change(on, "It changes")), List.of("Content stays"), planRefused);
+                action, List.of(new ActionPlan.Change(on, "The host changes")), List.of("Content stays"), planRefused);
     }
 
     @Override
@@ -242,13 +242,13 @@ public final class FakePairing implements Pairing {
         if (rows.stream().noneMatch(row -> row.id().equals(host))) {
             throw new RefusedException(Refusal.HOST_UNKNOWN, "There is no " + host);
         }
-        Reason away = new Reason(Refusal.PEER_UNREACHABLE, "Connection refused");
+        Reason unreachable = new Reason(Refusal.PEER_UNREACHABLE, "Connection refused");
         return new ReachabilityCheck(
                 host,
                 List.of(
                         new ReachabilityCheck.Try("tls 192.0.2.7:5082", 3, Optional.empty()),
-                        new ReachabilityCheck.Try("ssh 192.0.2.7:5022", 1, Optional.of(away))),
-                "It is a member");
+                        new ReachabilityCheck.Try("ssh 192.0.2.7:5022", 1, Optional.of(unreachable))),
+                "The host is a member");
     }
 
     @Override

@@ -23,7 +23,7 @@ import org.bowline.api.update.UpdatePlan;
 import org.bowline.api.update.Updates;
 import org.bowline.api.update.UpdatesView;
 
-/** A module of updates that does what it is told and remembers who asked. */
+/** A fake of the update module that records each action and its actor. */
 final class FakeUpdates implements Updates {
     static final Digest RELEASE = new Digest("sha256:" + "0a".repeat(32));
     static final Digest UNSIGNED = new Digest("sha256:" + "0b".repeat(32));
@@ -44,13 +44,20 @@ final class FakeUpdates implements Updates {
 
     /** Sets the state of the rollout and of the canary's lane. */
     void stands(RolloutView.State state, HostRollout.State canary, Optional<String> reason, Instant at) {
-        RolloutView was = rollout.orElseThrow();
+        RolloutView previous = rollout.orElseThrow();
         List<HostRollout> lanes = List.of(
                 new HostRollout(FakePairing.OTHER, "edge-2", 0, canary, reason, at),
                 new HostRollout(FakePairing.SELF, "edge-1", 1, HostRollout.State.WAITING, Optional.empty(), THEN));
-        Optional<String> why = reason.map(text -> "edge-2 went back: " + text);
+        Optional<String> stopReason = reason.map(text -> "edge-2 rolled back: " + text);
         rollout = Optional.of(new RolloutView(
-                was.id(), was.release(), was.title(), state, why, was.orderedBy(), was.orderedAt(), lanes));
+                previous.id(),
+                previous.release(),
+                previous.title(),
+                state,
+                stopReason,
+                previous.orderedBy(),
+                previous.orderedAt(),
+                lanes));
         changed();
     }
 
@@ -71,7 +78,7 @@ final class FakeUpdates implements Updates {
                 rollout.map(now -> new Reason(Refusal.ROLLOUT_UNDER_WAY, now.title())),
                 List.of(
                         host(FakePairing.SELF, "edge-1", Optional.of(true), Optional.empty()),
-                        host(FakePairing.OTHER, "edge-2", Optional.of(false), Optional.of("It waits for its wave"))),
+                        host(FakePairing.OTHER, "edge-2", Optional.of(false), Optional.of("Waiting for its wave"))),
                 history);
     }
 
@@ -102,7 +109,7 @@ final class FakeUpdates implements Updates {
 
     @Override
     public UpdatePlan plan(Digest release, Set<HostId> first) throws IOException {
-        mustKnow(release);
+        requireKnown(release);
         return new UpdatePlan(
                 "bowline 0.1.1",
                 List.of(part("0.1.1")),
@@ -110,14 +117,14 @@ final class FakeUpdates implements Updates {
                 List.of(),
                 List.of(
                         new UpdatePlan.Step(FakePairing.OTHER, "edge-2", 0, Optional.empty()),
-                        new UpdatePlan.Step(FakePairing.SELF, "edge-1", 1, Optional.of("It leads: last"))),
+                        new UpdatePlan.Step(FakePairing.SELF, "edge-1", 1, Optional.of("The leader updates last"))),
                 List.of("Content stays on every host"),
                 Optional.empty());
     }
 
-    private static void mustKnow(Digest release) throws RefusedException {
+    private static void requireKnown(Digest release) throws RefusedException {
         if (release.equals(UNSIGNED)) {
-            throw new RefusedException(Refusal.RELEASE_UNSIGNED, "It has no signature");
+            throw new RefusedException(Refusal.RELEASE_UNSIGNED, "The release has no signature");
         }
         if (!release.equals(RELEASE)) {
             throw new RefusedException(Refusal.CONTENT_UNKNOWN, "The group has no " + release);
@@ -126,16 +133,16 @@ final class FakeUpdates implements Updates {
 
     @Override
     public UpdatePlan planRollBack() throws IOException {
-        mustHaveRollout();
-        UpdatePlan forth = plan(RELEASE);
+        requireRollout();
+        UpdatePlan forward = plan(RELEASE);
         return new UpdatePlan(
                 "back from bowline 0.1.1",
                 List.of(part("0.1.0")),
-                forth.grade(),
-                forth.restarts(),
-                forth.steps(),
-                forth.stays(),
-                Optional.of(new Reason(Refusal.NO_WAY_BACK, "It says so")));
+                forward.grade(),
+                forward.restarts(),
+                forward.steps(),
+                forward.stays(),
+                Optional.of(new Reason(Refusal.NO_WAY_BACK, "The release cannot be rolled back")));
     }
 
     @Override
@@ -149,17 +156,17 @@ final class FakeUpdates implements Updates {
         return begin("r3", Optional.empty(), "removal of " + name, actor);
     }
 
-    private void mustHaveRollout() throws RefusedException {
+    private void requireRollout() throws RefusedException {
         if (rollout.isEmpty()) {
-            throw new RefusedException(Refusal.NO_ROLLOUT, "There never was one");
+            throw new RefusedException(Refusal.NO_ROLLOUT, "No rollout has been started");
         }
     }
 
     @Override
     public String start(Digest release, int maxFailures, Set<HostId> first, Actor actor) throws IOException {
-        mustKnow(release);
-        String most = maxFailures == 0 ? "" : ", may fail on " + maxFailures;
-        acts.add("start by " + actor.name() + " through " + actor.via() + most
+        requireKnown(release);
+        String tolerance = maxFailures == 0 ? "" : ", may fail on " + maxFailures;
+        acts.add("start by " + actor.name() + " through " + actor.via() + tolerance
                 + (first.isEmpty() ? "" : ", first " + first));
         return begin("r1", Optional.of(release), "bowline 0.1.1", actor);
     }
@@ -182,19 +189,19 @@ final class FakeUpdates implements Updates {
 
     @Override
     public void pause(Actor actor) throws IOException {
-        mustHaveRollout();
+        requireRollout();
         acts.add("pause by " + actor.name());
     }
 
     @Override
     public void resume(Actor actor) throws IOException {
-        mustHaveRollout();
+        requireRollout();
         acts.add("resume by " + actor.name());
     }
 
     @Override
     public String rollBack(Actor actor) throws IOException {
-        mustHaveRollout();
+        requireRollout();
         acts.add("roll back by " + actor.name());
         return begin("r2", Optional.empty(), "back from bowline 0.1.1", actor);
     }

@@ -36,7 +36,7 @@ class HostsTest {
     }
 
     @Test
-    void tellsTheTableAndThatTheHostIsReady() throws Exception {
+    void listsHostsAndReportsReadiness() throws Exception {
         var hosts = TestApi.json(api.get("viewer", "/hosts"));
 
         assertThat(hosts.path("ready").asBoolean()).isTrue();
@@ -50,7 +50,7 @@ class HostsTest {
     }
 
     @Test
-    void isNotReadyWhileAModuleIsAway() throws Exception {
+    void isNotReadyWhileAModuleIsUnavailable() throws Exception {
         api.modules.catalog = null;
 
         assertThat(TestApi.json(api.get("viewer", "/hosts")).path("ready").asBoolean(true))
@@ -72,7 +72,7 @@ class HostsTest {
     }
 
     @Test
-    void refusesADryRunItDoesNotHaveInsteadOfDoingIt() throws Exception {
+    void refusesAnUnsupportedDryRunInsteadOfMakingTheChange() throws Exception {
         var dry = api.send("operator", "POST", "/leader?dryRun=true", "");
 
         assertThat(TestApi.problem(dry)).isEqualTo("request-invalid");
@@ -80,7 +80,7 @@ class HostsTest {
     }
 
     @Test
-    void forgetsAHostOnlyWhenAskedTo() throws Exception {
+    void forgetsAHostOnlyOnRequest() throws Exception {
         api.pairing.rows.add(FakePairing.row(FakePairing.OTHER, false));
         String other = "/hosts/" + FakePairing.OTHER;
 
@@ -95,7 +95,7 @@ class HostsTest {
     }
 
     @Test
-    void tellsWhatEachDangerousActionWouldDoWithoutDoingIt() throws Exception {
+    void everyDangerousActionSupportsADryRun() throws Exception {
         api.pairing.rows.add(FakePairing.row(FakePairing.OTHER, false));
         String other = "/hosts/" + FakePairing.OTHER;
 
@@ -111,15 +111,15 @@ class HostsTest {
 
     private String planned(String method, String path) throws Exception {
         String dry = path + (path.contains("?") ? "&" : "?") + "dryRun=true";
-        HttpResponse<String> answer = api.send("admin", method, dry, "");
-        assertThat(answer.statusCode()).isEqualTo(200);
-        var plan = TestApi.json(answer);
+        HttpResponse<String> response = api.send("admin", method, dry, "");
+        assertThat(response.statusCode()).isEqualTo(200);
+        var plan = TestApi.json(response);
         return plan.path("action").asText() + " "
                 + plan.path("changes").get(0).path("host").asText();
     }
 
     @Test
-    void aPlanThatIsRefusedTellsWhy() throws Exception {
+    void aRefusedPlanIncludesTheReason() throws Exception {
         api.pairing.planRefused = Optional.of(new Reason(Refusal.HAS_FOLLOWERS, "3 hosts are linked"));
 
         var plan = api.send("operator", "DELETE", "/leader?dryRun=true", "");
@@ -129,7 +129,7 @@ class HostsTest {
     }
 
     @Test
-    void refusesAddressesWithTheRuleAndABodyWithoutThem() throws Exception {
+    void refusesAddressChangesAndInvalidBodies() throws Exception {
         String self = "/hosts/" + FakePairing.SELF;
 
         assertThat(TestApi.problem(change(self, "{\"addresses\":[\"192.0.2.99\"]}")))
@@ -164,7 +164,7 @@ class HostsTest {
     }
 
     @Test
-    void tellsThatAHostMovedAndWhyItCannotBeForgotten() throws Exception {
+    void showsThatAHostMovedAndWhyItCannotBeForgotten() throws Exception {
         var row = TestApi.json(api.get("viewer", "/hosts/" + FakePairing.SELF));
 
         assertThat(row.path("moved").path("from").get(0).asText()).isEqualTo("192.0.2.6");
@@ -172,7 +172,7 @@ class HostsTest {
     }
 
     @Test
-    void takesOverAndYieldsInTheNameOfWhoAsked() throws Exception {
+    void takesOverAndYieldsOnBehalfOfTheClient() throws Exception {
         var unchallenged = api.send("admin", "POST", "/leader/yield", "");
         api.pairing.challenge = Optional.of(new LeaderView.Challenge(FakePairing.OTHER, "other", "192.0.2.8", 2, 1, 3));
 
@@ -201,14 +201,14 @@ class HostsTest {
     }
 
     @Test
-    void namesAHostThatIsNotThere() throws Exception {
+    void refusesAnUnknownHost() throws Exception {
         assertThat(TestApi.problem(api.get("viewer", "/hosts/" + FakePairing.OTHER)))
                 .isEqualTo("host-unknown");
         assertThat(TestApi.problem(api.get("viewer", "/hosts/nonsense"))).isEqualTo("host-unknown");
     }
 
     @Test
-    void leadsInTheNameOfWhoAsked() throws Exception {
+    void startsTokenGenerationOnBehalfOfTheClient() throws Exception {
         HttpResponse<String> started = api.send("operator", "POST", "/leader", "{}");
 
         var leader = TestApi.json(started);
@@ -219,7 +219,7 @@ class HostsTest {
     }
 
     @Test
-    void showsTheTokenToThoseWhoMayUseIt() throws Exception {
+    void showsTheTokenToOperatorsButNotViewers() throws Exception {
         api.pairing.leading = true;
 
         assertThat(TestApi.json(api.get("viewer", "/leader")).path("token").isNull())
@@ -233,12 +233,12 @@ class HostsTest {
     }
 
     @Test
-    void hasNoTokenWhileItDoesNotLead() throws Exception {
+    void aHostThatIsNotALeaderHasNoToken() throws Exception {
         assertThat(TestApi.problem(api.get("operator", "/leader/token"))).isEqualTo("not-leading");
     }
 
     @Test
-    void dumpsTheStateWithoutSecretsTheSameEachTime() throws Exception {
+    void theStateDumpIsStableAndContainsNoSecrets() throws Exception {
         byte[] value = {'1'};
         api.group.group.commit(Commit.of(
                 Actor.SYSTEM, new Change.Put("notes", "a", value), new Change.Put("notes-secrets", "a", value)));

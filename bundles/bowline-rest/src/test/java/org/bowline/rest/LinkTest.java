@@ -7,6 +7,7 @@ import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import org.bowline.api.Refusal;
 import org.bowline.api.operation.Operation.Status;
 import org.bowline.testkit.AwaitDefaults;
 import org.junit.jupiter.api.AfterEach;
@@ -31,25 +32,25 @@ class LinkTest {
     }
 
     @Test
-    void beginsALinkThatIsFollowedAtItsLocation() throws Exception {
-        var begun = api.send("admin", "POST", "/link", "{\"token\":\"pasted\"}");
+    void linkingReturnsTheLocationOfTheOperation() throws Exception {
+        var started = api.send("admin", "POST", "/link", "{\"token\":\"pasted\"}");
 
-        assertThat(begun.statusCode()).isEqualTo(202);
-        String location = begun.headers().firstValue("Location").orElseThrow();
+        assertThat(started.statusCode()).isEqualTo(202);
+        String location = started.headers().firstValue("Location").orElseThrow();
         assertThat(location).isEqualTo("/api/v1/operations/op1");
         assertThat(api.pairing.acts).containsExactly("link pasted");
-        assertThat(TestApi.json(begun).path("status").asText()).isEqualTo("pending");
-        assertThat(TestApi.json(begun).path("reason").isNull()).isTrue();
+        assertThat(TestApi.json(started).path("status").asText()).isEqualTo("pending");
+        assertThat(TestApi.json(started).path("reason").isNull()).isTrue();
     }
 
     @Test
-    void waitsForTheEndWhenAsked() throws Exception {
-        CompletableFuture<HttpResponse<String>> answer = CompletableFuture.supplyAsync(() -> link("?wait=30s"));
+    void waitsForCompletionOnRequest() throws Exception {
+        CompletableFuture<HttpResponse<String>> response = CompletableFuture.supplyAsync(() -> link("?wait=30s"));
         await().until(() -> !api.pairing.watchers.isEmpty());
 
         api.pairing.end(Status.COMPLETED);
 
-        HttpResponse<String> ended = answer.get(AwaitDefaults.LIMIT.toSeconds(), TimeUnit.SECONDS);
+        HttpResponse<String> ended = response.get(AwaitDefaults.LIMIT.toSeconds(), TimeUnit.SECONDS);
         assertThat(ended.statusCode()).isEqualTo(200);
         assertThat(TestApi.json(ended).path("status").asText()).isEqualTo("completed");
         assertThat(api.pairing.watchers).isEmpty();
@@ -64,7 +65,7 @@ class LinkTest {
     }
 
     @Test
-    void looksWithoutLinking() throws Exception {
+    void previewsWithoutLinking() throws Exception {
         var preview = api.send("admin", "POST", "/link/preview", "{\"token\":\"pasted\"}");
         var dry = api.send("admin", "POST", "/link?dryRun=true", "{\"token\":\"pasted\"}");
 
@@ -74,19 +75,18 @@ class LinkTest {
     }
 
     @Test
-    void tellsTheNamedCauseOfARefusal() throws Exception {
+    void aRefusalIsSentAsAProblem() throws Exception {
         var refused = api.send("admin", "POST", "/link", "{}");
 
         assertThat(refused.headers().firstValue("Content-Type")).hasValue("application/problem+json");
+        String expected = "{\"type\":\"urn:bowline:problem:token-empty\",\"title\":\"%s\",\"status\":400,"
+                + "\"detail\":\"Nothing was pasted\",\"fix\":\"%s\"}";
         assertThat(refused.body())
-                .isEqualTo("{\"type\":\"urn:bowline:problem:token-empty\",\"title\":\"No token was"
-                        + " given\",\"status\":400,\"detail\":\"Nothing was pasted\","
-                        + "\"fix\":\"Copy the token from the leader's Linked Edge Hosts"
-                        + " page and paste it.\"}");
+                .isEqualTo(expected.formatted(Refusal.TOKEN_EMPTY.title(), Refusal.TOKEN_EMPTY.fix()));
     }
 
     @Test
-    void listsEveryLinkSinceTheStart() throws Exception {
+    void listsAllLinkOperations() throws Exception {
         link("");
         api.pairing.end(Status.FAILED);
         link("");

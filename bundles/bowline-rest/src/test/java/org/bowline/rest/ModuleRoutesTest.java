@@ -25,7 +25,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Routes that another module registers. */
+/** Tests routes that another module registers. */
 class ModuleRoutesTest {
     @AutoClose
     private TestApi api;
@@ -76,7 +76,7 @@ class ModuleRoutesTest {
     }
 
     @Test
-    void itsRolesAreEnforcedInEverySpellingOfThePath() throws Exception {
+    void rolesAreEnforcedForEveryEncodingOfThePath() throws Exception {
         assertThat(api.sendUnchecked(api.to("/notes/1")).statusCode()).isEqualTo(401);
         assertThat(api.sendUnchecked(api.to("/%6eotes/1")).statusCode()).isEqualTo(401);
         assertThat(send("viewer", "PUT", "/notes/1").statusCode()).isEqualTo(403);
@@ -84,7 +84,7 @@ class ModuleRoutesTest {
     }
 
     @Test
-    void itsRefusalIsAProblemWithAFix() throws Exception {
+    void aModulesRefusalIsSentAsAProblemWithAFix() throws Exception {
         HttpResponse<String> refused = send("operator", "PUT", "/notes/1");
 
         assertThat(TestApi.problem(refused)).isEqualTo("note-locked");
@@ -93,13 +93,13 @@ class ModuleRoutesTest {
     }
 
     @Test
-    void itCannotTakeOverARouteOrLeaveItsPaths() throws Exception {
+    void aModuleCannotOverrideARouteOrServeUndeclaredPaths() throws Exception {
         assertThat(api.send(api.to("/hosts/x")).statusCode()).isEqualTo(401);
         assertThat(api.send(api.to("/elsewhere")).statusCode()).isEqualTo(404);
     }
 
     @Test
-    void openApiDescribesItUntilItIsRemoved() throws Exception {
+    void openApiDescribesARouteUntilItIsRemoved() throws Exception {
         JsonNode document = TestApi.json(api.send(api.to("/openapi.json")));
         api.remove(notes);
 

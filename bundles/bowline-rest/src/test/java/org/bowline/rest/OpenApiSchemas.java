@@ -12,12 +12,9 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
-/**
- * Validates JSON against the schemas of an OpenAPI document. A field that is not written down is a fault. Safe for use
- * by any thread.
- */
+/** Validates JSON against the schemas of an OpenAPI document. An undocumented field is an error. Thread-safe. */
 final class OpenApiSchemas {
-    private static final String PLACE = "urn:bowline:openapi";
+    private static final String DOCUMENT_URI = "urn:bowline:openapi";
 
     private final JsonNode document;
     private final JsonSchemaFactory factory;
@@ -26,13 +23,13 @@ final class OpenApiSchemas {
     OpenApiSchemas(JsonNode document) {
         this.document = document;
         close(document);
-        Map<String, String> documents = Map.of(PLACE, document.toString());
+        Map<String, String> documents = Map.of(DOCUMENT_URI, document.toString());
         factory = JsonSchemaFactory.getInstance(
                 SpecVersion.VersionFlag.V202012,
                 builder -> builder.schemaLoaders(loaders -> loaders.schemas(documents)));
     }
 
-    /** Forbids fields that are not written down, in every object that names its own. */
+    /** Forbids additional properties in every object schema that declares properties. */
     private static void close(JsonNode node) {
         node.forEach(OpenApiSchemas::close);
         boolean named = node.path("type").asText().equals("object") && node.has("properties");
@@ -41,21 +38,21 @@ final class OpenApiSchemas {
         }
     }
 
-    /** The whole file; callers do not change it. */
+    /** Returns the whole document. Callers must not modify it. */
     JsonNode document() {
         return document;
     }
 
     /**
-     * Fails if that value does not fit a schema.
+     * Fails if the value does not match a schema.
      *
-     * @param at the schema's place in the file, as a JSON pointer
-     * @param told what the value is, for the message
+     * @param at the location of the schema in the document, as a JSON pointer
+     * @param description describes the value in the failure message
      */
-    void check(String at, JsonNode value, String told) {
-        Set<ValidationMessage> faults = known.computeIfAbsent(at, this::schema).validate(value);
-        if (!faults.isEmpty()) {
-            throw new AssertionError(faults + " in " + told);
+    void check(String at, JsonNode value, String description) {
+        Set<ValidationMessage> errors = known.computeIfAbsent(at, this::schema).validate(value);
+        if (!errors.isEmpty()) {
+            throw new AssertionError(errors + " in " + description);
         }
     }
 
@@ -65,6 +62,6 @@ final class OpenApiSchemas {
         }
         SchemaValidatorsConfig config =
                 SchemaValidatorsConfig.builder().formatAssertionsEnabled(true).build();
-        return factory.getSchema(SchemaLocation.of(PLACE + "#" + at), config);
+        return factory.getSchema(SchemaLocation.of(DOCUMENT_URI + "#" + at), config);
     }
 }

@@ -43,7 +43,7 @@ class OperationsTest {
     }
 
     @Test
-    void listsTheWorkOfAllModulesTheNewestFirst() throws Exception {
+    void listsTheOperationsOfAllModulesNewestFirst() throws Exception {
         var all = TestApi.json(api.get("viewer", "/operations")).path("items");
 
         assertThat(all).extracting(one -> one.path("id").asText()).containsExactly("b", "a");
@@ -53,71 +53,71 @@ class OperationsTest {
     }
 
     @Test
-    void waitsUntilItHasEndedOrSomebodyHasToDecide() throws Exception {
-        for (Status rests : List.of(Status.PAUSED, Status.COMPLETED)) {
+    void waitsUntilTheOperationEndsOrIsPaused() throws Exception {
+        for (Status target : List.of(Status.PAUSED, Status.COMPLETED)) {
             api.operations.stands("b", Status.IN_PROGRESS, "");
-            CompletableFuture<HttpResponse<String>> answer =
-                    CompletableFuture.supplyAsync(() -> ask("/operations/b?wait=60s"));
+            CompletableFuture<HttpResponse<String>> response =
+                    CompletableFuture.supplyAsync(() -> get("/operations/b?wait=60s"));
             await().until(() -> !api.operations.watchers.isEmpty());
             api.operations.stands("a", Status.FAILED, "beta went back again");
 
-            api.operations.stands("b", rests, "");
+            api.operations.stands("b", target, "");
 
-            var now = TestApi.json(answer.get(AwaitDefaults.LIMIT.toSeconds(), TimeUnit.SECONDS));
-            assertThat(now.path("status").asText()).isEqualTo(rests.name().toLowerCase());
+            var now = TestApi.json(response.get(AwaitDefaults.LIMIT.toSeconds(), TimeUnit.SECONDS));
+            assertThat(now.path("status").asText()).isEqualTo(target.name().toLowerCase());
             assertThat(api.operations.watchers).isEmpty();
         }
     }
 
     @Test
-    void whoeverWaitsLeavesThreadsToOthers() throws Exception {
+    void waitingRequestsDoNotExhaustTheThreadPool() throws Exception {
         HttpClient client = HttpClient.newHttpClient();
         var request = api.as("viewer", "/operations/b?wait=60s").build();
-        List<CompletableFuture<HttpResponse<String>>> answers = IntStream.rangeClosed(0, HttpsListener.MAX_THREADS)
+        List<CompletableFuture<HttpResponse<String>>> responses = IntStream.rangeClosed(0, HttpsListener.MAX_THREADS)
                 .mapToObj(i -> client.sendAsync(request, BodyHandlers.ofString()))
                 .toList();
 
         await().until(
-                        () -> answers.stream()
-                                .filter(answer -> !answer.isDone())
+                        () -> responses.stream()
+                                .filter(response -> !response.isDone())
                                 .count(),
-                        waiting -> waiting == WaitParameter.MOST_WAITING);
+                        waiting -> waiting == WaitParameter.MAX_WAITING);
         assertThat(api.get("viewer", "/hosts").statusCode()).isEqualTo(200);
 
         api.operations.stands("b", Status.COMPLETED, "");
-        for (var answer : answers) {
-            assertThat(answer.get(AwaitDefaults.LIMIT.toSeconds(), TimeUnit.SECONDS)
+        for (var response : responses) {
+            assertThat(response.get(AwaitDefaults.LIMIT.toSeconds(), TimeUnit.SECONDS)
                             .statusCode())
                     .isEqualTo(200);
         }
     }
 
     @Test
-    void waitsOnWhileItsModuleIsReplaced() throws Exception {
-        CompletableFuture<HttpResponse<String>> answer =
-                CompletableFuture.supplyAsync(() -> ask("/operations/b?wait=60s"));
+    void keepsWaitingWhileTheModuleIsReplaced() throws Exception {
+        CompletableFuture<HttpResponse<String>> response =
+                CompletableFuture.supplyAsync(() -> get("/operations/b?wait=60s"));
         await().until(() -> !api.operations.watchers.isEmpty());
         FakeOperations next = new FakeOperations();
         next.stands("b", Status.COMPLETED, "");
-        Operations gone = somebodyElses(() -> {
-            throw new IllegalStateException("it has stopped");
+        Operations stopped = pluginProvider(() -> {
+            throw new IllegalStateException("the module has stopped");
         });
 
-        api.work.providers = List.of(gone, next);
+        api.work.providers = List.of(stopped, next);
 
-        var now = TestApi.json(answer.get(AwaitDefaults.LIMIT.toSeconds(), TimeUnit.SECONDS));
+        var now = TestApi.json(response.get(AwaitDefaults.LIMIT.toSeconds(), TimeUnit.SECONDS));
         assertThat(now.path("status").asText()).isEqualTo("completed");
     }
 
-    /** Of a class that is none of the agent's own. */
-    private static Operations somebodyElses(Supplier<List<Operation>> operations) {
+    /** Creates a provider whose class is outside the agent's packages, like that of a plug-in. */
+    private static Operations pluginProvider(Supplier<List<Operation>> operations) {
         return (Operations) Proxy.newProxyInstance(
                 Operations.class.getClassLoader(),
                 new Class<?>[] {Operations.class},
                 (self, method, args) -> operations.get());
     }
 
-    private HttpResponse<String> ask(String path) {
+    private HttpResponse<String> get(String path) {
         try {
             return api.get("viewer", path);
         } catch (Exception e) {
@@ -126,7 +126,7 @@ class OperationsTest {
     }
 
     @Test
-    void cancelsWhatCanBe() throws Exception {
+    void cancelsOnlyARunningOperation() throws Exception {
         assertThat(api.send("deployer", "DELETE", "/operations/b", "").statusCode())
                 .isEqualTo(204);
         var ended = api.send("deployer", "DELETE", "/operations/a", "");
@@ -136,12 +136,12 @@ class OperationsTest {
     }
 
     @Test
-    void tellsAnOperationThatNeverWasFromOneWhoseModuleIsAway() throws Exception {
-        assertThat(TestApi.problem(ask("/operations/c"))).isEqualTo("not-found");
-        assertThat(TestApi.problem(ask("/operations/a?wait=1h"))).isEqualTo("request-invalid");
+    void distinguishesAnUnknownOperationFromAnUnavailableModule() throws Exception {
+        assertThat(TestApi.problem(get("/operations/c"))).isEqualTo("not-found");
+        assertThat(TestApi.problem(get("/operations/a?wait=1h"))).isEqualTo("request-invalid");
 
-        api.work.providers = List.of(api.operations, new FakeOperations(), somebodyElses(List::of));
+        api.work.providers = List.of(api.operations, new FakeOperations(), pluginProvider(List::of));
 
-        assertThat(TestApi.problem(ask("/operations/c"))).isEqualTo("starting");
+        assertThat(TestApi.problem(get("/operations/c"))).isEqualTo("starting");
     }
 }

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The steps by which a role could reach the rights of a higher one. Beta stands for the user's own machine. */
+/** Tests the steps by which a role could gain the rights of a higher one. Beta is the attacker's machine. */
 class PrivilegeEscalationTest {
     private static final String BETA_NODE = "/cluster/nodes/" + BETA;
     private static final String BY_GAMMA = "{\"by\":\"" + GAMMA + "\"}";
@@ -71,7 +71,7 @@ class PrivilegeEscalationTest {
     }
 
     @Test
-    void onlyADeployerSpreadsProgramsOrErasesTheirData() throws Exception {
+    void onlyADeployerDistributesProgramsOrErasesTheirData() throws Exception {
         create("programs", NodeRole.WORKER);
 
         assertNeeds("operator", "POST", BETA_NODE + "/restart", "");
@@ -82,10 +82,10 @@ class PrivilegeEscalationTest {
     }
 
     @Test
-    void cancellingTheCreationOfAClusterNeedsTheRoleOfDeletingIt() throws Exception {
+    void cancellingClusterCreationRequiresTheRoleForDeletingTheCluster() throws Exception {
         create("programs", NodeRole.CONTROL_PLANE);
         api.operations.stands("c1", Operation.Status.IN_PROGRESS, "");
-        Class<?>[] both = {Clusters.class, Operations.class}; // as the cluster module is
+        Class<?>[] both = {Clusters.class, Operations.class}; // the cluster module implements both
         api.work.providers = List.of((Operations) Proxy.newProxyInstance(
                 getClass().getClassLoader(),
                 both,
@@ -97,7 +97,7 @@ class PrivilegeEscalationTest {
 
     /** A new route that changes something has to be checked against docs/users.md before it is added here. */
     @Test
-    void theseAreAllChangesThatRolesBelowDeployerCanRequest() {
+    void rolesBelowDeployerCanRequestOnlyTheseChanges() {
         Stream<String> changes = api.table.routes().stream()
                 .filter(route -> !route.method().equals("GET") && Role.OPERATOR.covers(route.role()))
                 .filter(route -> !route.path().matches("/(uploads|content|sync|session|setup)(/.*)?"))
@@ -125,11 +125,14 @@ class PrivilegeEscalationTest {
         api.clusters.change(new ClusterChange.Create("demo", driver, Optional.empty(), nodes), Actor.SYSTEM);
     }
 
-    /** Lower roles are refused, also in a dry run, and change nothing. Then the role itself makes the request. */
-    private void assertNeeds(String least, String method, String path, String body) throws Exception {
+    /**
+     * Asserts that lower roles are refused, even in a dry run, and change nothing. Then sends the request with the
+     * minimum role.
+     */
+    private void assertNeeds(String minimumRole, String method, String path, String body) throws Exception {
         List<String> roles = List.of(TestApi.ROLES);
         int orders = api.clusters.orders.size();
-        for (String role : roles.subList(0, roles.indexOf(least))) {
+        for (String role : roles.subList(0, roles.indexOf(minimumRole))) {
             assertThat(api.send(role, method, path, body).statusCode())
                     .as("%s %s as %s", method, path, role)
                     .isEqualTo(403);
@@ -137,8 +140,8 @@ class PrivilegeEscalationTest {
                     .isIn(400, 403);
         }
         assertThat(api.clusters.orders).hasSize(orders);
-        assertThat(api.send(least, method, path, body).statusCode())
-                .as("%s %s as %s", method, path, least)
+        assertThat(api.send(minimumRole, method, path, body).statusCode())
+                .as("%s %s as %s", method, path, minimumRole)
                 .isNotIn(400, 401, 403);
     }
 

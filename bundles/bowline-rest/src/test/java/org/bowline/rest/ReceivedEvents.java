@@ -11,7 +11,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.bowline.spi.rest.ApiJson;
 
-/** What a page was told so far, line by line. */
+/** Collects the lines that a client has received from the event stream. */
 final class ReceivedEvents {
     private static final HttpClient CLIENT = HttpClient.newHttpClient();
 
@@ -28,19 +28,19 @@ final class ReceivedEvents {
     }
 
     /** Reconnects after the event with the given id. */
-    ReceivedEvents(TestApi api, String role, String seen) throws Exception {
-        listen(api.as(role, "/events").header("Last-Event-ID", seen).build());
+    ReceivedEvents(TestApi api, String role, String lastEventId) throws Exception {
+        listen(api.as(role, "/events").header("Last-Event-ID", lastEventId).build());
         await().until(() -> events("snapshot") == 1 || events("ping") == 1);
     }
 
     private void listen(HttpRequest request) {
         CLIENT.sendAsync(request, HttpResponse.BodyHandlers.ofLines())
-                .thenAccept(answer -> answer.body().forEach(lines::add))
+                .thenAccept(response -> response.body().forEach(lines::add))
                 .whenComplete((done, failed) -> ended.set(true));
     }
 
-    /** The id of the newest event. */
-    String seen() {
+    /** Returns the id of the latest event. */
+    String lastEventId() {
         return lines.stream()
                 .filter(line -> line.startsWith("id: "))
                 .reduce((first, second) -> second)
@@ -59,7 +59,7 @@ final class ReceivedEvents {
         return lines.stream().filter(("event: " + subject)::equals).count();
     }
 
-    /** The newest value of a subject, once it was told. */
+    /** Waits for an event with the given subject and returns its latest value. */
     JsonNode newest(String subject) throws Exception {
         await().until(() -> events(subject) > 0);
         int at = lines.lastIndexOf("event: " + subject);

@@ -26,24 +26,24 @@ class RoutesTest {
     Path data;
 
     @Test
-    void everyRouteKeepsOutWhoeverIsBelowItsRole() throws Exception {
+    void everyRouteRefusesClientsBelowItsRole() throws Exception {
         try (TestApi api = new TestApi(data)) {
             for (Route route : api.table.routes()) {
                 for (Role role : Role.values()) {
-                    int status = ask(api, route, role);
+                    int status = statusOf(api, route, role);
 
                     assertThat(status == 401 || status == 403)
-                            .as("%s %s as %s answers %s", route.method(), route.path(), role, status)
+                            .as("%s %s as %s returns %s", route.method(), route.path(), role, status)
                             .isEqualTo(!role.covers(route.role()));
                 }
             }
         }
     }
 
-    private static int ask(TestApi api, Route route, Role role) throws Exception {
+    private static int statusOf(TestApi api, Route route, Role role) throws Exception {
         String path = route.path().replaceAll("\\{[a-z]+}", "none");
         var request = role == Role.ANYONE ? api.to(path) : api.as(role.word(), path);
-        // An end to events: the status comes before the stream does.
+        // Use HEAD for the event stream, which would otherwise never end.
         boolean stream = path.equals("/events") && role.covers(route.role());
         String method = stream ? "HEAD" : route.method();
         return api.send(request.timeout(Duration.ofSeconds(20)).method(method, BodyPublishers.noBody()))
@@ -52,7 +52,7 @@ class RoutesTest {
 
     /** TestApi validates each response against the OpenAPI document. */
     @Test
-    void everyQuestionIsAnsweredAsOpenapiTells() throws Exception {
+    void everyGetResponseMatchesTheOpenApiDocument() throws Exception {
         try (TestApi api = new TestApi(data)) {
             api.pairing.leading = true;
             api.send("admin", "POST", "/link", "{\"token\":\"pasted\"}");
@@ -90,7 +90,7 @@ class RoutesTest {
     }
 
     @Test
-    void theseTestsKnowEveryService() throws Exception {
+    void testApiIncludesEveryRoutesService() throws Exception {
         try (TestApi api = new TestApi(data);
                 Stream<Path> sources = Files.walk(Path.of("src/main/java"))) {
             assertThat(api.services)

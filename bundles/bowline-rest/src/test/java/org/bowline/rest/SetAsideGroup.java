@@ -9,7 +9,7 @@ import org.bowline.api.Subscription;
 import org.bowline.api.group.Group;
 import org.bowline.api.group.SetAsideChanges;
 
-/** A group that has set something aside; all else it leaves to another. */
+/** A group with set-aside changes. All other calls are delegated to another group. */
 final class SetAsideGroup {
     final List<SetAsideChanges> asides = new CopyOnWriteArrayList<>();
     final List<Runnable> watchers = new CopyOnWriteArrayList<>();

@@ -83,7 +83,7 @@ class SetAsideTest {
     }
 
     @Test
-    void showsNoSecretOfSettings() throws Exception {
+    void hidesSecretSettings() throws Exception {
         SetAsideChanges.Item secret = put(Settings.SECRETS, "id", "{\"text\":\"hunter2\"}");
         api.group.set(new SetAsideChanges("first", "g", 1, "h", Instant.EPOCH, List.of(secret)));
 
@@ -93,7 +93,7 @@ class SetAsideTest {
     }
 
     @Test
-    void showsNoHashOfAPassword() throws Exception {
+    void hidesPasswordHashes() throws Exception {
         SetAsideChanges.Item users = put(Accounts.SLICE, "all", "{\"users\":[{\"hash\":\"$argon2id\"}]}");
         api.group.set(new SetAsideChanges("first", "g", 1, "h", Instant.EPOCH, List.of(users)));
 
@@ -103,7 +103,7 @@ class SetAsideTest {
     }
 
     @Test
-    void deletesOneAndRecordsWhoAsked() throws Exception {
+    void deletesSetAsideChangesAndRecordsTheActor() throws Exception {
         api.group.set(aside("second"));
 
         var done = api.send("admin", "DELETE", "/group/aside/first", "");
@@ -119,7 +119,7 @@ class SetAsideTest {
     }
 
     @Test
-    void tellsWhatDeletingWouldDo() throws Exception {
+    void aDryRunShowsWhatWouldBeDeleted() throws Exception {
         var plan = api.send("admin", "DELETE", "/group/aside/first?dryRun=true", "");
 
         assertThat(TestApi.json(plan).at("/changes/0/host").asText()).isEqualTo("edge-1");

@@ -36,7 +36,7 @@ class SetupTest {
     }
 
     @Test
-    void tellsWhatToReadBeforeSigningIn() throws Exception {
+    void showsTheBannerBeforeSignIn() throws Exception {
         try (TestApi api = fresh()) {
             api.access.banner("Authorized staff only.");
 
@@ -46,7 +46,7 @@ class SetupTest {
     }
 
     @Test
-    void makesTheFirstAdminForWhoeverHoldsTheCode() throws Exception {
+    void theSetupCodeCreatesTheFirstAdmin() throws Exception {
         try (TestApi api = fresh()) {
             var before = TestApi.json(api.send(api.to("/setup")));
             assertThat(before.path("needed").asBoolean()).isTrue();
@@ -66,7 +66,7 @@ class SetupTest {
     }
 
     @Test
-    void keepsTheAdminOverARestart() throws Exception {
+    void theAdminSurvivesARestart() throws Exception {
         try (TestApi api = fresh()) {
             setUp(api, code(), "long enough it is");
         }
@@ -80,7 +80,7 @@ class SetupTest {
     }
 
     @Test
-    void keepsTheCodeOverARestart() throws Exception {
+    void theSetupCodeSurvivesARestart() throws Exception {
         fresh().close();
         String first = code();
 
@@ -90,7 +90,7 @@ class SetupTest {
     }
 
     @Test
-    void letsNobodyElseReadItsFiles() throws Exception {
+    void filesAreReadableOnlyByTheirOwner() throws Exception {
         try (TestApi api = fresh()) {
             assertThat(mode("ui/setup-code")).isEqualTo("rw-------");
             setUp(api, code(), "long enough it is");
@@ -103,7 +103,7 @@ class SetupTest {
     }
 
     @Test
-    void refusesAWrongCodeAndThenTooManyTries() throws Exception {
+    void refusesAWrongCodeAndThrottlesFurtherAttempts() throws Exception {
         try (TestApi api = fresh()) {
             for (int i = 0; i < 5; i++) {
                 assertThat(TestApi.problem(setUp(api, "guess", "long enough it is")))
@@ -122,7 +122,7 @@ class SetupTest {
     }
 
     @Test
-    void needsNoSetupWhereTheOperatorProvisionedAnAdmin() throws Exception {
+    void needsNoSetupIfAnAdminIsProvisioned() throws Exception {
         try (TestApi api = new TestApi(data)) {
             assertThat(TestApi.json(api.send(api.to("/setup"))).path("needed").asBoolean(true))
                     .isFalse();

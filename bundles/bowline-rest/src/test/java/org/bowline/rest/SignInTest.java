@@ -48,10 +48,10 @@ class SignInTest {
     }
 
     private void signIn() throws Exception {
-        HttpResponse<String> answer = post("/session", ANN);
-        assertThat(answer.statusCode()).isEqualTo(200);
-        csrf = TestApi.json(answer).path("csrf").asText();
-        cookie = answer.headers().firstValue("Set-Cookie").orElseThrow().split(";")[0];
+        HttpResponse<String> response = post("/session", ANN);
+        assertThat(response.statusCode()).isEqualTo(200);
+        csrf = TestApi.json(response).path("csrf").asText();
+        cookie = response.headers().firstValue("Set-Cookie").orElseThrow().split(";")[0];
     }
 
     private HttpRequest.Builder page(String path) {
@@ -63,10 +63,10 @@ class SignInTest {
     }
 
     @Test
-    void setsACookieThatOnlyThisHostGets() throws Exception {
-        HttpResponse<String> answer = post("/session", ANN);
+    void setsASecureHostOnlyCookie() throws Exception {
+        HttpResponse<String> response = post("/session", ANN);
 
-        assertThat(answer.headers().firstValue("Set-Cookie").orElseThrow())
+        assertThat(response.headers().firstValue("Set-Cookie").orElseThrow())
                 .startsWith("__Host-bowline-" + api.identity.id() + "=")
                 .contains("Secure")
                 .contains("HttpOnly")
@@ -74,8 +74,8 @@ class SignInTest {
                 .contains("Path=/")
                 .doesNotContain("Domain")
                 .doesNotContain("Expires");
-        assertThat(TestApi.json(answer).path("user").asText()).isEqualTo("ann");
-        assertThat(TestApi.json(answer).path("role").asText()).isEqualTo("admin");
+        assertThat(TestApi.json(response).path("user").asText()).isEqualTo("ann");
+        assertThat(TestApi.json(response).path("role").asText()).isEqualTo("admin");
     }
 
     @Test
@@ -90,7 +90,7 @@ class SignInTest {
     }
 
     @Test
-    void changesNothingWithoutTheWordOfItsOwnPage() throws Exception {
+    void changesRequireTheCsrfToken() throws Exception {
         signIn();
 
         assertThat(TestApi.problem(api.send(lead()))).isEqualTo("cross-site");
@@ -101,7 +101,7 @@ class SignInTest {
     }
 
     @Test
-    void refusesWhatAnotherSiteSends() throws Exception {
+    void refusesCrossSiteRequests() throws Exception {
         signIn();
         String own = "http://127.0.0.1:" + api.port();
 
@@ -130,7 +130,7 @@ class SignInTest {
     }
 
     @Test
-    void aSecondTabMaySignInWhileTheFirstIs() throws Exception {
+    void aSecondTabCanSignInWhileTheFirstIsSignedIn() throws Exception {
         signIn();
 
         var again = page("/session").POST(BodyPublishers.ofString(ANN));
@@ -139,7 +139,7 @@ class SignInTest {
     }
 
     @Test
-    void idlesOutAfterFifteenMinutes() throws Exception {
+    void aSessionExpiresAfterFifteenIdleMinutes() throws Exception {
         signIn();
         api.access.pass(Duration.ofMinutes(14));
         assertThat(api.send(page("/hosts")).statusCode()).isEqualTo(200);
@@ -152,11 +152,11 @@ class SignInTest {
     }
 
     @Test
-    void idlesOutThoughThePageAsksByItself() throws Exception {
+    void backgroundRequestsDoNotExtendASession() throws Exception {
         signIn();
         api.access.pass(Duration.ofMinutes(14));
-        var byItself = page("/hosts").header("X-Bowline-Unattended", "yes");
-        assertThat(api.send(byItself).statusCode()).isEqualTo(200);
+        var background = page("/hosts").header("X-Bowline-Unattended", "yes");
+        assertThat(api.send(background).statusCode()).isEqualTo(200);
 
         api.access.pass(Duration.ofMinutes(1));
 
@@ -164,7 +164,7 @@ class SignInTest {
     }
 
     @Test
-    void endsAfterEightHoursHoweverBusy() throws Exception {
+    void anActiveSessionExpiresAfterEightHours() throws Exception {
         signIn();
         for (int i = 0; i < 47; i++) {
             api.access.pass(Duration.ofMinutes(10));
@@ -177,7 +177,7 @@ class SignInTest {
     }
 
     @Test
-    void doesNotTellWhetherAUserExists() throws Exception {
+    void doesNotRevealWhetherAUserExists() throws Exception {
         HttpResponse<String> wrong = post("/session", WRONG);
         HttpResponse<String> unknown = post("/session", WRONG.replace("ann", "bob"));
 
@@ -187,28 +187,28 @@ class SignInTest {
     }
 
     @Test
-    void slowsGuessingDownAndLocksNobodyOut() throws Exception {
+    void throttlesGuessingWithoutLockingTheUserOut() throws Exception {
         for (int i = 0; i < 5; i++) {
             assertThat(TestApi.problem(post("/session", WRONG))).isEqualTo("sign-in-failed");
         }
 
-        HttpResponse<String> hasty = post("/session", ANN);
+        HttpResponse<String> throttled = post("/session", ANN);
 
-        assertThat(TestApi.problem(hasty)).isEqualTo("sign-in-throttled");
-        assertThat(hasty.headers().firstValue("Retry-After")).hasValue("1");
+        assertThat(TestApi.problem(throttled)).isEqualTo("sign-in-throttled");
+        assertThat(throttled.headers().firstValue("Retry-After")).hasValue("1");
         assertThat(api.access.checks).hasValue(5);
         api.access.pass(Duration.ofSeconds(1));
         assertThat(post("/session", ANN).statusCode()).isEqualTo(200);
     }
 
     @Test
-    void slowAnonymousClientsKeepNobodyOut() throws Exception {
+    void slowAnonymousClientsDoNotBlockOthers() throws Exception {
         List<Socket> slow = new ArrayList<>();
         for (int i = 0; i < 60; i++) {
             slow.add(from("127.0.0." + (2 + i % 6), "{", 99));
         }
 
-        assertThat(answer("127.0.0.9", ANN)).startsWith("HTTP/1.1 200");
+        assertThat(signInFrom("127.0.0.9", ANN)).startsWith("HTTP/1.1 200");
         assertThat(api.get("viewer", "/hosts").statusCode()).isEqualTo(200);
 
         for (Socket socket : slow) {
@@ -217,7 +217,7 @@ class SignInTest {
     }
 
     @Test
-    void slowBodiesOfOneUserHangNobodyElse() throws Exception {
+    void slowRequestBodiesFromOneUserDoNotBlockOthers() throws Exception {
         List<Socket> slow = new ArrayList<>();
         for (int i = 0; i < 40; i++) {
             Socket socket = new Socket("127.0.0.1", api.port());
@@ -228,9 +228,9 @@ class SignInTest {
             slow.add(socket);
         }
 
-        byte[] told = new byte[2000];
-        int length = slow.get(39).getInputStream().read(told);
-        assertThat(new String(told, 0, length, StandardCharsets.UTF_8)).contains("429");
+        byte[] received = new byte[2000];
+        int length = slow.get(39).getInputStream().read(received);
+        assertThat(new String(received, 0, length, StandardCharsets.UTF_8)).contains("429");
         assertThat(api.get("viewer", "/hosts").statusCode()).isEqualTo(200);
         assertThat(post("/session", ANN).statusCode()).isEqualTo(200);
 
@@ -240,23 +240,23 @@ class SignInTest {
     }
 
     @Test
-    void whoGuessesKeepsNobodyOutWhoSignedInBefore() throws Exception {
+    void guessingDoesNotLockOutAKnownAddress() throws Exception {
         signIn();
         for (int i = 0; i < 20; i++) {
-            assertThat(answer("127.0.0." + (2 + i % 4), WRONG)).contains("sign-in-failed");
+            assertThat(signInFrom("127.0.0." + (2 + i % 4), WRONG)).contains("sign-in-failed");
         }
-        assertThat(answer("127.0.0.9", ANN)).contains("sign-in-throttled");
+        assertThat(signInFrom("127.0.0.9", ANN)).contains("sign-in-throttled");
 
         assertThat(post("/session", ANN).statusCode()).isEqualTo(200);
     }
 
-    private String answer(String address, String body) throws Exception {
+    private String signInFrom(String address, String body) throws Exception {
         try (Socket socket = from(address, body, body.length())) {
             return new String(socket.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         }
     }
 
-    /** Begins to sign in from another address of the loopback. */
+    /** Starts a sign-in request from another loopback address. */
     private Socket from(String address, String body, int length) throws Exception {
         Socket socket = new Socket("127.0.0.1", api.port(), InetAddress.getByName(address), 0);
         String request = "POST /api/v1/session HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\n"
@@ -266,50 +266,50 @@ class SignInTest {
     }
 
     @Test
-    void makesATokenThatIsShownOnceAndExpires() throws Exception {
-        var made = api.send("admin", "POST", "/tokens", "{\"name\":\"backup\",\"role\":\"viewer\",\"days\":1}");
-        String text = TestApi.json(made).path("token").asText();
-        var asked = api.to("/hosts").header("Authorization", "Bearer " + text);
+    void createsATokenThatIsShownOnceAndExpires() throws Exception {
+        var created = api.send("admin", "POST", "/tokens", "{\"name\":\"backup\",\"role\":\"viewer\",\"days\":1}");
+        String text = TestApi.json(created).path("token").asText();
+        var request = api.to("/hosts").header("Authorization", "Bearer " + text);
 
-        assertThat(made.statusCode()).isEqualTo(201);
-        assertThat(api.send(asked).statusCode()).isEqualTo(200);
+        assertThat(created.statusCode()).isEqualTo(201);
+        assertThat(api.send(request).statusCode()).isEqualTo(200);
         assertThat(api.get("admin", "/tokens").body()).contains("backup").doesNotContain(text);
         api.access.pass(Duration.ofDays(1));
-        assertThat(TestApi.problem(api.send(asked))).isEqualTo("sign-in-required");
+        assertThat(TestApi.problem(api.send(request))).isEqualTo("sign-in-required");
         assertThat(api.get("admin", "/tokens").body()).doesNotContain("backup");
     }
 
     @Test
-    void aClockThatWasAheadCostsNoToken() throws Exception {
+    void tokensSurviveAClockThatWasTemporarilyAhead() throws Exception {
         String body = "{\"name\":\"backup\",\"role\":\"viewer\",\"days\":1}";
-        var made = api.send("admin", "POST", "/tokens", body);
-        String text = TestApi.json(made).path("token").asText();
+        var created = api.send("admin", "POST", "/tokens", body);
+        String text = TestApi.json(created).path("token").asText();
         api.access.pass(Duration.ofDays(9));
         api.send("admin", "POST", "/tokens", body);
 
         api.access.pass(Duration.ofDays(-9));
 
-        var asked = api.to("/hosts").header("Authorization", "Bearer " + text);
-        assertThat(api.send(asked).statusCode()).isEqualTo(200);
+        var request = api.to("/hosts").header("Authorization", "Bearer " + text);
+        assertThat(api.send(request).statusCode()).isEqualTo(200);
     }
 
     @Test
-    void takesATokenAway() throws Exception {
-        var made = api.send("admin", "POST", "/tokens", "{\"name\":\"ci\",\"role\":\"admin\"}");
-        String text = TestApi.json(made).path("token").asText();
-        String id = TestApi.json(made).path("id").asText();
+    void revokesAToken() throws Exception {
+        var created = api.send("admin", "POST", "/tokens", "{\"name\":\"ci\",\"role\":\"admin\"}");
+        String text = TestApi.json(created).path("token").asText();
+        String id = TestApi.json(created).path("id").asText();
 
         assertThat(api.send("admin", "DELETE", "/tokens/" + id, "").statusCode())
                 .isEqualTo(204);
 
-        var asked = api.to("/hosts").header("Authorization", "Bearer " + text);
-        assertThat(TestApi.problem(api.send(asked))).isEqualTo("sign-in-required");
+        var request = api.to("/hosts").header("Authorization", "Bearer " + text);
+        assertThat(TestApi.problem(api.send(request))).isEqualTo("sign-in-required");
         assertThat(TestApi.problem(api.send("admin", "DELETE", "/tokens/" + id, "")))
                 .isEqualTo("api-token-unknown");
     }
 
     @Test
-    void makesNoTokenOfARoleThatIsNone() throws Exception {
+    void refusesATokenWithAnInvalidRole() throws Exception {
         var refused = api.send("admin", "POST", "/tokens", "{\"name\":\"x\",\"role\":\"anyone\"}");
 
         assertThat(TestApi.problem(refused)).isEqualTo("role-unknown");

@@ -19,11 +19,11 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Who asks for much and reads nothing keeps nobody else waiting. */
+/** Tests that a client that requests a large response and never reads it does not block other clients. */
 class SlowReaderTest {
-    /** More than the sockets in between take. */
+    /** Larger than the socket buffers. */
     private static final byte[] LARGE =
-            "What is sent in parts has to come in their order. ".repeat(500_000).getBytes();
+            "The parts of a response must arrive in sequence. ".repeat(500_000).getBytes();
 
     @TempDir
     Path data;
@@ -44,15 +44,15 @@ class SlowReaderTest {
         api.close();
     }
 
-    private void ask(String path) throws Exception {
+    private void startDownload(String path) throws Exception {
         assertThat(status("GET", path, "")).isEqualTo("HTTP/1.1 200");
     }
 
-    /** Asks, and reads the first bytes of the answer. */
+    /** Sends a request and reads the start of the status line. */
     private String status(String method, String path, String header) throws Exception {
         Socket reader = new Socket();
         readers.add(reader);
-        reader.setSoTimeout(25_000); // Jetty ends a connection that moves nothing after 30 s
+        reader.setSoTimeout(25_000); // Jetty closes an idle connection after 30 s
         reader.setReceiveBufferSize(4 << 10);
         reader.connect(new InetSocketAddress("127.0.0.1", api.port()));
         String request = "%s /api/v1%s HTTP/1.1\r\nHost: localhost\r\nAuthorization: Bearer %s\r\n%s\r\n"
@@ -62,36 +62,36 @@ class SlowReaderTest {
     }
 
     @Test
-    void moreDownloadsThanThereAreThreadsLeaveThreadsToOthers() throws Exception {
+    void stalledDownloadsDoNotExhaustTheThreadPool() throws Exception {
         Digest digest = api.content.list("large", LARGE).digest();
         for (int i = 0; i <= HttpsListener.MAX_THREADS; i++) {
-            ask("/content/" + digest + "/data");
+            startDownload("/content/" + digest + "/data");
         }
 
         assertThat(api.get("viewer", "/hosts").statusCode()).isEqualTo(200);
     }
 
     @Test
-    void soDoMoreLargeListsThanThereAreThreads() throws Exception {
+    void stalledListResponsesDoNotExhaustTheThreadPool() throws Exception {
         for (int i = 0; i < 1000; i++) {
             api.content.list("n".repeat(200), Integer.toString(i).getBytes());
         }
         for (int i = 0; i <= HttpsListener.MAX_THREADS; i++) {
-            ask("/content");
+            startDownload("/content");
         }
 
         assertThat(api.get("viewer", "/hosts").statusCode()).isEqualTo(200);
         assertThat(TestApi.json(api.get("viewer", "/content")).path("items")).hasSize(1000);
     }
 
-    /** Each snapshot has a little more than 9 MB. */
+    /** Each snapshot is slightly larger than 9 MB. */
     @Test
     void theEventStreamThatHasBeenStalledLongestIsClosedWhenTooMuchIsUnsent() throws Exception {
         for (int i = 0; i < 90; i++) {
             api.content.list("n".repeat(100_000), Integer.toString(i).getBytes());
         }
         for (int i = 0; i < 4; i++) {
-            ask("/events");
+            startDownload("/events");
         }
 
         assertThat(readers.getLast().getInputStream().readNBytes(9_000_000)).hasSize(9_000_000);
@@ -99,7 +99,7 @@ class SlowReaderTest {
     }
 
     @Test
-    void soDoMoreWhoAreRefusedAndNeverSendTheirBody() throws Exception {
+    void refusedRequestsThatNeverSendTheirBodyDoNotExhaustTheThreadPool() throws Exception {
         for (int i = 0; i <= HttpsListener.MAX_THREADS; i++) {
             assertThat(status("POST", "/hosts", "Content-Length: 1000\r\n")).isEqualTo("HTTP/1.1 405");
         }
@@ -108,17 +108,17 @@ class SlowReaderTest {
     }
 
     @Test
-    void whatIsLargeComesWhole() throws Exception {
+    void aLargeDownloadArrivesIntact() throws Exception {
         Digest digest = api.content.list("large", LARGE).digest();
 
-        HttpResponse<String> answer = api.get("operator", "/content/" + digest + "/data");
+        HttpResponse<String> response = api.get("operator", "/content/" + digest + "/data");
 
-        assertThat(FakeContent.digest(answer.body().getBytes(StandardCharsets.US_ASCII)))
+        assertThat(FakeContent.digest(response.body().getBytes(StandardCharsets.US_ASCII)))
                 .isEqualTo(digest);
     }
 
     @Test
-    void anAnswerThatCannotGoOnIsNoWholeOne() throws Exception {
+    void aFailedDownloadDoesNotAppearComplete() throws Exception {
         String path = "/content/" + api.content.list("large", LARGE).digest() + "/data";
         api.content.readable = LARGE.length / 2;
         assertThatThrownBy(() -> api.get("operator", path)).isInstanceOf(IOException.class);

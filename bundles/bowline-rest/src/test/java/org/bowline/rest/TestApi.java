@@ -54,9 +54,9 @@ import org.eclipse.jetty.server.Server;
 import org.eclipse.jetty.server.ServerConnector;
 import org.eclipse.jetty.util.thread.QueuedThreadPool;
 
-/** The whole module in a real Jetty on a loopback port, above modules in memory. */
+/** Runs this module in a real Jetty on a loopback port, with in-memory fakes for all other modules. */
 public final class TestApi implements AutoCloseable {
-    /** The API tokens provisioned on it: one for each role. */
+    /** One API token is provisioned for each of these roles. */
     static final String[] ROLES = {"metrics", "pull", "viewer", "operator", "deployer", "admin"};
 
     final FakePairing pairing = new FakePairing();
@@ -102,7 +102,7 @@ public final class TestApi implements AutoCloseable {
         modules.group = group.group;
         work.providers = List.of(new FakeOperations(), operations, new FakeOperations());
         connector.setHost("127.0.0.1");
-        connector.setAcceptedSendBufferSize(64 << 10); // else it hides who is slow to read
+        connector.setAcceptedSendBufferSize(64 << 10); // a larger buffer would hide slow clients
         server.addConnector(connector);
         ServletContextHandler context = new ServletContextHandler(RestContext.PATH);
         FilterHolder filter = new FilterHolder(new AuthenticationFilter(access.access, access.records));
@@ -159,7 +159,7 @@ public final class TestApi implements AutoCloseable {
     private List<Routes> services() {
         List<Routes> all = new ArrayList<>();
         all.add(new SetAsideRoutes(group.group, access.records));
-        all.add(new AuditRoutes(asked(), identity));
+        all.add(new AuditRoutes(auditWithFailures(), identity));
         all.add(new ClusterRoutes(clusters));
         all.add(new ConfigRoutes(config));
         all.add(new ContentRoutes(content, content));
@@ -186,8 +186,8 @@ public final class TestApi implements AutoCloseable {
         return all;
     }
 
-    /** The audit, but for the hosts whose logs cannot be read. */
-    private Audit asked() {
+    /** Wraps the audit log so that verification fails for the hosts in {@code unreadable}. */
+    private Audit auditWithFailures() {
         return (Audit) Proxy.newProxyInstance(
                 Audit.class.getClassLoader(), new Class<?>[] {Audit.class}, (self, method, args) -> {
                     if (method.getName().equals("verify") && unreadable.contains(args[0])) {
@@ -205,19 +205,19 @@ public final class TestApi implements AutoCloseable {
         return HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port() + RestContext.PATH + path));
     }
 
-    /** With the API token of that role. */
+    /** Starts a request with the API token of the given role. */
     HttpRequest.Builder as(String role, String path) {
         return to(path).header("Authorization", "Bearer " + TestRestSettings.token(role));
     }
 
-    /** Every response is validated against the OpenAPI document. */
+    /** Sends a request and validates the response against the OpenAPI document. */
     HttpResponse<String> send(HttpRequest.Builder request) throws Exception {
-        var answer = sendUnchecked(request);
-        Contract.check(answer);
-        return answer;
+        var response = sendUnchecked(request);
+        Contract.check(response);
+        return response;
     }
 
-    /** For routes that a test has added. */
+    /** Sends a request without validation, for routes that a test has added. */
     HttpResponse<String> sendUnchecked(HttpRequest.Builder request) throws Exception {
         return client.send(request.build(), HttpResponse.BodyHandlers.ofString());
     }
@@ -236,7 +236,7 @@ public final class TestApi implements AutoCloseable {
         return ApiJson.MAPPER.readTree(response.body());
     }
 
-    /** The named cause, such as {@code sign-in-required}. */
+    /** Returns the refusal code, such as {@code sign-in-required}. */
     static String problem(HttpResponse<String> response) throws IOException {
         JsonNode problem = json(response);
         if (problem.path("status").asInt() != response.statusCode()) {

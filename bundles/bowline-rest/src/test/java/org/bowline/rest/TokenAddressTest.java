@@ -14,7 +14,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** That pairing is asked for a token that fits the address at which the browser is. */
+/** Tests that the pairing token contains the address at which the browser reached this host. */
 class TokenAddressTest {
     @TempDir
     Path data;
@@ -33,44 +33,48 @@ class TokenAddressTest {
     }
 
     @Test
-    void theAddressThatWasTypedIsNamed() throws Exception {
-        assertThat(named("192.0.2.7:5080", "/leader/token", "")).isEqualTo("192.0.2.7");
-        assertThat(named("192.0.2.7", "/leader", "/token")).isEqualTo("192.0.2.7");
-        assertThat(named("[::1]:5080", "/leader", "/token")).isEqualTo("::1");
+    void theTokenContainsTheAddressFromTheUrl() throws Exception {
+        assertThat(tokenAddress("192.0.2.7:5080", "/leader/token", "")).isEqualTo("192.0.2.7");
+        assertThat(tokenAddress("192.0.2.7", "/leader", "/token")).isEqualTo("192.0.2.7");
+        assertThat(tokenAddress("[::1]:5080", "/leader", "/token")).isEqualTo("::1");
     }
 
     @Test
-    void forANameItIsTheAddressThatTheNameLedTo() throws Exception {
-        assertThat(named("edge-1:5080", "/leader/token", "")).isEqualTo("127.0.0.1");
-        assertThat(named("localhost", "/leader", "/token")).isEqualTo("127.0.0.1");
+    void forAHostNameTheTokenContainsTheLocalAddress() throws Exception {
+        assertThat(tokenAddress("edge-1:5080", "/leader/token", "")).isEqualTo("127.0.0.1");
+        assertThat(tokenAddress("localhost", "/leader", "/token")).isEqualTo("127.0.0.1");
     }
 
-    private String named(String host, String path, String pointer) throws Exception {
-        var answer = api.send(api.as("operator", path).header("Host", host));
-        return TestApi.json(answer).at(pointer + "/addresses/0").asText();
+    private String tokenAddress(String host, String path, String pointer) throws Exception {
+        var response = api.send(api.as("operator", path).header("Host", host));
+        return TestApi.json(response).at(pointer + "/addresses/0").asText();
     }
 
     @Test
-    void whoeverBeginsToLeadIsShownTheSame() throws Exception {
+    void startingToLeadReturnsATokenWithTheSameAddress() throws Exception {
         for (String path : new String[] {"/leader", "/leader/takeover"}) {
-            var begun = api.send(
+            var started = api.send(
                     api.as("admin", path).header("Host", "192.0.2.7:5080").method("POST", BodyPublishers.noBody()));
-            assertThat(TestApi.json(begun).at("/token/addresses/0").asText())
+            assertThat(TestApi.json(started).at("/token/addresses/0").asText())
                     .as(path)
                     .isEqualTo("192.0.2.7");
         }
     }
 
     @Test
-    void soIsWhoeverListensAndAViewerSeesNone() throws Exception {
-        assertThat(told("operator", "192.0.2.7").at("/leader/token/addresses/0").asText())
+    void eventsUseEachClientsAddressAndViewersSeeNoToken() throws Exception {
+        assertThat(snapshot("operator", "192.0.2.7")
+                        .at("/leader/token/addresses/0")
+                        .asText())
                 .isEqualTo("192.0.2.7");
-        assertThat(told("operator", "localhost").at("/leader/token/addresses/0").asText())
+        assertThat(snapshot("operator", "localhost")
+                        .at("/leader/token/addresses/0")
+                        .asText())
                 .isEqualTo("127.0.0.1");
-        assertThat(told("viewer", "192.0.2.7").at("/leader/token").isNull()).isTrue();
+        assertThat(snapshot("viewer", "192.0.2.7").at("/leader/token").isNull()).isTrue();
     }
 
-    private JsonNode told(String role, String host) throws Exception {
+    private JsonNode snapshot(String role, String host) throws Exception {
         var request = api.as(role, "/events").header("Host", host).build();
         try (var lines =
                 HttpClient.newHttpClient().send(request, BodyHandlers.ofLines()).body()) {

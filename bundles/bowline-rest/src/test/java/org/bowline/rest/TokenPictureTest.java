@@ -22,15 +22,15 @@ class TokenPictureTest {
     Path data;
 
     @Test
-    void aScannerReadsTheTokenOutOfThePicture() throws Exception {
+    void theQrCodeDecodesToTheToken() throws Exception {
         try (TestApi api = new TestApi(data)) {
             api.pairing.leading = true;
 
-            HttpResponse<String> answer = api.get("operator", "/leader/token.svg");
+            HttpResponse<String> response = api.get("operator", "/leader/token.svg");
 
-            assertThat(answer.headers().firstValue("Content-Type")).hasValue("image/svg+xml");
-            assertThat(answer.headers().firstValue("Cache-Control")).hasValue("no-store");
-            assertThat(scanned(answer.body())).isEqualTo(FakePairing.TOKEN);
+            assertThat(response.headers().firstValue("Content-Type")).hasValue("image/svg+xml");
+            assertThat(response.headers().firstValue("Cache-Control")).hasValue("no-store");
+            assertThat(scanned(response.body())).isEqualTo(FakePairing.TOKEN);
             assertThat(api.get("viewer", "/leader/token.svg").statusCode()).isEqualTo(403);
             api.pairing.leading = false;
             assertThat(TestApi.problem(api.get("operator", "/leader/token.svg")))

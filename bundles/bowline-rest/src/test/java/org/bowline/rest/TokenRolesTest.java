@@ -12,7 +12,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The roles metrics and pull. {@link RoutesTest} checks that each route enforces {@link Role#covers}. */
+/** Tests the metrics and pull roles. {@link RoutesTest} checks that each route enforces {@link Role#covers}. */
 class TokenRolesTest {
     @AutoClose
     TestApi api;
@@ -30,8 +30,8 @@ class TokenRolesTest {
 
     @Test
     void aMetricsTokenReadsOnlyTheMetrics() throws Exception {
-        var made = api.send("admin", "POST", "/tokens", "{\"name\":\"scraper\",\"role\":\"metrics\"}");
-        String bearer = "Bearer " + TestApi.json(made).path("token").asText();
+        var created = api.send("admin", "POST", "/tokens", "{\"name\":\"scraper\",\"role\":\"metrics\"}");
+        String bearer = "Bearer " + TestApi.json(created).path("token").asText();
 
         api.add(new ModuleRoutesTest.Notes());
 
@@ -70,7 +70,7 @@ class TokenRolesTest {
     }
 
     @Test
-    void aUserCannotHaveARoleOfTokens() throws Exception {
+    void aUserCannotHaveATokenOnlyRole() throws Exception {
         String bob = "{\"name\":\"bob\",\"role\":\"%s\",\"password\":\"long enough it is\"}";
 
         assertThat(TestApi.problem(api.send("admin", "POST", "/users", bob.formatted("pull"))))

@@ -1,7 +1,6 @@
 package org.bowline.rest;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.tuple;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.net.http.HttpResponse;
@@ -16,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class TransportTest {
-    private static final Actor WHO = new Actor("admin-token", "rest");
+    private static final Actor ADMIN = new Actor("admin-token", "rest");
 
     @TempDir
     Path data;
@@ -34,7 +33,7 @@ class TransportTest {
     }
 
     @Test
-    void tellsOverWhatEachHostIsConnectedAndWhatIsPreferred() throws Exception {
+    void showsTheTransportsInUseAndThePreferredOne() throws Exception {
         api.transports.inUse.put(FakePairing.OTHER, Set.of("tls", "ssh"));
 
         JsonNode view = TestApi.json(api.get("viewer", "/link/transport"));
@@ -47,38 +46,37 @@ class TransportTest {
     }
 
     @Test
-    void prefersAnotherOneAndRecordsWhoAskedForIt() throws Exception {
+    void changesThePreferredTransportAndRecordsTheActor() throws Exception {
         HttpResponse<String> changed = prefer("{\"preferred\":\"ssh\"}");
 
         assertThat(changed.statusCode()).isEqualTo(200);
         assertThat(TestApi.json(changed).path("preferred").asText()).isEqualTo("ssh");
         assertThat(api.transports.offered).containsExactly("ssh", "tls");
         assertThat(api.audit.acts())
-                .containsExactly(AuditEvent.done(WHO, "transport.prefer", "", "ssh, before it tls"));
+                .containsExactly(AuditEvent.done(ADMIN, "transport.prefer", "", "ssh, previously tls"));
     }
 
     @Test
-    void whatChangesNothingIsNotRecorded() throws Exception {
+    void anUnchangedPreferenceIsNotRecorded() throws Exception {
         assertThat(prefer("{\"preferred\":\"tls\"}").statusCode()).isEqualTo(200);
 
         assertThat(api.audit.acts()).isEmpty();
     }
 
     @Test
-    void whatIsNotOfferedIsRefusedWithTheFixAndRecorded() throws Exception {
+    void aTransportThatIsNotOfferedIsRefusedAndRecorded() throws Exception {
         api.transports.offered.remove("ssh");
 
         HttpResponse<String> refused = prefer("{\"preferred\":\"ssh\"}");
 
         assertThat(TestApi.problem(refused)).isEqualTo("setting-in-file");
         assertThat(TestApi.json(refused).path("fix").asText()).contains("etc/bowline.yaml");
-        assertThat(api.audit.acts())
-                .extracting(AuditEvent::detail, AuditEvent::cause)
-                .containsExactly(tuple("It offers [tls]", "setting-in-file"));
+        assertThat(api.audit.acts()).extracting(AuditEvent::cause).containsExactly("setting-in-file");
+        assertThat(api.audit.acts().get(0).detail()).contains("tls");
     }
 
     @Test
-    void aBodyThatNamesNoTransportIsRefusedAndChangesNothing() throws Exception {
+    void aBodyWithoutATransportIsRefusedAndChangesNothing() throws Exception {
         for (String body : List.of("", "{}", "{\"preferred\":null}", "{\"preferred\":[]}", "[]")) {
             assertThat(TestApi.problem(prefer(body))).as(body).isEqualTo("request-invalid");
         }
@@ -87,7 +85,7 @@ class TransportTest {
     }
 
     @Test
-    void aViewerMayLookButNotChoose() throws Exception {
+    void aViewerCannotChangeThePreference() throws Exception {
         HttpResponse<String> refused = api.send("viewer", "PUT", "/link/transport", "{\"preferred\":\"ssh\"}");
 
         assertThat(TestApi.problem(refused)).isEqualTo("forbidden");

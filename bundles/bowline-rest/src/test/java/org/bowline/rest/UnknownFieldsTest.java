@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class UnknownFieldsTest {
-    /** Their bodies are not JSON, or they need the session of a user. */
+    /** Routes whose bodies are not JSON, or that require a user session. */
     private static final Set<String> OTHER_BODIES = Set.of("/uploads", "/uploads/{id}", "/shell", "/session/password");
 
     @AutoClose
@@ -82,11 +82,11 @@ class UnknownFieldsTest {
         assertRefused(api.send(api.as("admin", "/cluster").method("DELETE", chunked)), "dryRun");
     }
 
-    private static void assertRefused(HttpResponse<String> answer, String name) throws Exception {
-        assertThat(answer.statusCode()).as("%s", answer.request()).isEqualTo(400);
-        assertThat(TestApi.problem(answer)).isEqualTo("request-invalid");
-        assertThat(TestApi.json(answer).path("detail").asText())
-                .as("%s", answer.request())
+    private static void assertRefused(HttpResponse<String> response, String name) throws Exception {
+        assertThat(response.statusCode()).as("%s", response.request()).isEqualTo(400);
+        assertThat(TestApi.problem(response)).isEqualTo("request-invalid");
+        assertThat(TestApi.json(response).path("detail").asText())
+                .as("%s", response.request())
                 .contains('"' + name + '"');
     }
 }

@@ -5,9 +5,9 @@ import jakarta.servlet.http.HttpServlet;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 
-/** Fails as Felix does where a servlet was taken away between the search for it and its call. */
+/** Throws the exception that Felix throws when a servlet is unregistered between lookup and invocation. */
 final class UnregisteredServlet extends HttpServlet {
-    static final String PATH = "/hosts/taken-away";
+    static final String PATH = "/hosts/unregistered";
 
     private static final long serialVersionUID = 1L;
 

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 class UpdatesTest {
     private static final Actor ANN = new Actor("ann", "shell");
-    private static final String ORDER = "{\"release\":\"" + FakeUpdates.RELEASE + "\"}";
+    private static final String REQUEST = "{\"release\":\"" + FakeUpdates.RELEASE + "\"}";
 
     @TempDir
     Path data;
@@ -43,7 +43,7 @@ class UpdatesTest {
     }
 
     @Test
-    void tellsReleasesWithTheirVerdictAndHostsWithWhatTheyHave() throws Exception {
+    void showsReleasesAndTheVersionsOnEachHost() throws Exception {
         var view = TestApi.json(api.get("viewer", "/updates"));
 
         assertThat(view.at("/releases/0/signedBy").asText()).isEqualTo("acme");
@@ -66,12 +66,12 @@ class UpdatesTest {
     }
 
     @Test
-    void ordersARolloutThatIsFollowedAtItsLocation() throws Exception {
-        var begun = api.send("deployer", "POST", "/updates", ORDER);
+    void startingARolloutReturnsTheLocationOfTheOperation() throws Exception {
+        var started = api.send("deployer", "POST", "/updates", REQUEST);
 
-        assertThat(begun.statusCode()).isEqualTo(202);
-        assertThat(TestApi.json(begun).path("id").asText()).isEqualTo("r1");
-        assertThat(begun.headers().firstValue("Location")).hasValue("/api/v1/operations/r1");
+        assertThat(started.statusCode()).isEqualTo(202);
+        assertThat(TestApi.json(started).path("id").asText()).isEqualTo("r1");
+        assertThat(started.headers().firstValue("Location")).hasValue("/api/v1/operations/r1");
         assertThat(api.updates.acts).containsExactly("start by deployer-token through rest");
         var rollout = api.get("viewer", "/updates/r1");
         assertThat(TestApi.json(rollout).at("/lanes/0/state").asText()).isEqualTo("staging");
@@ -83,28 +83,28 @@ class UpdatesTest {
     }
 
     @Test
-    void anOrderSaysHowManyHostsMayFail() throws Exception {
-        String order = ORDER.replace("}", ",\"maxFailures\":%d}");
+    void aRequestCanSetHowManyHostsMayFail() throws Exception {
+        String request = REQUEST.replace("}", ",\"maxFailures\":%d}");
 
-        assertThat(refused("POST", "/updates", order.formatted(-1))).isEqualTo("request-invalid");
-        var begun = api.send("deployer", "POST", "/updates", order.formatted(3));
+        assertThat(refused("POST", "/updates", request.formatted(-1))).isEqualTo("request-invalid");
+        var started = api.send("deployer", "POST", "/updates", request.formatted(3));
 
-        assertThat(begun.statusCode()).isEqualTo(202);
+        assertThat(started.statusCode()).isEqualTo(202);
         assertThat(api.updates.acts).containsExactly("start by deployer-token through rest, may fail on 3");
     }
 
     @Test
-    void plansARolloutWithoutBeginningIt() throws Exception {
-        var plan = api.send("deployer", "POST", "/updates?dryRun=true", ORDER);
+    void plansARolloutWithoutStartingIt() throws Exception {
+        var plan = api.send("deployer", "POST", "/updates?dryRun=true", REQUEST);
 
         assertThat(plan.statusCode()).isEqualTo(200);
         assertThat(TestApi.json(plan).at("/steps/0/wave").asInt(-1)).isZero();
-        assertThat(TestApi.json(plan).at("/steps/1/note").asText()).isEqualTo("It leads: last");
+        assertThat(TestApi.json(plan).at("/steps/1/note").asText()).isEqualTo("The leader updates last");
         assertThat(api.updates.acts).isEmpty();
     }
 
     @Test
-    void anOrderThatNamesNoReleaseOrOneThatIsRefusedIsTold() throws Exception {
+    void refusesAMissingInvalidOrUnsignedRelease() throws Exception {
         String unsigned = "{\"release\":\"" + FakeUpdates.UNSIGNED + "\"}";
 
         assertThat(refused("POST", "/updates", "{}")).isEqualTo("request-invalid");
@@ -118,7 +118,7 @@ class UpdatesTest {
     }
 
     @Test
-    void pausesResumesAndRollsBackTheRolloutThatIsNamed() throws Exception {
+    void pausesResumesAndRollsBackARollout() throws Exception {
         api.updates.start(FakeUpdates.RELEASE, 0, ANN);
         api.updates.acts.clear();
 
@@ -135,7 +135,7 @@ class UpdatesTest {
     }
 
     @Test
-    void touchesNoOtherRolloutThanTheOneThatIsNamed() throws Exception {
+    void refusesActionsOnAnyOtherRolloutId() throws Exception {
         assertThat(refused("POST", "/updates/rollout/pause", "")).isEqualTo("no-rollout");
         assertThat(TestApi.problem(api.get("viewer", "/updates/rollout"))).isEqualTo("not-found");
         api.updates.start(FakeUpdates.RELEASE, 0, ANN);
@@ -148,7 +148,7 @@ class UpdatesTest {
     }
 
     @Test
-    void plansTheWayBackAndTellsWhyThereIsNone() throws Exception {
+    void aRollbackPlanExplainsWhyItIsRefused() throws Exception {
         api.updates.start(FakeUpdates.RELEASE, 0, ANN);
         api.updates.acts.clear();
 
@@ -159,9 +159,9 @@ class UpdatesTest {
     }
 
     @Test
-    void waitsUntilARolloutRunsNoMore() throws Exception {
+    void waitsUntilARolloutStops() throws Exception {
         api.updates.start(FakeUpdates.RELEASE, 0, ANN);
-        CompletableFuture<HttpResponse<String>> answer =
+        CompletableFuture<HttpResponse<String>> response =
                 CompletableFuture.supplyAsync(() -> show("/updates/r1?wait=30s"));
         await().until(() -> !api.updates.watchers.isEmpty());
 
@@ -171,7 +171,7 @@ class UpdatesTest {
                 Optional.of("org.bowline.content threw in activate"),
                 Instant.EPOCH);
 
-        var ended = TestApi.json(answer.get(AwaitDefaults.LIMIT.toSeconds(), TimeUnit.SECONDS));
+        var ended = TestApi.json(response.get(AwaitDefaults.LIMIT.toSeconds(), TimeUnit.SECONDS));
         assertThat(ended.path("state").asText()).isEqualTo("stopped");
         assertThat(ended.at("/lanes/0/reason").asText()).contains("threw in activate");
         assertThat(api.updates.watchers).isEmpty();
@@ -186,7 +186,7 @@ class UpdatesTest {
     }
 
     @Test
-    void freezesWithAReasonAndAllowsAgain() throws Exception {
+    void freezesWithAReasonAndUnfreezes() throws Exception {
         assertThat(refused("POST", "/updates/freeze", "{\"reason\":\" \"}")).isEqualTo("request-invalid");
         var frozen = api.send("admin", "POST", "/updates/freeze", "{\"reason\":\"Audit week\"}");
         assertThat(frozen.statusCode()).isEqualTo(204);
@@ -202,50 +202,50 @@ class UpdatesTest {
     }
 
     @Test
-    void showsWhatRunsOnAHostAndThatItIsAway() throws Exception {
+    void listsTheModulesOfAHostOrReportsItUnreachable() throws Exception {
         var here = api.get("viewer", "/hosts/" + FakePairing.SELF + "/bundles");
-        var away = api.get("viewer", "/hosts/" + FakePairing.OTHER + "/bundles");
+        var unreachable = api.get("viewer", "/hosts/" + FakePairing.OTHER + "/bundles");
 
         assertThat(TestApi.json(here).at("/bundles/1/components/0/reason").asText())
                 .isEqualTo("IOException: disk full");
-        assertThat(TestApi.problem(away)).isEqualTo("peer-unreachable");
+        assertThat(TestApi.problem(unreachable)).isEqualTo("peer-unreachable");
     }
 
     @Test
-    void whenALaneCameToItsStateIsNoNewsButTheStateIs() throws Exception {
+    void aNewHostStateCausesAnEventButANewTimestampDoesNot() throws Exception {
         api.updates.start(FakeUpdates.RELEASE, 0, ANN);
-        Topic before = told();
+        Topic before = topic();
 
         stands(HostRollout.State.STAGING);
-        Topic timedAnew = told();
+        Topic newTimestamp = topic();
         stands(HostRollout.State.INSTALLING);
-        Topic further = told();
+        Topic newState = topic();
 
-        assertThat(timedAnew.fingerprint()).isEqualTo(before.fingerprint());
-        assertThat(timedAnew.pulse()).isNotEqualTo(before.pulse());
-        assertThat(further.fingerprint()).isNotEqualTo(before.fingerprint());
+        assertThat(newTimestamp.fingerprint()).isEqualTo(before.fingerprint());
+        assertThat(newTimestamp.fullFingerprint()).isNotEqualTo(before.fullFingerprint());
+        assertThat(newState.fingerprint()).isNotEqualTo(before.fingerprint());
     }
 
     private void stands(HostRollout.State canary) {
         api.updates.stands(RolloutView.State.RUNNING, canary, Optional.empty(), Instant.EPOCH);
     }
 
-    private Topic told() {
+    private Topic topic() {
         return WatchedSource.read(api.service(UpdatesRoutes.class)).get(0);
     }
 
     @Test
-    void mapsThatAreEqualAreNoNewsInAnyOrder() {
-        Map<String, String> forth = new LinkedHashMap<>();
+    void equalMapsHaveTheSameFingerprintInAnyOrder() {
+        Map<String, String> ascending = new LinkedHashMap<>();
         Map<String, String> back = new LinkedHashMap<>();
-        List.of("a", "b", "c").forEach(key -> forth.put(key, "0.1.1"));
+        List.of("a", "b", "c").forEach(key -> ascending.put(key, "0.1.1"));
         List.of("c", "b", "a").forEach(key -> back.put(key, "0.1.1"));
 
-        assertThat(Fingerprints.of(forth, Set.of())).isEqualTo(Fingerprints.of(back, Set.of()));
+        assertThat(Fingerprints.of(ascending, Set.of())).isEqualTo(Fingerprints.of(back, Set.of()));
     }
 
     @Test
-    void theTableOfHostsIsThereWhileTheModuleOfUpdatesIsAway() throws Exception {
+    void hostsAreListedWhileTheUpdateModuleIsUnavailable() throws Exception {
         api.remove(api.service(UpdatesRoutes.class));
 
         var bundles = api.get("viewer", "/hosts/" + FakePairing.SELF + "/bundles");

@@ -30,15 +30,15 @@ class UsersTest {
 
     TestApi api;
 
-    /** A browser that is signed in. */
+    /** A signed-in browser tab. */
     private final class Tab {
         final String cookie;
         final JsonNode session;
 
-        Tab(HttpResponse<String> answer) throws IOException {
-            assertThat(answer.statusCode()).as(answer.body()).isEqualTo(200);
-            cookie = answer.headers().firstValue("Set-Cookie").orElseThrow().split(";")[0];
-            session = TestApi.json(answer);
+        Tab(HttpResponse<String> response) throws IOException {
+            assertThat(response.statusCode()).as(response.body()).isEqualTo(200);
+            cookie = response.headers().firstValue("Set-Cookie").orElseThrow().split(";")[0];
+            session = TestApi.json(response);
         }
 
         HttpRequest.Builder to(String path) {
@@ -71,10 +71,10 @@ class UsersTest {
         return BodyPublishers.ofByteArray(ApiJson.bytes(fields));
     }
 
-    /** The refusal that an admin gets; empty if there is none. */
+    /** Sends a request as an admin. Returns the refusal code, or an empty string on success. */
     private String admin(String method, String path, Map<String, String> fields) throws Exception {
-        var answer = api.send(api.as("admin", path).method(method, json(fields)));
-        return answer.statusCode() == 204 ? "" : TestApi.problem(answer);
+        var response = api.send(api.as("admin", path).method(method, json(fields)));
+        return response.statusCode() == 204 ? "" : TestApi.problem(response);
     }
 
     private String add(String name, String role, String password) throws Exception {
@@ -97,7 +97,7 @@ class UsersTest {
     }
 
     @Test
-    void refusesWhatCannotBeAUser() throws Exception {
+    void refusesInvalidUserChanges() throws Exception {
         assertThat(add("bob", "viewer", OLD)).isEqualTo("user-exists");
         assertThat(add("ann", "viewer", OLD)).isEqualTo("user-exists");
         assertThat(add("eve", "anyone", OLD)).isEqualTo("role-unknown");
@@ -113,7 +113,7 @@ class UsersTest {
     }
 
     @Test
-    void aChangeOfAUserEndsTheirSessionsAndEventStreams() throws Exception {
+    void changingAUserEndsTheirSessionsAndEventStreams() throws Exception {
         Tab ann = new Tab(signIn("ann", "correct horse"));
 
         endsSessionOfBob(OLD, "PUT", "/users/bob/role", Map.of("role", "viewer"));
@@ -144,7 +144,7 @@ class UsersTest {
     }
 
     @Test
-    void changingTheOwnPasswordNeedsTheOldOneAndEndsOtherSessions() throws Exception {
+    void changingYourPasswordRequiresTheOldOneAndEndsOtherSessions() throws Exception {
         Tab here = new Tab(signIn("bob", OLD));
         Tab elsewhere = new Tab(signIn("bob", OLD));
 
@@ -177,7 +177,7 @@ class UsersTest {
     }
 
     @Test
-    void usersAndTheNewPasswordOfTheProvisionedAdminOutliveARestart() throws Exception {
+    void usersAndTheProvisionedAdminsNewPasswordSurviveARestart() throws Exception {
         assertThat(admin("PUT", "/users/ann/password", Map.of("password", NEW))).isEmpty();
 
         api.close();

@@ -15,7 +15,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class AgentLogTest {
     private static final String SETUP =
-            "First run: set this host up in its Local UI with the setup code k7qx-m2vr-w9zd-p4ht";
+            "First run: set up this host in its Local UI with the setup code k7qx-m2vr-w9zd-p4ht";
 
     private Path file;
     private AgentLog log;

@@ -25,27 +25,30 @@ import org.osgi.service.component.annotations.ConfigurationPolicy;
 import org.osgi.service.component.annotations.Reference;
 
 /**
- * Who may use this host's Local UI and REST API: users, sessions, API tokens, the first run. Its files are under
- * {@code data/ui}. Safe for use by any thread.
+ * Holds the authentication state of the Local UI and the REST API: users, sessions, API tokens and the setup code. The
+ * state is stored in {@code data/ui}. Thread-safe.
  */
 @Component(
         service = AccessControl.class,
-        immediate = true, // sessions outlive the servlets
+        immediate = true, // keeps sessions alive while the servlets restart
         configurationPid = "bowline.rest",
         configurationPolicy = ConfigurationPolicy.REQUIRE)
 public final class AccessControl {
-    private static final int FREE_TRIES = 5;
-    private static final Duration SOURCE_WAIT = Duration.ofSeconds(30);
+    private static final int FREE_ATTEMPTS_PER_SOURCE = 5;
+    private static final Duration MAX_SOURCE_DELAY = Duration.ofSeconds(30);
 
-    /** Far looser than a source's, or anybody on the LAN could keep a user out. */
-    private static final int FREE_TRIES_OF_USER = 20;
+    /** Much higher than the limit per address; otherwise anyone on the LAN could lock a user out. */
+    private static final int FREE_ATTEMPTS_PER_USER = 20;
 
-    private static final Duration USER_WAIT = Duration.ofSeconds(4);
+    private static final Duration MAX_USER_DELAY = Duration.ofSeconds(4);
 
-    /** Concurrent requests that check a secret. Addresses from which a user has signed in are exempt from the total. */
+    /**
+     * The maximum number of concurrent requests that check a secret. Addresses from which a user has signed in are
+     * exempt from this limit.
+     */
     private static final int MAX_SIGN_INS = 12;
 
-    private static final int MAX_SIGN_INS_OF_SOURCE = 4;
+    private static final int MAX_SIGN_INS_PER_SOURCE = 4;
 
     final Host host;
     final HostNames names;
@@ -54,12 +57,12 @@ public final class AccessControl {
     final Sessions sessions;
     final ApiTokens tokens;
     final SetupCode setup;
-    final RequestLimit unauthenticated = new RequestLimit(MAX_SIGN_INS, MAX_SIGN_INS_OF_SOURCE);
+    final RequestLimit unauthenticated = new RequestLimit(MAX_SIGN_INS, MAX_SIGN_INS_PER_SOURCE);
     final SignInAddresses addresses = new SignInAddresses();
     final SignInThrottle bySource;
     final SignInThrottle byUser;
 
-    /** The name of the cookie: two hosts under one name stay signed in side by side. */
+    /** The cookie name. It includes the host id, so that sessions on two hosts with the same name do not collide. */
     final String cookie;
 
     @Activate
@@ -96,11 +99,11 @@ public final class AccessControl {
                         .map(ApiTokens.ApiToken::ofLine)
                         .toList());
         this.sessions = new Sessions(users, clock, nanos);
-        this.bySource = new SignInThrottle(nanos, FREE_TRIES, SOURCE_WAIT);
-        this.byUser = new SignInThrottle(nanos, FREE_TRIES_OF_USER, USER_WAIT);
+        this.bySource = new SignInThrottle(nanos, FREE_ATTEMPTS_PER_SOURCE, MAX_SOURCE_DELAY);
+        this.byUser = new SignInThrottle(nanos, FREE_ATTEMPTS_PER_USER, MAX_USER_DELAY);
     }
 
-    /** The secret of the session that a browser sent. */
+    /** Returns the session secret from the request's cookie. */
     Optional<String> cookie(HttpServletRequest request) {
         return Stream.ofNullable(request.getCookies())
                 .flatMap(Arrays::stream)

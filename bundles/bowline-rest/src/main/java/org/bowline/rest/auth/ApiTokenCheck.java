@@ -8,7 +8,7 @@ import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
 
-/** Lets the registry accept the API tokens of REST. */
+/** Lets the registry authenticate clients with the API tokens of the REST API. */
 @Component
 public final class ApiTokenCheck implements TokenCheck {
 

@@ -16,44 +16,45 @@ import org.bowline.spi.rest.ApiJson;
 import org.bowline.spi.rest.Role;
 
 /**
- * What scripts sign in with: those that the operator provisioned, and those that an admin made. Kept as SHA-256 with
- * role and expiry, host-local. Safe for use by any thread.
+ * The API tokens of this host, both provisioned in the configuration and created by admins. Only the SHA-256 hash of a
+ * token is stored, with its role and expiry. Tokens are not shared with the group. Thread-safe.
  */
 final class ApiTokens {
-    /** What every token made here begins with, so that leaked ones are found. */
+    /** The prefix of generated tokens, which lets secret scanners detect leaked ones. */
     static final String PREFIX = "bowline_";
 
     private static final int MAX = 200;
     private static final int ID_LENGTH = 12;
 
     /**
-     * One token.
+     * An API token.
      *
-     * @param name what an admin calls it
-     * @param role what it may do
-     * @param sha256 of its text, as hex
-     * @param expiresAt by this host's clock; empty if it does not
+     * @param name the name that an admin gave the token
+     * @param role the role that the token grants
+     * @param sha256 the hash of the secret, in hex
+     * @param expiresAt the expiry time by this host's clock, or empty if the token never expires
      */
     record ApiToken(String name, Role role, String sha256, Optional<Instant> expiresAt) {
         ApiToken {
             if (name.isBlank() || name.length() > User.MAX_NAME) {
-                throw new IllegalArgumentException("token name of " + name.length() + " characters, expected 1 to 64");
+                throw new IllegalArgumentException(
+                        "A token name must have 1 to 64 characters and not be blank, but has " + name.length());
             }
             if (!sha256.matches("[0-9a-f]{64}")) {
-                throw new IllegalArgumentException("token " + name + " without a SHA-256");
+                throw new IllegalArgumentException("The API token " + name + " has no valid SHA-256 hash");
             }
         }
 
-        /** Names it without telling it. */
+        /** Returns an identifier that does not reveal the secret. */
         String id() {
             return sha256.substring(0, ID_LENGTH);
         }
 
-        /** One line of configuration: name, role and SHA-256 in hex. */
+        /** Parses a configuration line that consists of a name, a role and a SHA-256 hash in hex. */
         static ApiToken ofLine(String line) {
             String[] parts = line.strip().split(" ");
             if (parts.length != 3) {
-                throw new IllegalArgumentException("API token, expected: name role sha256");
+                throw new IllegalArgumentException("An API token must have the form: name role sha256");
             }
             return new ApiToken(parts[0], Role.ofWord(parts[1]), parts[2], Optional.empty());
         }
@@ -63,17 +64,17 @@ final class ApiTokens {
     private final Clock clock;
     private final List<ApiToken> provisioned;
 
-    private volatile List<ApiToken> own; // written under this
+    private volatile List<ApiToken> created; // written while holding this object's lock
 
     ApiTokens(StateFile file, Clock clock, List<ApiToken> provisioned) throws IOException {
         this.file = file;
         this.clock = clock;
         this.provisioned = List.copyOf(provisioned);
-        this.own = file.readOrSetAside(bytes -> List.of(ApiJson.MAPPER.readValue(bytes, ApiToken[].class)))
+        this.created = file.readOrSetAside(bytes -> List.of(ApiJson.MAPPER.readValue(bytes, ApiToken[].class)))
                 .orElse(List.of());
     }
 
-    /** The token of that text; refused with {@code SIGN_IN_REQUIRED} unless it is valid now. */
+    /** Returns the token with the given secret. Refuses with {@code SIGN_IN_REQUIRED} if it is unknown or expired. */
     ApiToken check(String text) throws RefusedException {
         String hash = RandomSecrets.sha256(text);
         return all().stream()
@@ -83,44 +84,45 @@ final class ApiTokens {
                         new RefusedException(Refusal.SIGN_IN_REQUIRED, "The API token is unknown or has expired"));
     }
 
-    /** The moment that lies so far ahead, by this host's clock. */
-    Instant after(Duration life) {
-        return clock.instant().plus(life).truncatedTo(ChronoUnit.SECONDS);
+    /** Returns the expiry time for a token with the given lifetime, by this host's clock. */
+    Instant after(Duration lifetime) {
+        return clock.instant().plus(lifetime).truncatedTo(ChronoUnit.SECONDS);
     }
 
-    /** Whether that token is still good. */
-    boolean alive(ApiToken token) {
+    /** Returns whether the token is still valid. */
+    boolean isValid(ApiToken token) {
         return all().contains(token);
     }
 
-    /** Whether the operator provisioned it. */
+    /** Returns whether the token comes from the configuration. */
     boolean isProvisioned(ApiToken token) {
         return provisioned.contains(token);
     }
 
-    /** Those that are good now. */
+    /** Returns the tokens that are currently valid. */
     List<ApiToken> all() {
         Instant now = clock.instant();
         List<ApiToken> all = new ArrayList<>(provisioned);
-        all.addAll(own);
+        all.addAll(created);
         all.removeIf(token -> token.expiresAt().map(end -> !end.isAfter(now)).orElse(false));
         return all;
     }
 
     /**
-     * Makes a token.
+     * Creates a token.
      *
-     * @return its text, which is kept nowhere
-     * @throws IllegalArgumentException if it cannot be called so
+     * @return the secret, which is not stored
+     * @throws IllegalArgumentException if the name is invalid
      */
-    synchronized String make(String name, Role role, Optional<Instant> expiresAt) throws IOException {
+    synchronized String create(String name, Role role, Optional<Instant> expiresAt) throws IOException {
         DisplayName.require(name, User.MAX_NAME);
-        List<ApiToken> next = new ArrayList<>(own);
-        if (next.size() >= MAX) { // not before: a clock that is ahead may be set back
+        List<ApiToken> next = new ArrayList<>(created);
+        if (next.size() >= MAX) { // keep expired tokens until now, in case the clock is ahead
             next.retainAll(all());
         }
         if (next.size() >= MAX) {
-            throw new RefusedException(Refusal.REQUEST_INVALID, "There are " + MAX + " tokens; take some away first");
+            throw new RefusedException(
+                    Refusal.REQUEST_INVALID, "The limit of " + MAX + " API tokens has been reached. Revoke one first");
         }
         String text = PREFIX + RandomSecrets.random();
         next.add(new ApiToken(name, role, RandomSecrets.sha256(text), expiresAt));
@@ -129,15 +131,15 @@ final class ApiTokens {
     }
 
     /**
-     * Takes a token away.
+     * Revokes a token.
      *
-     * @throws RefusedException {@code API_TOKEN_UNKNOWN}; {@code SETTING_IN_FILE} for a provisioned one
+     * @throws RefusedException {@code API_TOKEN_UNKNOWN}, or {@code SETTING_IN_FILE} for a provisioned token
      */
     synchronized void remove(String id) throws IOException {
         if (provisioned.stream().anyMatch(token -> token.id().equals(id))) {
-            throw new RefusedException(Refusal.SETTING_IN_FILE, "This token is one of apiTokens");
+            throw new RefusedException(Refusal.SETTING_IN_FILE, "This API token is provisioned in apiTokens");
         }
-        List<ApiToken> next = new ArrayList<>(own);
+        List<ApiToken> next = new ArrayList<>(created);
         if (!next.removeIf(token -> token.id().equals(id))) {
             throw new RefusedException(Refusal.API_TOKEN_UNKNOWN, "No API token of this host has that id");
         }
@@ -146,6 +148,6 @@ final class ApiTokens {
 
     private void save(List<ApiToken> next) throws IOException {
         file.write(ApiJson.bytes(next));
-        own = List.copyOf(next);
+        created = List.copyOf(next);
     }
 }

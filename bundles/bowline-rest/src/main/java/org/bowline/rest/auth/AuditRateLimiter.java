@@ -5,12 +5,12 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Lets so many of one kind and source through in a minute and counts the others, so that nobody who is refused again
- * and again fills the disk with it, or hides what somebody else tries behind it. Safe for use by any thread.
+ * Limits the audit records per minute for each kind of refusal and source, and counts the suppressed ones. This keeps
+ * an attacker from filling the disk with refusals, or from hiding another client's attempts among them. Thread-safe.
  */
 final class AuditRateLimiter {
-    /** Sources told apart in a minute; those beyond share the allowance of one. */
-    static final int MOST_SOURCES = 256;
+    /** The number of sources that are tracked separately in one minute. Any further sources share one allowance. */
+    static final int MAX_SOURCES = 256;
 
     private static final long MINUTE = 60_000; // ms
 
@@ -19,41 +19,44 @@ final class AuditRateLimiter {
     private record Key(Kind kind, String source) {}
 
     private final Clock clock;
-    private final int most;
+    private final int limit;
 
     private long minute; // since the epoch; guarded by this
-    private final Map<Key, Integer> through = new HashMap<>(); // in that minute; guarded by this
-    private final Map<Kind, Integer> held = new HashMap<>(); // since one passed; guarded by this
+    private final Map<Key, Integer> counts = new HashMap<>(); // in the current minute; guarded by this
+    private final Map<Kind, Integer> suppressed = new HashMap<>(); // since the last record; guarded by this
 
     /**
-     * @param clock may jump; that lets at most one more minute's worth through
-     * @param most let through in a minute, of one kind and source
+     * Creates a limiter.
+     *
+     * @param clock may jump, which admits at most one extra minute's allowance
+     * @param limit the number of records per minute for each kind and source
      */
-    AuditRateLimiter(Clock clock, int most) {
+    AuditRateLimiter(Clock clock, int limit) {
         this.clock = clock;
-        this.most = most;
+        this.limit = limit;
     }
 
     /**
-     * How many of that kind were held before this one, of any source; negative if this one is held too.
+     * Counts a refusal. Returns a negative number if it should be suppressed. Otherwise, returns how many refusals of
+     * the same kind, from any source, were suppressed since the last record.
      *
-     * @param action one of the few that this module records, with one of the few causes
-     * @param source who or where from
+     * @param action the audited action; like {@code cause}, it must come from a small fixed set
+     * @param source the user name or client address
      */
     synchronized int pass(String action, String cause, String source) {
         long now = clock.millis() / MINUTE;
         if (now != minute) {
             minute = now;
-            through.clear();
+            counts.clear();
         }
         Kind kind = new Kind(action, cause);
-        Key own = new Key(kind, source);
-        boolean limited = !through.containsKey(own) && through.size() >= MOST_SOURCES;
-        if (through.merge(limited ? new Key(kind, "") : own, 1, Integer::sum) > most) {
-            held.merge(kind, 1, Integer::sum);
+        Key key = new Key(kind, source);
+        boolean limited = !counts.containsKey(key) && counts.size() >= MAX_SOURCES;
+        if (counts.merge(limited ? new Key(kind, "") : key, 1, Integer::sum) > limit) {
+            suppressed.merge(kind, 1, Integer::sum);
             return -1;
         }
-        Integer before = held.remove(kind);
+        Integer before = suppressed.remove(kind);
         return before == null ? 0 : before;
     }
 }

@@ -22,7 +22,7 @@ import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
 
-/** What an admin does with users, sessions and API tokens, through REST or the shell. */
+/** Manages users, sessions and API tokens for the REST API and the shell, and audits every change. */
 @Component
 public final class AuditedAccounts implements Accounts {
     private static final int MAX_DAYS = 3660;
@@ -51,28 +51,28 @@ public final class AuditedAccounts implements Accounts {
 
     @Override
     public void changeRole(String name, String role, Actor actor) throws IOException {
-        records.audited(actor, "user.role", access.users.told(name), () -> {
+        records.audited(actor, "user.role", access.users.loggableName(name), () -> {
             String before = roleOf(name);
             access.users.changeRole(name, userRole(role), actor);
-            return role + ", before it " + before;
+            return role + ", previously " + before;
         });
     }
 
     @Override
     public void resetPassword(String name, char[] password, Actor actor) throws IOException {
-        records.audited(actor, "user.reset", access.users.told(name), () -> {
+        records.audited(actor, "user.reset", access.users.loggableName(name), () -> {
             access.users.resetPassword(name, password, actor);
-            access.byUser.succeeded(name); // who forgot the password has tried a few
+            access.byUser.succeeded(name); // clears the failed attempts with the forgotten password
             return "A new password was set";
         });
     }
 
     @Override
     public void removeUser(String name, Actor actor) throws IOException {
-        records.audited(actor, "user.remove", access.users.told(name), () -> {
+        records.audited(actor, "user.remove", access.users.loggableName(name), () -> {
             String before = roleOf(name);
             access.users.remove(name, actor);
-            return "Was " + before;
+            return "The user had the role " + before;
         });
     }
 
@@ -86,10 +86,10 @@ public final class AuditedAccounts implements Accounts {
         records.audited(
                 actor,
                 "session.end",
-                told(id),
+                loggableId(id),
                 () -> access.sessions
                         .endById(id)
-                        .map(user -> "A session of " + user)
+                        .map(user -> "Ended a session of " + user)
                         .orElseThrow(
                                 () -> new RefusedException(Refusal.SESSION_UNKNOWN, "No open session has that id")));
     }
@@ -109,10 +109,10 @@ public final class AuditedAccounts implements Accounts {
     @Override
     public NewToken makeToken(String name, String role, OptionalInt days, Actor actor) throws IOException {
         try {
-            NewToken made = newToken(name, role(role), days);
-            String what = "API token " + SignInAudit.clean(name) + ", " + role;
-            records.record(AuditEvent.done(actor, "token.make", made.id(), what));
-            return made;
+            NewToken created = newToken(name, role(role), days);
+            String detail = "API token " + SignInAudit.clean(name) + ", " + role;
+            records.record(AuditEvent.done(actor, "token.make", created.id(), detail));
+            return created;
         } catch (IOException e) {
             records.record(AuditEvent.failed(actor, "token.make", "", e));
             throw e;
@@ -121,14 +121,14 @@ public final class AuditedAccounts implements Accounts {
 
     private NewToken newToken(String name, Role role, OptionalInt days) throws IOException {
         if (days.orElse(1) < 1 || days.orElse(1) > MAX_DAYS) {
-            throw Exchange.invalid("days is " + days.getAsInt() + ", expected 1 to " + MAX_DAYS);
+            throw Exchange.invalid("The lifetime must be 1 to " + MAX_DAYS + " days, but is " + days.getAsInt());
         }
         Optional<Instant> expiresAt = days.stream()
                 .mapToObj(Duration::ofDays)
                 .map(access.tokens::after)
                 .findFirst();
         try {
-            String text = access.tokens.make(name, role, expiresAt);
+            String text = access.tokens.create(name, role, expiresAt);
             return new NewToken(access.tokens.check(text).id(), name, role.word(), expiresAt, text);
         } catch (IllegalArgumentException e) {
             throw Exchange.invalid(String.valueOf(e.getMessage()));
@@ -137,14 +137,14 @@ public final class AuditedAccounts implements Accounts {
 
     @Override
     public void revokeToken(String id, Actor actor) throws IOException {
-        records.audited(actor, "token.remove", told(id), () -> {
+        records.audited(actor, "token.remove", loggableId(id), () -> {
             access.tokens.remove(id);
             return "API token";
         });
     }
 
-    /** What the audit may say of an id: people pass the token itself in its place. */
-    private static String told(String id) {
+    /** Returns the id only if it is well-formed, because users sometimes pass the secret token by mistake. */
+    private static String loggableId(String id) {
         return id.matches("[0-9a-f]{12}") ? id : "";
     }
 
@@ -164,7 +164,7 @@ public final class AuditedAccounts implements Accounts {
         try {
             return Role.ofWord(word);
         } catch (IllegalArgumentException e) {
-            throw new RefusedException(Refusal.ROLE_UNKNOWN, "It is " + SignInAudit.clean(word), e);
+            throw new RefusedException(Refusal.ROLE_UNKNOWN, "There is no role named " + SignInAudit.clean(word), e);
         }
     }
 }

@@ -31,32 +31,32 @@ import org.osgi.service.component.annotations.Deactivate;
 import org.osgi.service.component.annotations.Reference;
 
 /**
- * Installs the site's certificate for an admin, or from {@code etc/tls}. Owns one thread, {@code bowline-certificate},
- * which looks at that folder.
+ * Installs the site's certificate, either at an admin's request or from {@code etc/tls}. Owns one thread,
+ * {@code bowline-certificate}, which polls that directory.
  */
 @Component(
         service = {SiteCertificate.class, HealthCheck.class},
         immediate = true)
 public final class AuditedCertificate implements SiteCertificate, HealthCheck {
     private static final String INSTALL = "certificate.install";
-    private static final Duration OFTEN = Duration.ofSeconds(5);
+    private static final Duration POLL_INTERVAL = Duration.ofSeconds(5);
 
     private final ServerKeys keys;
     private final SignInAudit records;
     private final List<Path> files;
     private final ReconcileLoop loop = new ReconcileLoop("bowline-certificate", this::readFiles);
     private volatile Optional<Reason> problem = Optional.empty();
-    private String installed = ""; // the hash of the files that were installed last; the thread's own
+    private String installed = ""; // the hash of the last installed files; used only by the polling thread
 
     @Activate // wiring only
     public AuditedCertificate(@Reference ServerKeys keys, @Reference SignInAudit records, @Reference Host host) {
         this(keys, records, host.etc().resolve("tls"));
     }
 
-    AuditedCertificate(ServerKeys keys, SignInAudit records, Path folder) {
+    AuditedCertificate(ServerKeys keys, SignInAudit records, Path directory) {
         this.keys = keys;
         this.records = records;
-        this.files = List.of(folder.resolve("cert.pem"), folder.resolve("key.pem"));
+        this.files = List.of(directory.resolve("cert.pem"), directory.resolve("key.pem"));
     }
 
     @Activate
@@ -89,7 +89,7 @@ public final class AuditedCertificate implements SiteCertificate, HealthCheck {
         records.audited(actor, INSTALL, "", () -> {
             requireNoFiles();
             keys.install(pem);
-            return described();
+            return description();
         });
     }
 
@@ -98,7 +98,7 @@ public final class AuditedCertificate implements SiteCertificate, HealthCheck {
         records.audited(actor, "certificate.remove", "", () -> {
             requireNoFiles();
             keys.remove();
-            return "The host's own key serves again";
+            return "The host's own certificate is in use again";
         });
     }
 
@@ -109,11 +109,12 @@ public final class AuditedCertificate implements SiteCertificate, HealthCheck {
 
     @Override
     public Optional<Complaint> complaint() {
-        return problem.map(why -> new Complaint(
-                "The certificate in etc/tls was not installed. " + why.title() + ": " + why.detail(), why.fix()));
+        return problem.map(reason -> new Complaint(
+                "The certificate in etc/tls was not installed. " + reason.title() + ": " + reason.detail(),
+                reason.fix()));
     }
 
-    /** Installs the files if they have changed. A refusal is audited once, not in each round. */
+    /** Installs the files if they have changed. A failure is audited once, not on every poll. */
     Duration readFiles() {
         try {
             if (inFiles()) {
@@ -123,22 +124,22 @@ public final class AuditedCertificate implements SiteCertificate, HealthCheck {
             }
             problem = Optional.empty();
         } catch (IOException e) {
-            Reason why = e instanceof RefusedException refused
+            Reason reason = e instanceof RefusedException refused
                     ? refused.reason()
                     : new Reason(Refusal.INTERNAL, e.toString());
-            if (!problem.equals(Optional.of(why))) {
+            if (!problem.equals(Optional.of(reason))) {
                 records.record(AuditEvent.failed(Actor.SYSTEM, INSTALL, "etc/tls", e));
             }
-            problem = Optional.of(why);
+            problem = Optional.of(reason);
         }
-        return OFTEN;
+        return POLL_INTERVAL;
     }
 
     private void installFiles() throws IOException {
         String pem = read(files.get(0)) + "\n" + read(files.get(1));
         String hash = RandomSecrets.sha256(pem);
         if (!hash.equals(installed) && keys.install(pem)) {
-            records.record(AuditEvent.done(Actor.SYSTEM, INSTALL, "etc/tls", described()));
+            records.record(AuditEvent.done(Actor.SYSTEM, INSTALL, "etc/tls", description()));
         }
         installed = hash;
     }
@@ -147,36 +148,38 @@ public final class AuditedCertificate implements SiteCertificate, HealthCheck {
         try (InputStream in = Files.newInputStream(file)) {
             return new String(in.readNBytes(MOST_PEM), StandardCharsets.UTF_8);
         } catch (IOException e) {
-            String why =
-                    e instanceof NoSuchFileException ? " is missing" : " is no file that the agent's user may read";
-            throw new RefusedException(Refusal.CERTIFICATE_UNREADABLE, file + why, e);
+            String reason =
+                    e instanceof NoSuchFileException ? " is missing" : " is not a file that the agent's user can read";
+            throw new RefusedException(Refusal.CERTIFICATE_UNREADABLE, file + reason, e);
         }
     }
 
-    /** Also if the agent may not look into the folder: that has to be told, not ignored. */
+    /** Returns whether the files may exist. An unreadable directory counts too, so that the problem is reported. */
     private boolean inFiles() {
-        Path folder = files.get(0).getParent();
-        return Files.isDirectory(folder)
+        Path directory = files.get(0).getParent();
+        return Files.isDirectory(directory)
                 && !files.stream().allMatch(file -> Files.notExists(file, LinkOption.NOFOLLOW_LINKS));
     }
 
     private void requireNoFiles() throws RefusedException {
         if (inFiles()) {
             throw new RefusedException(
-                    Refusal.CERTIFICATE_IN_FILES, "They are in " + files.get(0).getParent());
+                    Refusal.CERTIFICATE_IN_FILES,
+                    "The certificate and key are in " + files.get(0).getParent());
         }
     }
 
-    private String described() {
+    private String description() {
         View now = view();
-        return "SHA-256 " + now.sha256() + ", until " + now.expiresAt() + ", for " + String.join(", ", now.names());
+        return "SHA-256 " + now.sha256() + ", valid until " + now.expiresAt() + ", for "
+                + String.join(", ", now.names());
     }
 
     private static String fingerprint(X509Certificate certificate) {
         try {
             return Sha256.hex(certificate.getEncoded());
         } catch (CertificateEncodingException e) {
-            throw new IllegalStateException("a certificate that was read cannot be written", e);
+            throw new IllegalStateException("cannot encode a certificate that was parsed successfully", e);
         }
     }
 }

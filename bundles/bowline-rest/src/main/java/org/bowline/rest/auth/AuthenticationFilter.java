@@ -28,8 +28,9 @@ import org.osgi.service.servlet.whiteboard.propertytypes.HttpWhiteboardFilterPat
 import org.osgi.service.servlet.whiteboard.propertytypes.HttpWhiteboardTarget;
 
 /**
- * In front of every route: refuses what no request may look like, finds out who sent it, and sets the {@link Client} as
- * an attribute, so that the servlet can check its role. Servlets answer nothing without it.
+ * Runs before every route. Rejects malformed requests, authenticates the sender, and stores the {@link Client} in a
+ * request attribute so that the servlet can check its role. Without that attribute, the servlet serves only
+ * {@code /health}.
  */
 @Component(service = Filter.class)
 @HttpWhiteboardFilterPattern("/*")
@@ -39,13 +40,13 @@ import org.osgi.service.servlet.whiteboard.propertytypes.HttpWhiteboardTarget;
 public final class AuthenticationFilter implements Filter {
     private static final String BEARER = "Bearer ";
 
-    /** Paths that a browser loads without the header that says so. */
+    /** Paths that a browser loads in the background but cannot send {@code X-Bowline-Unattended} for. */
     private static final Set<String> UNATTENDED =
             Set.of(RestContext.PATH + "/events", RestContext.PATH + "/leader/token.svg");
 
     /**
-     * The message of Felix's {@code ServletHandler} when a servlet was unregistered between its look-up and its call;
-     * there is no type of its own for that.
+     * The message that Felix's {@code ServletHandler} uses when a servlet is unregistered between lookup and
+     * invocation. Felix has no dedicated exception type for this case.
      */
     private static final String UNREGISTERED = "Servlet has been unregistered";
 
@@ -61,22 +62,22 @@ public final class AuthenticationFilter implements Filter {
     @Override
     public void doFilter(ServletRequest request, ServletResponse response, FilterChain chain)
             throws IOException, ServletException {
-        HttpServletRequest asked = (HttpServletRequest) request;
-        HttpServletResponse answer = (HttpServletResponse) response;
-        headers(answer);
+        HttpServletRequest httpRequest = (HttpServletRequest) request;
+        HttpServletResponse httpResponse = (HttpServletResponse) response;
+        setSecurityHeaders(httpResponse);
         try {
-            RequestRules.check(asked);
-            access.names.check(asked);
-            Client client = client(asked);
-            asked.setAttribute(Client.ATTRIBUTE, client);
+            RequestRules.check(httpRequest);
+            access.names.check(httpRequest);
+            Client client = client(httpRequest);
+            httpRequest.setAttribute(Client.ATTRIBUTE, client);
             if (client.role() != Role.ANYONE
-                    && asked.getAttribute(Client.CONNECTION) instanceof Client.Connection connection) {
+                    && httpRequest.getAttribute(Client.CONNECTION) instanceof Client.Connection connection) {
                 connection.signedIn(client.name());
             }
         } catch (RefusedException e) {
-            audit(asked, e);
-            Problem.of(e).send(answer);
-            RequestBody.linger(asked, answer);
+            audit(httpRequest, e);
+            Problem.of(e).send(httpResponse);
+            RequestBody.linger(httpRequest, httpResponse);
             return;
         }
         records.catchUp();
@@ -86,8 +87,8 @@ public final class AuthenticationFilter implements Filter {
             if (!UNREGISTERED.equals(e.getMessage())) {
                 throw e;
             }
-            Problem.of(new RefusedException(Refusal.STARTING, "Its servlet was taken away a moment ago"))
-                    .send(answer);
+            Problem.of(new RefusedException(Refusal.STARTING, "The servlet for this request has just been stopped"))
+                    .send(httpResponse);
         }
     }
 
@@ -95,22 +96,22 @@ public final class AuthenticationFilter implements Filter {
         String source = request.getRemoteAddr();
         switch (Refusal.ofCode(refused.refusal().code())) {
             case SIGN_IN_REQUIRED -> {
-                if (hasCredential(request)) { // else nobody tried anything
+                if (hasCredential(request)) { // a request without credentials is not an attempt to sign in
                     records.refusedAnonymous("session.refused", "", refused, source);
                 }
             }
             case CROSS_SITE, HOST_NAME_UNKNOWN ->
                 records.refusedAnonymous("request.refused", SignInAudit.line(request), refused, source);
             default -> {
-                // an ambiguous path or an encoded body: it reaches nothing, so it is not recorded
+                // An ambiguous path or an encoded body never reaches a route, so it is not audited.
             }
         }
     }
 
-    /** Whether there is anything behind the scheme's name. */
+    /** Returns whether the Authorization header contains anything after the scheme name. */
     private static boolean hasCredential(HttpServletRequest request) {
-        String sent = request.getHeader("Authorization");
-        return sent != null && sent.strip().indexOf(' ') > 0;
+        String authorization = request.getHeader("Authorization");
+        return authorization != null && authorization.strip().indexOf(' ') > 0;
     }
 
     private Client client(HttpServletRequest request, String name, Role role, BooleanSupplier alive) {
@@ -122,7 +123,7 @@ public final class AuthenticationFilter implements Filter {
                 refused -> records.refusedClient(actor, "request.refused", SignInAudit.line(request), refused));
     }
 
-    private static void headers(HttpServletResponse response) {
+    private static void setSecurityHeaders(HttpServletResponse response) {
         response.setHeader("Content-Security-Policy", "default-src 'none'; frame-ancestors 'none'");
         response.setHeader("X-Content-Type-Options", "nosniff");
         response.setHeader("X-Frame-Options", "DENY");
@@ -132,9 +133,9 @@ public final class AuthenticationFilter implements Filter {
     }
 
     private Client client(HttpServletRequest request) throws RefusedException {
-        String sent = request.getHeader("Authorization");
-        if (sent != null) {
-            return byToken(request, sent);
+        String authorization = request.getHeader("Authorization");
+        if (authorization != null) {
+            return byToken(request, authorization);
         }
         RequestRules.checkSite(request);
         Optional<Sessions.Session> session =
@@ -143,29 +144,29 @@ public final class AuthenticationFilter implements Filter {
             return Client.ANONYMOUS;
         }
         Sessions.Session found = session.get();
-        if (!signsIn(request)) {
+        if (!isSignIn(request)) {
             RequestRules.checkCsrf(request, found.csrf);
         }
         request.setAttribute(SessionRoutes.SESSION, found);
         return client(request, found.user.name(), found.user.role(), () -> access.sessions.alive(found));
     }
 
-    /** What a page loads without its user keeps nobody signed in. */
+    /** Returns whether this is a background request, which must not extend the session. */
     private static boolean isUnattended(HttpServletRequest request) {
         return request.getHeader("X-Bowline-Unattended") != null || UNATTENDED.contains(request.getRequestURI());
     }
 
-    /** A page that is about to sign in knows no session yet; another tab may have one. */
-    private static boolean signsIn(HttpServletRequest request) {
+    /** A sign-in request has no CSRF token yet, but may carry the session cookie of another tab. */
+    private static boolean isSignIn(HttpServletRequest request) {
         return request.getMethod().equals("POST") && request.getRequestURI().equals(RestContext.PATH + "/session");
     }
 
-    private Client byToken(HttpServletRequest request, String sent) throws RefusedException {
-        if (!sent.regionMatches(true, 0, BEARER, 0, BEARER.length())) {
-            throw new RefusedException(Refusal.SIGN_IN_REQUIRED, "Authorization has another scheme than Bearer");
+    private Client byToken(HttpServletRequest request, String authorization) throws RefusedException {
+        if (!authorization.regionMatches(true, 0, BEARER, 0, BEARER.length())) {
+            throw new RefusedException(Refusal.SIGN_IN_REQUIRED, "The Authorization header must use the Bearer scheme");
         }
         ApiTokens.ApiToken token =
-                access.tokens.check(sent.substring(BEARER.length()).strip());
-        return client(request, token.name(), token.role(), () -> access.tokens.alive(token));
+                access.tokens.check(authorization.substring(BEARER.length()).strip());
+        return client(request, token.name(), token.role(), () -> access.tokens.isValid(token));
     }
 }

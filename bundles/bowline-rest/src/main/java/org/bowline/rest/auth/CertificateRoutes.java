@@ -13,7 +13,7 @@ import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
 
-/** {@code /api/v1/certificate}: the certificate of Local UI and REST. */
+/** Serves {@code /api/v1/certificate}: the TLS certificate of the Local UI and the REST API. */
 @Component
 @RoutePaths("/certificate")
 public final class CertificateRoutes implements Routes {
@@ -35,14 +35,14 @@ public final class CertificateRoutes implements Routes {
     public List<Route> routes() {
         return List.of(
                 Route.of("GET", "/certificate", Role.VIEWER, this::show)
-                        .describedAs("Shows the certificate of the Local UI and REST.")
+                        .describedAs("Shows the certificate of the Local UI and the REST API.")
                         .returns(SiteCertificate.View.class),
                 Route.of("PUT", "/certificate", Role.ADMIN, this::install)
                         .describedAs("Installs a certificate, its chain and its key.")
                         .withBody(Installation.class)
                         .returns(SiteCertificate.View.class),
                 Route.of("DELETE", "/certificate", Role.ADMIN, this::remove)
-                        .describedAs("Returns to the host's own certificate."));
+                        .describedAs("Removes the installed certificate and reverts to the host's own."));
     }
 
     private void show(Exchange exchange) throws IOException {

@@ -22,11 +22,11 @@ import org.bowline.spi.rest.ApiJson;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The users of the group. Sign-in reads a copy, which is also on the disk, so it needs neither the leader nor the
- * group's module. Any thread may read; one at a time may write.
+ * The users of the group. Sign-in reads a local copy that is stored on disk, so it works without the leader and without
+ * the group module. Reads are thread-safe; writes must be serialised by the caller.
  */
 final class GroupUsers {
-    /** All users are one value, so that one precondition covers the rule that an admin stays. */
+    /** All users are stored under one key, so that a single precondition can guarantee that an admin remains. */
     private static final String KEY = "all";
 
     /** The users as of one revision of one group. */
@@ -37,13 +37,13 @@ final class GroupUsers {
         }
     }
 
-    private record Listed(List<User> users) {
-        Listed {
+    private record UserList(List<User> users) {
+        UserList {
             users = List.copyOf(users);
         }
     }
 
-    /** Makes the next list of users, or refuses. */
+    /** Computes the new list of users, or refuses the change. */
     interface Edit {
         List<User> apply(List<User> now) throws RefusedException;
     }
@@ -51,7 +51,7 @@ final class GroupUsers {
     private final StateFile file;
     private volatile Copy copy;
     private Copy written;
-    private volatile @Nullable Group group; // null while its module is away
+    private volatile @Nullable Group group; // null while the group module is unavailable
 
     GroupUsers(Path directory) throws IOException {
         this.file = new StateFile(directory.resolve("group-users.json"));
@@ -60,7 +60,7 @@ final class GroupUsers {
         this.written = copy;
     }
 
-    /** Tells the group's service, or that it is gone. */
+    /** Sets the group service, or null when it becomes unavailable. */
     void use(@Nullable Group service) {
         group = service;
     }
@@ -69,23 +69,28 @@ final class GroupUsers {
         return copy;
     }
 
-    /** What the group has agreed on; empty if this host does not know that now, or if the copy is newer. */
+    /** Returns the committed users, or empty if they are currently unknown or older than the local copy. */
     Optional<Copy> agreed() {
         Group now = group;
         if (now == null) {
             return Optional.empty();
         }
         GroupView view = now.view();
-        Optional<Entry<Listed>> entry = now.slice(Accounts.SLICE, Listed.class).get(KEY);
+        Optional<Entry<UserList>> entry =
+                now.slice(Accounts.SLICE, UserList.class).get(KEY);
         Copy agreed = new Copy(view.id(), entry.map(Entry::revision).orElse(0L), users(entry));
-        // A log that is read again after a start passes through older states, with users who were removed since.
+        // Replaying the log after a restart passes through older states, which may contain users who have since been
+        // removed.
         boolean older = agreed.group().equals(copy.group()) && agreed.revision() < copy.revision();
         boolean settled = view.known() && now.view().id().equals(view.id());
         return settled && !older ? Optional.of(agreed) : Optional.empty();
     }
 
-    /** Replaces the copy. It counts even if the disk fails: a removed user must not stay because the disk is full. */
-    void keep(Copy next) throws IOException {
+    /**
+     * Replaces the local copy. The new copy takes effect even if it cannot be written, so that a full disk does not
+     * keep a removed user active.
+     */
+    void save(Copy next) throws IOException {
         copy = next;
         if (!next.equals(written) && !(next.users().isEmpty() && written.users().isEmpty())) {
             file.write(ApiJson.bytes(next));
@@ -93,28 +98,29 @@ final class GroupUsers {
         }
     }
 
-    /** Commits a change. The copy has it after the next {@link #keep}. */
+    /** Commits a change. The local copy reflects it after the next {@link #save}. */
     void commit(Edit edit, Actor actor) throws IOException {
         Group now = group;
         if (now == null) {
-            throw new RefusedException(Refusal.STARTING, "The group's module is not there now");
+            throw new RefusedException(Refusal.STARTING, "The group module is currently unavailable");
         }
         RefusedException.throwIf(now.view().cannotChange(Instant.now()));
-        Slice<Listed> slice = now.slice(Accounts.SLICE, Listed.class);
+        Slice<UserList> slice = now.slice(Accounts.SLICE, UserList.class);
         Attempt.untilFresh(() -> {
-            Optional<Entry<Listed>> read = slice.get(KEY);
+            Optional<Entry<UserList>> read = slice.get(KEY);
             List<User> next = edit.apply(users(read));
             // Other hosts may have no admin of their own.
             if (next.stream().noneMatch(User::isAdmin)
                     && !(next.isEmpty() && now.view().alone())) {
-                throw new RefusedException(Refusal.ADMIN_NEEDED, "One of the group's users has to be an admin");
+                throw new RefusedException(Refusal.ADMIN_NEEDED, "At least one of the group's users must be an admin");
             }
-            Precondition same = read.map(entry -> slice.unchanged(KEY, entry)).orElse(slice.absent(KEY));
-            return now.commit(new Commit(List.of(slice.put(KEY, new Listed(next))), List.of(same), actor));
+            Precondition precondition =
+                    read.map(entry -> slice.unchanged(KEY, entry)).orElse(slice.absent(KEY));
+            return now.commit(new Commit(List.of(slice.put(KEY, new UserList(next))), List.of(precondition), actor));
         });
     }
 
-    private static List<User> users(Optional<Entry<Listed>> entry) {
-        return entry.map(there -> there.value().users()).orElse(List.of());
+    private static List<User> users(Optional<Entry<UserList>> entry) {
+        return entry.map(existing -> existing.value().users()).orElse(List.of());
     }
 }

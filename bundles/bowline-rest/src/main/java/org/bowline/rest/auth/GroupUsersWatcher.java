@@ -18,7 +18,7 @@ import org.slf4j.LoggerFactory;
 @Component(service = {})
 public final class GroupUsersWatcher {
     private static final Logger LOG = LoggerFactory.getLogger(GroupUsersWatcher.class);
-    private static final Duration AGAIN = Duration.ofSeconds(10);
+    private static final Duration RETRY_DELAY = Duration.ofSeconds(10);
 
     private final Group group;
     private final AccessControl access;
@@ -50,13 +50,13 @@ public final class GroupUsersWatcher {
     private Duration follow() {
         try {
             for (String name : access.users.followGroup()) {
-                String why = "An admin of the former group is now a user of this host, which has no other admin";
-                records.record(AuditEvent.done(Actor.SYSTEM, "user.keep", name, why));
+                String detail = "An admin of the former group is now a user of this host, which has no other admin";
+                records.record(AuditEvent.done(Actor.SYSTEM, "user.keep", name, detail));
             }
             return ReconcileLoop.IDLE;
         } catch (IOException e) {
-            LOG.warn("The group's users were not saved; tried again in {} s: {}", AGAIN.toSeconds(), e.toString());
-            return AGAIN;
+            LOG.warn("Cannot save the group's users; retrying in {} s: {}", RETRY_DELAY.toSeconds(), e.toString());
+            return RETRY_DELAY;
         }
     }
 }

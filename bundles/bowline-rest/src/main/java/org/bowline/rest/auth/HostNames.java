@@ -10,44 +10,45 @@ import org.bowline.api.identity.IpLiteral;
 import org.bowline.rest.http.ServerKeys;
 
 /**
- * By which names this host may be called: its addresses, loopback, its name, those that the operator adds, and those of
- * the site's certificate. A page that has its own name point here is thereby kept out.
+ * The names that a request may use for this host: its addresses, loopback, its host name, any configured names, and the
+ * names in the site's certificate. Rejecting all other names prevents DNS rebinding attacks.
  */
 final class HostNames {
-    private static final String LOOPBACK = plain("::1");
+    private static final String LOOPBACK = normalise("::1");
 
     private final Host host;
-    private final List<String> more;
+    private final List<String> configuredNames;
     private final ServerKeys keys;
 
-    HostNames(Host host, List<String> more, ServerKeys keys) {
+    HostNames(Host host, List<String> configuredNames, ServerKeys keys) {
         this.keys = keys;
         this.host = host;
-        this.more = more.stream().map(HostNames::plain).toList();
+        this.configuredNames =
+                configuredNames.stream().map(HostNames::normalise).toList();
     }
 
     /** @throws RefusedException {@code HOST_NAME_UNKNOWN} */
     void check(HttpServletRequest request) throws RefusedException {
-        String name = plain(request.getServerName());
-        String local = request.getLocalAddr().replaceFirst("%[^]]*", ""); // a browser cannot name an IPv6 zone
-        if (!own(name) && !name.equals(plain(local))) {
+        String name = normalise(request.getServerName());
+        String local = request.getLocalAddr().replaceFirst("%[^]]*", ""); // URLs cannot contain an IPv6 zone
+        if (!isOwnName(name) && !name.equals(normalise(local))) {
             throw new RefusedException(Refusal.HOST_NAME_UNKNOWN, "The request was for " + printable(name));
         }
     }
 
-    /** Whether this host has that name or address, written as in a URL. */
+    /** Returns whether a name or address, in URL notation, belongs to this host. */
     boolean includes(String name) {
-        return own(plain(name));
+        return isOwnName(normalise(name));
     }
 
-    private boolean own(String name) {
+    private boolean isOwnName(String name) {
         return name.equals("localhost")
                 || name.equals(LOOPBACK)
                 || name.matches("127(\\.[0-9]{1,3}){3}")
                 || name.equals(host.facts().name().toLowerCase(Locale.ROOT))
-                || more.contains(name)
+                || configuredNames.contains(name)
                 || host.facts().endpoints().stream()
-                        .anyMatch(at -> plain(at.ip()).equals(name))
+                        .anyMatch(at -> normalise(at.ip()).equals(name))
                 || isCertified(name);
     }
 
@@ -55,12 +56,12 @@ final class HostNames {
         String wildcard = name.replaceFirst("^[^.]+", "*");
         return keys.site().stream()
                 .flatMap(key -> key.names().stream())
-                .map(HostNames::plain)
+                .map(HostNames::normalise)
                 .anyMatch(certified -> certified.equals(name) || certified.equals(wildcard));
     }
 
-    /** One form of what has several: browsers shorten IPv6 addresses, Java does not. */
-    private static String plain(String name) {
+    /** Normalises a name or address. For example, browsers abbreviate IPv6 addresses, but Java does not. */
+    private static String normalise(String name) {
         boolean brackets = name.startsWith("[") && name.endsWith("]");
         String bare = brackets ? name.substring(1, name.length() - 1) : name;
         return IpLiteral.parse(bare).map(IpLiteral::of).orElseGet(() -> bare.toLowerCase(Locale.ROOT));

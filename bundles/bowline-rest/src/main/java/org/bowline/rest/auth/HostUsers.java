@@ -9,11 +9,11 @@ import org.bowline.base.file.StateFile;
 import org.bowline.spi.rest.ApiJson;
 
 /**
- * The users that this host alone has: those in its state, and the admin that the operator provisioned. Any thread may
- * read; one at a time may write.
+ * The local users of this host: the stored users and the provisioned admin. Reads are thread-safe; writes must be
+ * serialised by the caller.
  */
 final class HostUsers {
-    /** The provisioned admin with a password that was set later. It counts while the configuration has the old one. */
+    /** A changed password of the provisioned admin. It applies only while the configuration still has the original. */
     record NewPassword(User provisioned, String hash) {}
 
     private final StateFile file;
@@ -50,20 +50,20 @@ final class HostUsers {
         stored = List.copyOf(next);
     }
 
-    /** Gives the provisioned admin another password. */
+    /** Changes the password hash of the provisioned admin. */
     void storeProvisionedHash(String hash) throws IOException {
         User admin = inConfiguration.orElseThrow();
         passwordFile.write(ApiJson.bytes(new NewPassword(admin, hash)));
         provisioned = Optional.of(admin.withHash(hash));
     }
 
-    /** Stores the admins of a former group among this host's users, and remembers that they came from there. */
+    /** Adds the admins of a former group to this host's users, and records where they came from. */
     void keep(List<User> admins) throws IOException {
         keptFile.write(ApiJson.bytes(admins));
         store(Stream.concat(stored.stream(), admins.stream()).toList());
     }
 
-    /** The stored users without those who were {@link #keep kept} and have not been changed here since. */
+    /** Returns the stored users, excluding admins {@link #keep kept} from a former group and not modified since. */
     List<User> withoutKept() throws IOException {
         List<User> kept = keptFile.readOrSetAside(bytes -> List.of(ApiJson.MAPPER.readValue(bytes, User[].class)))
                 .orElse(List.of());

@@ -10,29 +10,30 @@ import org.bowline.api.Refusal;
 import org.bowline.api.RefusedException;
 
 /**
- * Which passwords may be set. As NIST SP 800-63B recommends, there are no rules about character classes. Instead,
- * zxcvbn estimates how easy a password is to guess from common words, names, dates, repeats and keyboard patterns.
+ * Decides which passwords are acceptable. As NIST SP 800-63B recommends, there are no rules about character classes.
+ * Instead, zxcvbn estimates how easy a password is to guess from common words, names, dates, repeats and keyboard
+ * patterns.
  */
 final class PasswordPolicy {
     static final int MIN_LENGTH = 12;
     static final int MAX_LENGTH = 1024;
 
-    /** 10^10 guesses, which zxcvbn recommends if an attacker may get the hash, as every linked host does. */
+    /** About 10^10 guesses, which zxcvbn recommends if an attacker may obtain the hash. Every linked host stores it. */
     private static final int MIN_SCORE = 4;
 
-    /** The estimate's time grows steeply with the length: up to 2 s for 64 crafted characters. */
+    /** Only this many characters are scored, because scoring 64 crafted characters can take up to 2 s. */
     private static final int ESTIMATED_LENGTH = 40;
 
-    /** Shorter names occur in good passwords by chance. */
+    /** Shorter names are ignored, because they can occur in good passwords by chance. */
     private static final int MIN_WORD = 4;
 
     private PasswordPolicy() {}
 
     /**
-     * Loads 10 MiB of word lists for each call, which takes about 0.1 s. Passwords are set too rarely to keep the lists
-     * in a small heap; the caller checks one password at a time.
+     * Checks a password. Each call loads 10 MiB of word lists, which takes about 0.1 s. Passwords change too rarely to
+     * justify keeping the lists in a small heap. The caller must check one password at a time.
      *
-     * @param user the name of the user who gets the password
+     * @param user the name of the user whose password this is
      * @throws RefusedException {@code PASSWORD_WEAK}; the detail never quotes the password
      */
     static void check(char[] password, String user) throws RefusedException {

@@ -6,24 +6,24 @@ import java.security.SecureRandom;
 import java.util.Base64;
 import org.bowline.base.hash.Sha256;
 
-/** Makes random secrets, and the SHA-256 by which they are stored. */
+/** Generates random secrets, and hashes them for storage. */
 final class RandomSecrets {
     private static final int BYTES = 32;
     private static final SecureRandom RANDOM = new SecureRandom();
 
-    /** Without letters and digits that look alike. */
+    /** An alphabet without letters and digits that are easily confused. */
     private static final String READABLE = "abcdefghjkmnpqrstuvwxyz23456789";
 
     private RandomSecrets() {}
 
-    /** 256 random bits, fit for a header, a cookie or a URL. */
+    /** Returns 256 random bits, encoded for use in a header, a cookie or a URL. */
     static String random() {
         byte[] bytes = new byte[BYTES];
         RANDOM.nextBytes(bytes);
         return Base64.getUrlEncoder().withoutPadding().encodeToString(bytes);
     }
 
-    /** Four groups of four letters for people to type, 79 bits. */
+    /** Returns a code that is easy to type: four groups of four characters, with 79 bits of entropy. */
     static String readable() {
         StringBuilder code = new StringBuilder();
         for (int i = 0; i < 16; i++) {
@@ -33,12 +33,12 @@ final class RandomSecrets {
         return code.toString();
     }
 
-    /** The SHA-256 of the text's UTF-8, as 64 lower-case hex digits. */
+    /** Returns the SHA-256 hash of the UTF-8 text as 64 lower-case hex digits. */
     static String sha256(String text) {
         return Sha256.hex(text.getBytes(StandardCharsets.UTF_8));
     }
 
-    /** Whether two texts are the same, in a time that does not tell where they differ. */
+    /** Compares two strings in constant time. */
     static boolean same(String one, String other) {
         return MessageDigest.isEqual(one.getBytes(StandardCharsets.UTF_8), other.getBytes(StandardCharsets.UTF_8));
     }

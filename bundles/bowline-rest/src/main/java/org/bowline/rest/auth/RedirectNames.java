@@ -6,7 +6,10 @@ import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Deactivate;
 import org.osgi.service.component.annotations.Reference;
 
-/** Gives {@link HostNames} to the redirect from plain HTTP. The listener cannot depend on them: it starts earlier. */
+/**
+ * Supplies the {@link HostNames} to the HTTP-to-HTTPS redirect. The listener cannot depend on them directly, because it
+ * starts earlier.
+ */
 @Component(service = {})
 public final class RedirectNames {
     private final JettyTuning jetty;

@@ -21,11 +21,11 @@ import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
 
-/** {@code /api/v1/session}: signs in, tells who is signed in, changes their password, signs out. */
+/** Serves {@code /api/v1/session}: sign-in, sign-out, the current user, and password changes. */
 @Component
 @RoutePaths("/session")
 public final class SessionRoutes implements Routes {
-    /** The attribute of a request that holds the session of a browser. */
+    /** The request attribute that holds the browser's session. */
     static final String SESSION = "org.bowline.rest.session";
 
     private static final String PASSWORD = "user.password";
@@ -44,7 +44,7 @@ public final class SessionRoutes implements Routes {
         }
     }
 
-    /** An API token has neither id nor csrf. */
+    /** For an API token, {@code id} and {@code csrf} are empty. */
     private record SessionView(String id, String user, String role, String csrf) {
         static SessionView of(Sessions.Session session) {
             return new SessionView(
@@ -96,7 +96,7 @@ public final class SessionRoutes implements Routes {
         exchange.respond(SessionView.of(session));
     }
 
-    /** All sessions of the user end with the old password, so this browser gets a new one. */
+    /** Changing the password ends all of the user's sessions, so this browser is given a new one. */
     private void changePassword(Exchange exchange) throws IOException {
         if (!(ServletExchange.of(exchange).request().getAttribute(SESSION) instanceof Sessions.Session session)) {
             throw Exchange.invalid("An API token has no password");
@@ -123,10 +123,10 @@ public final class SessionRoutes implements Routes {
             access.byUser.failed(user);
             RefusedException refused =
                     new RefusedException(Refusal.SIGN_IN_FAILED, "No user of this host has that name and password");
-            records.refusedAnonymous("session.refused", access.users.told(user), refused, source);
+            records.refusedAnonymous("session.refused", access.users.loggableName(user), refused, source);
             throw refused;
         }
-        // The failures of the address stay: a viewer could else clear them between guesses at the admin's password.
+        // Keep the address's failure count. Otherwise a viewer could reset it between guesses at the admin's password.
         access.byUser.succeeded(user);
         access.addresses.add(user, source);
         return found.get();
@@ -145,12 +145,15 @@ public final class SessionRoutes implements Routes {
         Duration wait = bySource.compareTo(byUser) > 0 ? bySource : byUser;
         if (wait.compareTo(Duration.ZERO) > 0) {
             RefusedException refused = throttled(exchange, wait);
-            records.refusedAnonymous("session.refused", access.users.told(user), refused, source);
+            records.refusedAnonymous("session.refused", access.users.loggableName(user), refused, source);
             throw refused;
         }
     }
 
-    /** For routes that check a secret: answers only so many requests at once, each when its whole body is there. */
+    /**
+     * Wraps a handler that checks a secret. Limits the number of concurrent requests, and admits a request only after
+     * its whole body has arrived.
+     */
     static Route.Handler limited(AccessControl access, Route.Handler handler) {
         return exchange -> {
             String source = exchange.remoteAddress();
@@ -160,25 +163,28 @@ public final class SessionRoutes implements Routes {
                 throw throttled(exchange, Duration.ofSeconds(1));
             }
             try {
-                answerOnOpenConnection(exchange, handler);
+                handleKeepingConnectionOpen(exchange, handler);
             } finally {
                 access.unauthenticated.leave(source, known);
             }
         };
     }
 
-    /** A password takes long to check. In a crowd its connection would be the oldest by then, and be closed. */
-    private static void answerOnOpenConnection(Exchange exchange, Route.Handler handler) throws IOException {
-        Subscription kept = ServletExchange.of(exchange).request().getAttribute(Client.CONNECTION)
+    /**
+     * Keeps the connection open during the slow password check. Under load, it would otherwise be evicted as the oldest
+     * anonymous connection.
+     */
+    private static void handleKeepingConnectionOpen(Exchange exchange, Route.Handler handler) throws IOException {
+        Subscription keepOpen = ServletExchange.of(exchange).request().getAttribute(Client.CONNECTION)
                         instanceof Client.Connection connection
                 ? connection.keepOpen().orElseThrow(() -> throttled(exchange, Duration.ofSeconds(1)))
                 : () -> {};
-        try (kept) {
+        try (keepOpen) {
             handler.handle(exchange);
         }
     }
 
-    /** A refusal that tells how long to wait. */
+    /** Sets {@code Retry-After} and returns a refusal that states how long to wait. */
     static RefusedException throttled(Exchange exchange, Duration wait) {
         long seconds = Math.max(1, (wait.toMillis() + 999) / 1000);
         exchange.setHeader("Retry-After", Long.toString(seconds));

@@ -12,34 +12,34 @@ import java.util.function.LongSupplier;
 import org.bowline.api.rest.Accounts.SessionRow;
 
 /**
- * Who is signed in. Kept in memory alone: a restart signs everybody out. A session ends after 15 minutes without a
- * request and after 8 hours in any case, by the monotonic clock. It also ends when its user is removed, or gets another
- * role or password. Safe for use by any thread.
+ * The active browser sessions. They are held only in memory, so a restart signs everyone out. A session expires after
+ * 15 minutes without a request, and after 8 hours at the latest, measured with the monotonic clock. It also ends when
+ * its user is removed or the user's role or password changes. Thread-safe.
  */
 final class Sessions {
     static final Duration IDLE = Duration.ofMinutes(15);
     static final Duration ABSOLUTE = Duration.ofHours(8);
-    private static final int MAX = 50; // of one user, whose oldest gives way
+    private static final int MAX = 50; // per user; the oldest session is evicted
     private static final int ID_LENGTH = 12;
 
-    /** One browser that is signed in; {@code csrf} proves that a request comes from its page. */
+    /** A signed-in browser. The {@code csrf} token proves that a request comes from the Local UI. */
     static final class Session {
         final User user;
         final String csrf = RandomSecrets.random();
         private final String key;
         private final String source;
-        private final long began;
-        private volatile long used;
+        private final long createdAt;
+        private volatile long lastUsed;
 
         private Session(String key, User user, String source, long now) {
             this.key = key;
             this.user = user;
             this.source = source;
-            this.began = now;
-            this.used = now;
+            this.createdAt = now;
+            this.lastUsed = now;
         }
 
-        /** Names it without telling its secret. */
+        /** Returns an identifier that does not reveal the secret. */
         String id() {
             return key.substring(0, ID_LENGTH);
         }
@@ -57,51 +57,51 @@ final class Sessions {
     }
 
     /**
-     * Begins a session.
+     * Starts a session.
      *
-     * @param secret for the cookie; only its hash is kept
+     * @param secret the cookie value; only its hash is stored
      * @param source the IP address of the browser
      */
     synchronized Session begin(String secret, User user, String source) {
-        List<Session> own = open().stream()
+        List<Session> userSessions = open().stream()
                 .filter(session -> session.user.name().equals(user.name()))
                 .toList();
-        if (own.size() >= MAX) {
-            byHash.remove(own.get(0).key);
+        if (userSessions.size() >= MAX) {
+            byHash.remove(userSessions.get(0).key);
         }
         Session session = new Session(RandomSecrets.sha256(secret), user, source, nanos.getAsLong());
         byHash.put(session.key, session);
         return session;
     }
 
-    /** The session of that secret; using it keeps it from idling out. */
+    /** Returns the session with the given secret, and resets its idle timer. */
     synchronized Optional<Session> use(String secret) {
         Optional<Session> session = of(secret);
-        session.ifPresent(found -> found.used = nanos.getAsLong());
+        session.ifPresent(found -> found.lastUsed = nanos.getAsLong());
         return session;
     }
 
-    /** The session of that secret, without using it. */
+    /** Returns the session with the given secret, without resetting its idle timer. */
     synchronized Optional<Session> of(String secret) {
         return Optional.ofNullable(byHash.get(RandomSecrets.sha256(secret))).filter(this::alive);
     }
 
-    /** Whether that session is still good, without using it. */
+    /** Returns whether the session is still valid, without resetting its idle timer. */
     synchronized boolean alive(Session session) {
         long now = nanos.getAsLong();
-        boolean inTime = now - session.used < IDLE.toNanos() && now - session.began < ABSOLUTE.toNanos();
-        if (!inTime || !users.find(session.user.name()).equals(Optional.of(session.user))) {
+        boolean unexpired = now - session.lastUsed < IDLE.toNanos() && now - session.createdAt < ABSOLUTE.toNanos();
+        if (!unexpired || !users.find(session.user.name()).equals(Optional.of(session.user))) {
             byHash.remove(session.key);
         }
         return byHash.containsKey(session.key);
     }
 
-    /** Signs out, and tells whom; empty if nobody was signed in by that secret. */
+    /** Ends the session with the given secret. Returns the user name, or empty if there is no such session. */
     synchronized Optional<String> end(String secret) {
         return Optional.ofNullable(byHash.remove(RandomSecrets.sha256(secret))).map(session -> session.user.name());
     }
 
-    /** Ends the session of that id, and tells whose it was; empty if there is none. */
+    /** Ends the session with the given id. Returns the user name, or empty if there is no such session. */
     synchronized Optional<String> endById(String id) {
         Optional<Session> found =
                 open().stream().filter(session -> session.id().equals(id)).findFirst();
@@ -109,10 +109,11 @@ final class Sessions {
         return found.map(session -> session.user.name());
     }
 
-    /** The oldest first. */
+    /** Returns the active sessions, oldest first. */
     synchronized List<SessionRow> rows() {
         return open().stream()
-                .map(one -> new SessionRow(one.id(), one.user.name(), one.source, time(one.began), time(one.used)))
+                .map(one ->
+                        new SessionRow(one.id(), one.user.name(), one.source, time(one.createdAt), time(one.lastUsed)))
                 .toList();
     }
 
@@ -120,7 +121,7 @@ final class Sessions {
         return clock.instant().minusNanos(nanos.getAsLong() - nanoTime).truncatedTo(ChronoUnit.SECONDS);
     }
 
-    /** The oldest first; drops those that have ended. */
+    /** Removes expired sessions and returns the rest, oldest first. */
     private List<Session> open() {
         return List.copyOf(byHash.values()).stream().filter(this::alive).toList();
     }

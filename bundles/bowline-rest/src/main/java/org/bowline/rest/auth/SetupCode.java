@@ -11,8 +11,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Proves in the first run that whoever sets this host up can read its files or its log. It has no timer, stays the same
- * between starts, and is gone once the host has a user.
+ * The code that proves, during initial setup, that the user can read this host's files or log. It does not expire,
+ * survives restarts, and is deleted once the host has a user.
  */
 final class SetupCode {
     private static final Logger LOG = LoggerFactory.getLogger(SetupCode.class);
@@ -25,7 +25,7 @@ final class SetupCode {
         this.file = file;
     }
 
-    /** Makes it exist while it is needed, and ends it otherwise. */
+    /** Creates the code if it is needed, and deletes it otherwise. */
     void needed(boolean needed) throws IOException {
         if (needed && code == null) {
             show();
@@ -35,35 +35,35 @@ final class SetupCode {
         }
     }
 
-    /** Makes it, or takes the one that is there, and tells it in the log. */
+    /** Loads or generates the code, and logs it. */
     private void show() throws IOException {
-        Optional<String> there = file.readOrDrop(SetupCode::parse);
-        String shown = there.orElseGet(RandomSecrets::readable);
-        if (there.isEmpty()) {
+        Optional<String> stored = file.readOrDrop(SetupCode::parse);
+        String shown = stored.orElseGet(RandomSecrets::readable);
+        if (stored.isEmpty()) {
             file.write((shown + "\n").getBytes(StandardCharsets.US_ASCII));
         }
         code = shown;
-        boolean logIsPrivate = System.getProperty("bowline.launcher") != null; // anybody may read a stock Karaf's log
+        boolean logIsPrivate = System.getProperty("bowline.launcher") != null; // a stock Karaf's log is world-readable
         LOG.info(
-                "First run: set this host up in its Local UI with the setup code {}",
+                "First run: set up this host in its Local UI with the setup code {}",
                 logIsPrivate ? shown : "in " + file.path());
     }
 
     private static String parse(byte[] bytes) throws IOException {
         String text = new String(bytes, StandardCharsets.US_ASCII);
         if (!text.matches("[a-z0-9]{4}(-[a-z0-9]{4}){3}\n")) {
-            throw new IOException("no setup code");
+            throw new IOException("the file does not contain a valid setup code");
         }
         return text.strip();
     }
 
-    /** Whether that is it; case, spaces and dashes do not matter. */
-    boolean is(String tried) {
+    /** Returns whether the input matches the code, ignoring case, spaces and hyphens. */
+    boolean is(String input) {
         String now = code;
-        return now != null && RandomSecrets.same(letters(now), letters(tried));
+        return now != null && RandomSecrets.same(normalise(now), normalise(input));
     }
 
-    private static String letters(String text) {
+    private static String normalise(String text) {
         return text.toLowerCase(Locale.ROOT).replace("-", "").replace(" ", "").strip();
     }
 }

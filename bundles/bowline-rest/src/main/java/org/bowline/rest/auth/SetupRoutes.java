@@ -18,7 +18,7 @@ import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
 
-/** {@code /api/v1/setup}: which host this is, what to read before signing in, and in the first run its first admin. */
+/** Serves {@code /api/v1/setup}: the host's name, the sign-in banner, and the creation of the first admin. */
 @Component
 @RoutePaths("/setup")
 public final class SetupRoutes implements Routes {
@@ -58,8 +58,8 @@ public final class SetupRoutes implements Routes {
                 Route.of("GET", "/setup", Role.ANYONE, this::show)
                         .describedAs("Shows the host's name, and whether it needs its first admin.")
                         .returns(SetupView.class),
-                Route.of("POST", "/setup", Role.ANYONE, SessionRoutes.limited(access, this::recorded))
-                        .describedAs("Creates the first admin; requires the setup code.")
+                Route.of("POST", "/setup", Role.ANYONE, SessionRoutes.limited(access, this::setUpAndAudit))
+                        .describedAs("Creates the first admin. Requires the setup code.")
                         .withBody(FirstAdmin.class));
     }
 
@@ -68,14 +68,14 @@ public final class SetupRoutes implements Routes {
         exchange.respond(new SetupView(!access.users.any(), host, banner.text()));
     }
 
-    private void recorded(Exchange exchange) throws IOException {
+    private void setUpAndAudit(Exchange exchange) throws IOException {
         FirstAdmin first = exchange.body(FirstAdmin.class);
         String name = first.name().strip();
         String source = exchange.remoteAddress();
         try {
             setUp(exchange, first);
         } catch (RefusedException e) {
-            records.refusedAnonymous(ACTION, access.users.told(name), e, source);
+            records.refusedAnonymous(ACTION, access.users.loggableName(name), e, source);
             throw e;
         }
         records.record(AuditEvent.done(new Actor(name, "rest"), ACTION, name, "First admin, from " + source));
@@ -83,7 +83,7 @@ public final class SetupRoutes implements Routes {
 
     private void setUp(Exchange exchange, FirstAdmin first) throws IOException {
         if (access.users.any()) {
-            throw new RefusedException(Refusal.SETUP_DONE, "This host has a user");
+            throw new RefusedException(Refusal.SETUP_DONE, "This host already has a user");
         }
         String source = exchange.remoteAddress();
         Duration wait = access.bySource.wait(source);
@@ -92,7 +92,8 @@ public final class SetupRoutes implements Routes {
         }
         if (!access.setup.is(first.code())) {
             access.bySource.failed(source);
-            throw new RefusedException(Refusal.SETUP_CODE_WRONG, "It is another than the one in data/ui/setup-code");
+            throw new RefusedException(
+                    Refusal.SETUP_CODE_WRONG, "The code does not match the one in data/ui/setup-code");
         }
         access.users.addFirst(first.name().strip(), first.password().toCharArray(), exchange.actor());
     }

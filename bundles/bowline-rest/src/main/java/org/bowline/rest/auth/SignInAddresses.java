@@ -4,11 +4,11 @@ import java.util.LinkedHashSet;
 import java.util.Set;
 
 /**
- * From which addresses users have signed in since the agent started. Limits for anonymous clients spare these
- * addresses, or anybody on the LAN could keep users out. Safe for use by any thread.
+ * The addresses from which users have signed in since the agent started. They are exempt from the limits for anonymous
+ * clients; otherwise anyone on the LAN could lock users out. Thread-safe.
  */
 final class SignInAddresses {
-    private static final int MAX = 1000; // the one used longest ago is forgotten
+    private static final int MAX = 1000; // the least recently used entry is evicted
 
     private record SignIn(String user, String source) {}
 
@@ -23,12 +23,12 @@ final class SignInAddresses {
         }
     }
 
-    /** Whether that user signed in from there. */
+    /** Returns whether the user has signed in from the given address. */
     synchronized boolean has(String user, String source) {
         return signIns.contains(new SignIn(user, source));
     }
 
-    /** Whether anybody signed in from there. */
+    /** Returns whether any user has signed in from the given address. */
     synchronized boolean has(String source) {
         return signIns.stream().anyMatch(signIn -> signIn.source().equals(source));
     }

@@ -21,23 +21,23 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Tells the audit what this module itself decides: who signs in, who is kept out. It outlives the audit's module, or an
- * update of it would sign everybody out; what happens meanwhile waits here. Safe for use by any thread; a record waits
- * for the disk.
+ * Writes this module's own events, such as sign-ins and refusals, to the audit log. The audit module is an optional
+ * dependency, because updating it would otherwise sign everyone out. Events are queued while it is unavailable.
+ * Thread-safe; recording blocks on disk I/O.
  */
 @Component(service = SignInAudit.class)
 public final class SignInAudit {
     private static final Logger LOG = LoggerFactory.getLogger(SignInAudit.class);
-    private static final int MOST_WAITING = 500;
+    private static final int MAX_QUEUED = 500;
 
     /**
-     * Refusals that are told in a minute, of one action, cause and source. Of those the audit folds what is the same;
-     * this is for what is not.
+     * The maximum number of refusals recorded per minute for each action, cause and source. The audit log merges
+     * identical refusals itself; this limit covers those that differ.
      */
-    private static final int MOST_REFUSALS = 60;
+    private static final int MAX_REFUSALS = 60;
 
     private static final Actor ANONYMOUS = new Actor("anybody", "rest");
-    private static final int MOST_NAME = 64; // characters
+    private static final int MAX_NAME = 64; // characters
 
     @Reference(policy = ReferencePolicy.DYNAMIC, cardinality = ReferenceCardinality.MULTIPLE)
     volatile List<Audit> audits = List.of();
@@ -45,7 +45,7 @@ public final class SignInAudit {
     private final Clock clock;
     private final AuditRateLimiter anonymous;
     private final AuditRateLimiter clients;
-    private final Queue<AuditEvent> waiting = new ArrayDeque<>(); // guarded by this
+    private final Queue<AuditEvent> queue = new ArrayDeque<>(); // guarded by this
 
     @Activate // wiring only
     public SignInAudit() {
@@ -54,95 +54,96 @@ public final class SignInAudit {
 
     SignInAudit(Clock clock) {
         this.clock = clock;
-        this.anonymous = new AuditRateLimiter(clock, MOST_REFUSALS);
-        this.clients = new AuditRateLimiter(clock, MOST_REFUSALS);
+        this.anonymous = new AuditRateLimiter(clock, MAX_REFUSALS);
+        this.clients = new AuditRateLimiter(clock, MAX_REFUSALS);
     }
 
     /** Records an action of a user. */
     public void record(AuditEvent event) {
         catchUp();
-        List<Audit> there = audits;
-        if (there.isEmpty()) {
-            keep(event);
+        List<Audit> available = audits;
+        if (available.isEmpty()) {
+            enqueue(event);
         } else {
-            there.get(0).record(event);
+            available.get(0).record(event);
         }
     }
 
     /** A change that is audited. */
     public interface AuditedChange {
-        /** Makes it, and returns the detail for the audit. */
-        String make() throws IOException;
+        /** Performs the change and returns the detail for the audit record. */
+        String perform() throws IOException;
     }
 
-    /** Makes a change, and records that it was done, or why not. */
+    /** Performs a change and records whether it succeeded or why it failed. */
     public void audited(Actor actor, String action, String subject, AuditedChange change) throws IOException {
         try {
-            record(AuditEvent.done(actor, action, clean(subject), change.make()));
+            record(AuditEvent.done(actor, action, clean(subject), change.perform()));
         } catch (IOException e) {
             record(AuditEvent.failed(actor, action, clean(subject), e));
             throw e;
         }
     }
 
-    /** Records a refusal that anybody on the LAN can cause. */
+    /** Records a refusal of an anonymous client. Anyone on the LAN can trigger these. */
     void refusedAnonymous(String action, String subject, RefusedException refused, String source) {
-        int held = anonymous.pass(action, refused.refusal().code(), source);
-        refused(held, ANONYMOUS, action, subject, refused, ", from " + source);
+        int suppressed = anonymous.pass(action, refused.refusal().code(), source);
+        refused(suppressed, ANONYMOUS, action, subject, refused, ", from " + source);
     }
 
-    /** Records that somebody who is signed in may not do that. */
+    /** Records a refusal of an authenticated client. */
     void refusedClient(Actor actor, String action, String subject, RefusedException refused) {
-        int held = clients.pass(action, refused.refusal().code(), actor.name());
-        refused(held, actor, action, subject, refused, "");
+        int suppressed = clients.pass(action, refused.refusal().code(), actor.name());
+        refused(suppressed, actor, action, subject, refused, "");
     }
 
-    private void refused(int held, Actor actor, String action, String subject, RefusedException refused, String from) {
-        if (held < 0) {
+    private void refused(
+            int suppressed, Actor actor, String action, String subject, RefusedException refused, String from) {
+        if (suppressed < 0) {
             return;
         }
-        String more = held == 0 ? "" : "; " + held + " more before it were not written";
+        String more = suppressed == 0 ? "" : "; " + suppressed + " earlier refusals were not recorded";
         String detail = refused.detail() + from + more;
         record(AuditEvent.refused(
                 actor, action, clean(subject), refused.refusal().code(), detail));
     }
 
-    /** Writes what waited for the audit's module, if it is back. */
+    /** Writes any queued events if the audit module is available again. */
     void catchUp() {
-        List<Audit> there = audits;
-        if (there.isEmpty()) {
+        List<Audit> available = audits;
+        if (available.isEmpty()) {
             return;
         }
         for (AuditEvent event = next(); event != null; event = next()) {
-            there.get(0).record(event);
+            available.get(0).record(event);
         }
     }
 
-    /** Method and path of a request; the query may hold what is not for a log. */
+    /** Returns the method and path of a request. The query is omitted because it may contain sensitive data. */
     static String line(HttpServletRequest request) {
         return request.getMethod() + " " + request.getRequestURI();
     }
 
-    /** What anybody typed, fit for a log: cut, and without anything that is not printable. */
+    /** Makes untrusted input safe to log by truncating it and replacing unprintable characters. */
     static String clean(String text) {
-        String cut = text.length() > MOST_NAME ? text.substring(0, MOST_NAME) + "…" : text;
+        String cut = text.length() > MAX_NAME ? text.substring(0, MAX_NAME) + "…" : text;
         return cut.replaceAll("[^\\p{L}\\p{N}\\p{P}\\p{Sm}\\p{Sc}… ]", "?");
     }
 
     private synchronized @Nullable AuditEvent next() {
-        return waiting.poll();
+        return queue.poll();
     }
 
-    private synchronized void keep(AuditEvent event) {
-        if (waiting.size() >= MOST_WAITING) {
+    private synchronized void enqueue(AuditEvent event) {
+        if (queue.size() >= MAX_QUEUED) {
             LOG.warn(
-                    "The audit is away; {} of {} is not recorded",
+                    "The audit log is unavailable and the queue is full; dropping the action {} by {}",
                     event.action(),
                     event.actor().name());
             return;
         }
         String detail = event.detail() + ", at " + clock.instant().truncatedTo(ChronoUnit.SECONDS);
-        waiting.add(
+        queue.add(
                 new AuditEvent(event.actor(), event.action(), event.subject(), event.outcome(), event.cause(), detail));
     }
 }

@@ -5,12 +5,12 @@ import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Modified;
 
 /**
- * What everybody reads before signing in: the group's setting {@code bowline.banner}. It changes without anything else
- * being made anew. Safe for use by any thread.
+ * The banner on the sign-in page, from the group setting {@code bowline.banner}. Changing it does not restart any other
+ * component. Thread-safe.
  */
 @Component(service = SignInBanner.class, configurationPid = "bowline.banner")
 public final class SignInBanner {
-    /** The setting's field. */
+    /** The configuration of the banner. */
     @interface Config {
         String text() default "";
     }
@@ -23,7 +23,7 @@ public final class SignInBanner {
         text = config.text();
     }
 
-    /** Empty if there is none. */
+    /** Returns the banner text, or an empty string if there is none. */
     String text() {
         return text;
     }

@@ -6,12 +6,12 @@ import java.util.Map;
 import java.util.function.LongSupplier;
 
 /**
- * Slows guessing down: after some failures under a key each further one doubles the wait until the next try, up to a
- * limit. Nobody is ever locked out, and one success forgets all. Safe for use by any thread.
+ * Slows down password guessing. After a number of failures for a key, each further failure doubles the delay before the
+ * next attempt, up to a limit. A key is never locked out permanently, and a success resets its count. Thread-safe.
  */
 final class SignInThrottle {
-    private static final int MAX_KEYS = 4096; // the one failed longest ago is forgotten
-    private static final Duration FORGET = Duration.ofMinutes(15);
+    private static final int MAX_KEYS = 4096; // the key with the oldest last failure is evicted
+    private static final Duration RESET_AFTER = Duration.ofMinutes(15);
 
     private record Failures(int count, long last) {}
 
@@ -21,9 +21,11 @@ final class SignInThrottle {
     private final Map<String, Failures> byKey = new LinkedHashMap<>(); // guarded by this
 
     /**
+     * Creates a throttle.
+     *
      * @param nanos the monotonic clock
-     * @param free failures that cost nothing
-     * @param limit of one wait
+     * @param free the number of failures after which delays begin
+     * @param limit the maximum delay
      */
     SignInThrottle(LongSupplier nanos, int free, Duration limit) {
         this.nanos = nanos;
@@ -31,7 +33,7 @@ final class SignInThrottle {
         this.limit = limit;
     }
 
-    /** How long to wait until the next try; zero or less if it may come now. */
+    /** Returns how long to wait before the next attempt, or zero or less if it is allowed now. */
     synchronized Duration wait(String key) {
         Failures failures = byKey.get(key);
         if (failures == null || failures.count() < free) {
@@ -46,7 +48,7 @@ final class SignInThrottle {
     synchronized void failed(String key) {
         long now = nanos.getAsLong();
         Failures before = byKey.remove(key);
-        boolean fresh = before == null || now - before.last() > FORGET.toNanos();
+        boolean fresh = before == null || now - before.last() > RESET_AFTER.toNanos();
         byKey.put(key, new Failures(fresh ? 1 : before.count() + 1, now));
         if (byKey.size() > MAX_KEYS) {
             byKey.remove(byKey.keySet().iterator().next());

@@ -4,20 +4,20 @@ import java.util.Objects;
 import org.bowline.spi.rest.Role;
 
 /**
- * Somebody who can sign in on this host.
+ * A user who can sign in on this host.
  *
- * @param name what they sign in with
- * @param role what they may do
- * @param hash of their password, in the PHC string format
+ * @param name the user name
+ * @param role the user's role
+ * @param hash the password hash, in the PHC string format
  */
 record User(String name, Role role, String hash) {
-    /** Letters that a name may have at most. */
+    /** The maximum length of a user name, in characters. */
     static final int MAX_NAME = 64;
 
     User {
         if (name.isBlank() || name.length() > MAX_NAME || name.chars().anyMatch(c -> c < ' ')) {
             throw new IllegalArgumentException(
-                    "user name of " + name.length() + " characters, expected 1 to " + MAX_NAME);
+                    "a user name must have 1 to " + MAX_NAME + " printable characters; its length is " + name.length());
         }
         Objects.requireNonNull(role, "role");
         Objects.requireNonNull(hash, "hash");
@@ -35,7 +35,7 @@ record User(String name, Role role, String hash) {
         return new User(name, role, other);
     }
 
-    /** Without the hash. */
+    /** Omits the password hash. */
     @Override
     public String toString() {
         return "user " + name + ", " + role.word();

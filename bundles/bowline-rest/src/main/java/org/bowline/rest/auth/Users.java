@@ -18,57 +18,57 @@ import org.bowline.api.rest.Accounts.UserScope;
 import org.bowline.spi.rest.Role;
 
 /**
- * Who can sign in on this host: its own users, and those of the group whose names it does not have itself. The setup
- * code exists while there is nobody. Safe for use by any thread; what reads never waits for a change.
+ * All users who can sign in on this host: its local users and the group's users. A local user hides a group user with
+ * the same name. The setup code exists only while there are no users. Thread-safe; reads never block.
  */
 final class Users {
-    /** Users of a host, and of a group. */
+    /** The maximum number of users of a host, and of a group. */
     static final int MAX = 200;
 
-    /** The hash that a password is checked against if there is no such user, so that it takes as long. */
-    private static final String NOBODY = "$argon2id$nobody";
+    /** A dummy hash that is checked for unknown users, so that the response time does not reveal which users exist. */
+    private static final String DUMMY_HASH = "$argon2id$nobody";
 
-    /** A name is a part of a path in REST, and has no blank at its ends. */
+    /** A name must be usable as a segment of a REST path, and must not start or end with a space. */
     private static final Pattern NAME = Pattern.compile("(?!\\.{1,2}$| )[^/\\\\%;]*[^/\\\\%; ]");
 
-    private final HostUsers own; // written under this
-    private final GroupUsers shared; // written under this
-    private final SetupCode setup; // written under this
+    private final HostUsers local; // writes are guarded by this
+    private final GroupUsers shared; // writes are guarded by this
+    private final SetupCode setup; // writes are guarded by this
     private final Passwords passwords;
 
-    Users(HostUsers own, GroupUsers shared, SetupCode setup, Passwords passwords) throws IOException {
-        this.own = own;
+    Users(HostUsers local, GroupUsers shared, SetupCode setup, Passwords passwords) throws IOException {
+        this.local = local;
         this.shared = shared;
         this.setup = setup;
         this.passwords = passwords;
         setup.needed(!any());
     }
 
-    /** Whether anybody can sign in. */
+    /** Returns whether at least one user exists. */
     boolean any() {
         return !all().isEmpty();
     }
 
-    /** The user who signs in with that name. */
+    /** Returns the user with the given name. */
     Optional<User> find(String name) {
-        return ranked(own.stored(), shared.copy().users())
+        return byPrecedence(local.stored(), shared.copy().users())
                 .filter(user -> user.name().equals(name))
                 .findFirst();
     }
 
-    /** The user of that name and password; takes the same time for a name that is not there. */
+    /** Returns the user if the password is correct. Takes the same time whether or not the user exists. */
     Optional<User> check(String name, char[] password) {
         Optional<User> user = find(name);
-        String hash = user.map(User::hash).orElse(NOBODY);
-        boolean right = password.length <= PasswordPolicy.MAX_LENGTH && passwords.matches(password, hash);
-        return right ? user : Optional.empty();
+        String hash = user.map(User::hash).orElse(DUMMY_HASH);
+        boolean matches = password.length <= PasswordPolicy.MAX_LENGTH && passwords.matches(password, hash);
+        return matches ? user : Optional.empty();
     }
 
     /**
-     * What a log may say of a name that did not get in: people type a password in its place, so only the name of a user
-     * is told.
+     * Returns a name that is safe to log. Users sometimes type their password into the name field, so only the names of
+     * existing users are returned.
      */
-    String told(String typed) {
+    String loggableName(String typed) {
         return find(typed).map(User::name).orElse("unknown user");
     }
 
@@ -83,28 +83,29 @@ final class Users {
     }
 
     /**
-     * Makes the first admin.
+     * Creates the first admin.
      *
      * @throws RefusedException {@code SETUP_DONE}, {@code PASSWORD_WEAK}, {@code USER_NAME_INVALID}
      */
     synchronized void addFirst(String name, char[] password, Actor actor) throws IOException {
         if (any()) {
-            throw new RefusedException(Refusal.SETUP_DONE, "This host has a user");
+            throw new RefusedException(Refusal.SETUP_DONE, "This host already has a user");
         }
         add(name, Role.ADMIN, UserScope.HOST, password, actor);
     }
 
     synchronized void add(String name, Role role, UserScope scope, char[] password, Actor actor) throws IOException {
         if (!DisplayName.isValid(name, User.MAX_NAME) || !NAME.matcher(name).matches()) {
-            throw new RefusedException(Refusal.USER_NAME_INVALID, "It is " + SignInAudit.clean(name));
+            throw new RefusedException(Refusal.USER_NAME_INVALID, "The requested name is " + SignInAudit.clean(name));
         }
         User user = new User(name, role, hash(name, password));
         edit(scope, actor, now -> {
             if (has(now, name) || find(name).isPresent()) {
-                throw new RefusedException(Refusal.USER_EXISTS, name + " can sign in here already");
+                throw new RefusedException(Refusal.USER_EXISTS, "A user named " + name + " already exists");
             }
             if (now.size() >= MAX) {
-                throw new RefusedException(Refusal.REQUEST_INVALID, "There are " + MAX + " users; remove some first");
+                throw new RefusedException(
+                        Refusal.REQUEST_INVALID, "The limit of " + MAX + " users has been reached. Remove one first");
             }
             return Stream.concat(now.stream(), Stream.of(user)).toList();
         });
@@ -115,17 +116,18 @@ final class Users {
     }
 
     /**
-     * Changes the password of a user who has just proved the old one; refused if an admin has reset it meanwhile.
+     * Changes the password of a user who has just entered the old one. Refused if an admin changed the user in the
+     * meantime.
      *
      * @return the user with the new password
      */
-    synchronized User changePassword(User proved, char[] password, Actor actor) throws IOException {
-        if (!find(proved.name()).equals(Optional.of(proved))) {
+    synchronized User changePassword(User authenticated, char[] password, Actor actor) throws IOException {
+        if (!find(authenticated.name()).equals(Optional.of(authenticated))) {
             throw new RefusedException(Refusal.STALE_REVISION, "An admin has changed this user");
         }
-        String hash = hash(proved.name(), password);
-        setHash(proved.name(), hash, actor);
-        return proved.withHash(hash);
+        String hash = hash(authenticated.name(), password);
+        setHash(authenticated.name(), hash, actor);
+        return authenticated.withHash(hash);
     }
 
     synchronized void resetPassword(String name, char[] password, Actor actor) throws IOException {
@@ -134,7 +136,7 @@ final class Users {
 
     private void setHash(String name, String hash, Actor actor) throws IOException {
         if (scope(name) == UserScope.FILE) {
-            own.storeProvisionedHash(hash);
+            local.storeProvisionedHash(hash);
         } else {
             replace(name, actor, user -> Stream.of(user.withHash(hash)));
         }
@@ -145,22 +147,22 @@ final class Users {
     }
 
     /**
-     * Takes over the users that the group has now. If this host has changed its group and would have no admin left, the
-     * admins of the former group become its own users, until it joins a group that has admins.
+     * Updates the local copy of the group's users. If this host has changed groups and would be left without an admin,
+     * the admins of the former group become local users until the host joins a group that has admins.
      *
-     * @return the names of these admins
+     * @return the names of the admins who became local users
      */
     synchronized List<String> followGroup() throws IOException {
         GroupUsers.Copy before = shared.copy();
         GroupUsers.Copy next = shared.agreed().orElse(before);
         List<User> kept = List.of();
-        if (!next.group().equals(before.group()) && !hasAdmin(own.stored(), next.users())) {
+        if (!next.group().equals(before.group()) && !hasAdmin(local.stored(), next.users())) {
             kept = all().values().stream().filter(User::isAdmin).toList();
         }
         if (!kept.isEmpty()) {
-            own.keep(kept);
+            local.keep(kept);
         }
-        shared.keep(next);
+        shared.save(next);
         if (next.users().stream().anyMatch(User::isAdmin) && !next.group().equals(before.group())) {
             dropKept(next.users());
         }
@@ -168,22 +170,26 @@ final class Users {
         return kept.stream().map(User::name).toList();
     }
 
-    /** Else they would hide the group's users of their names, and outlive their removal from the group. */
+    /**
+     * Removes the admins kept from a former group. Otherwise they would hide group users with the same names, and could
+     * still sign in after being removed from the group.
+     */
     private void dropKept(List<User> ofGroup) throws IOException {
-        List<User> rest = own.withoutKept();
-        if (!rest.equals(own.stored()) && hasAdmin(rest, ofGroup)) {
-            own.store(rest);
+        List<User> rest = local.withoutKept();
+        if (!rest.equals(local.stored()) && hasAdmin(rest, ofGroup)) {
+            local.store(rest);
         }
     }
 
     private void replace(String name, Actor actor, Function<User, Stream<User>> change) throws IOException {
         UserScope scope = scope(name);
         if (scope == UserScope.FILE) {
-            throw new RefusedException(Refusal.SETTING_IN_FILE, name + " is the admin of etc/bowline.yaml");
+            throw new RefusedException(
+                    Refusal.SETTING_IN_FILE, "The user " + name + " is provisioned in etc/bowline.yaml");
         }
         edit(scope, actor, now -> {
             if (!has(now, name)) {
-                throw new RefusedException(Refusal.USER_UNKNOWN, "Nobody signs in here with that name");
+                throw new RefusedException(Refusal.USER_UNKNOWN, "This host has no user with that name");
             }
             return now.stream()
                     .flatMap(user -> user.name().equals(name) ? change.apply(user) : Stream.of(user))
@@ -193,18 +199,18 @@ final class Users {
 
     private void edit(UserScope scope, Actor actor, GroupUsers.Edit edit) throws IOException {
         if (scope == UserScope.GROUP) {
-            shared.commit(now -> requireAdmin(own.stored(), edit.apply(now), scope), actor);
-            shared.keep(shared.agreed().orElse(shared.copy()));
+            shared.commit(now -> requireAdmin(local.stored(), edit.apply(now), scope), actor);
+            shared.save(shared.agreed().orElse(shared.copy()));
         } else {
-            own.store(requireAdmin(edit.apply(own.stored()), shared.copy().users(), scope));
+            local.store(requireAdmin(edit.apply(local.stored()), shared.copy().users(), scope));
         }
         setup.needed(!any());
     }
 
-    /** The list of the scope that is changed, if this host has an admin with both lists. */
+    /** Checks that the two lists together contain an admin, and returns the list for the changed scope. */
     private List<User> requireAdmin(List<User> stored, List<User> ofGroup, UserScope changed) throws RefusedException {
         if (!hasAdmin(stored, ofGroup)) {
-            throw new RefusedException(Refusal.ADMIN_NEEDED, "One of this host's users has to be an admin");
+            throw new RefusedException(Refusal.ADMIN_NEEDED, "At least one of this host's users must be an admin");
         }
         return changed == UserScope.GROUP ? ofGroup : stored;
     }
@@ -214,27 +220,27 @@ final class Users {
     }
 
     private Map<String, User> all() {
-        return merged(own.stored(), shared.copy().users());
+        return merged(local.stored(), shared.copy().users());
     }
 
-    /** By name. */
+    /** Returns the effective users by name. */
     private Map<String, User> merged(List<User> stored, List<User> ofGroup) {
         Map<String, User> all = new TreeMap<>();
-        ranked(stored, ofGroup).forEach(user -> all.putIfAbsent(user.name(), user));
+        byPrecedence(stored, ofGroup).forEach(user -> all.putIfAbsent(user.name(), user));
         return all;
     }
 
-    /** The first of a name counts, so the group cannot take over an account of the host. */
-    private Stream<User> ranked(List<User> stored, List<User> ofGroup) {
-        return Stream.concat(own.provisioned().stream(), Stream.concat(stored.stream(), ofGroup.stream()));
+    /** Returns the users in order of precedence. Local users come first, so the group cannot hijack a local account. */
+    private Stream<User> byPrecedence(List<User> stored, List<User> ofGroup) {
+        return Stream.concat(local.provisioned().stream(), Stream.concat(stored.stream(), ofGroup.stream()));
     }
 
-    /** An unknown name counts as the host's. */
+    /** Returns where a user is defined. An unknown name is treated as local. */
     private UserScope scope(String name) {
-        if (has(own.provisioned().stream().toList(), name)) {
+        if (has(local.provisioned().stream().toList(), name)) {
             return UserScope.FILE;
         }
-        return !has(own.stored(), name) && has(shared.copy().users(), name) ? UserScope.GROUP : UserScope.HOST;
+        return !has(local.stored(), name) && has(shared.copy().users(), name) ? UserScope.GROUP : UserScope.HOST;
     }
 
     private static boolean has(List<User> users, String name) {

@@ -11,7 +11,10 @@ import org.bowline.rest.http.ServerKeyParser;
 import org.bowline.spi.rest.ApiJson;
 import org.osgi.service.component.annotations.Component;
 
-/** Users, API tokens and the site's certificate in a backup. Damaged ones would lock the admins out. */
+/**
+ * Includes users, API tokens and the site's certificate in a backup. The files are validated before a restore, because
+ * corrupt ones would lock the admins out.
+ */
 @Component
 public final class UsersBackupPart implements BackupPart {
     @Override

@@ -9,7 +9,8 @@ import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
 
 /**
- * A joining host brings no users. Those of its present group give way to the new group's, and are listed before that.
+ * A joining host contributes no users to the group. The users of its current group are replaced by those of the new
+ * group, so the link preview lists them.
  */
 @Component
 public final class UsersLinkParticipant implements LinkParticipant {
@@ -39,6 +40,6 @@ public final class UsersLinkParticipant implements LinkParticipant {
 
     @Override
     public void accept(HostId host, byte[] offer, Actor actor) {
-        // nothing comes with it
+        // a joining host contributes no users
     }
 }

@@ -15,7 +15,10 @@ import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
 
-/** {@code /api/v1/users}, {@code /sessions} and {@code /tokens}: who can sign in on this host, and who is signed in. */
+/**
+ * Serves {@code /api/v1/users}, {@code /sessions} and {@code /tokens}: the users, active sessions and API tokens of
+ * this host.
+ */
 @Component
 @RoutePaths({"/users", "/sessions", "/tokens"})
 public final class UsersRoutes implements Routes {
@@ -28,7 +31,7 @@ public final class UsersRoutes implements Routes {
 
     private record NewRole(String role) {}
 
-    private record WantedToken(String name, String role, OptionalInt days) {}
+    private record TokenRequest(String name, String role, OptionalInt days) {}
 
     private record NewPassword(String password) {
         @Override
@@ -51,7 +54,7 @@ public final class UsersRoutes implements Routes {
                         .describedAs("Lists the users who can sign in on this host.")
                         .returnsList(Accounts.UserRow.class),
                 Route.of("POST", "/users", Role.ADMIN, this::add)
-                        .describedAs("Adds a user, with the scope host or group.")
+                        .describedAs("Adds a user. The scope is host (the default) or group.")
                         .withBody(NewUser.class),
                 Route.of("PUT", "/users/{name}/role", Role.ADMIN, this::changeRole)
                         .describedAs("Changes a user's role and ends their sessions.")
@@ -64,7 +67,7 @@ public final class UsersRoutes implements Routes {
                                 "/users/{name}",
                                 Role.ADMIN,
                                 exchange -> accounts.removeUser(exchange.pathParameter("name"), exchange.actor()))
-                        .describedAs("Removes a user, but never the last admin."),
+                        .describedAs("Removes a user. The last admin cannot be removed."),
                 Route.of("GET", "/sessions", Role.ADMIN, this::listSessions)
                         .describedAs("Lists the sessions on this host.")
                         .returnsList(Accounts.SessionRow.class),
@@ -75,7 +78,7 @@ public final class UsersRoutes implements Routes {
                         .returnsList(Accounts.TokenRow.class),
                 Route.of("POST", "/tokens", Role.ADMIN, this::addToken)
                         .describedAs("Creates an API token, which is shown only once.")
-                        .withBody(WantedToken.class)
+                        .withBody(TokenRequest.class)
                         .returns(201, Accounts.NewToken.class),
                 Route.of("DELETE", "/tokens/{id}", Role.ADMIN, this::revokeToken)
                         .describedAs("Revokes an API token."));
@@ -89,7 +92,7 @@ public final class UsersRoutes implements Routes {
         NewUser user = exchange.body(NewUser.class);
         String scope = user.scope().orElse("host");
         if (!scope.equals("host") && !scope.equals("group")) {
-            throw Exchange.invalid("scope is host or group");
+            throw Exchange.invalid("The field scope must be host or group");
         }
         accounts.addUser(
                 user.name(), user.role(), scope.equals("group"), user.password().toCharArray(), exchange.actor());
@@ -118,8 +121,8 @@ public final class UsersRoutes implements Routes {
     }
 
     private void addToken(Exchange exchange) throws IOException {
-        WantedToken wanted = exchange.body(WantedToken.class);
-        exchange.respond(201, accounts.makeToken(wanted.name(), wanted.role(), wanted.days(), exchange.actor()));
+        TokenRequest request = exchange.body(TokenRequest.class);
+        exchange.respond(201, accounts.makeToken(request.name(), request.role(), request.days(), exchange.actor()));
     }
 
     private void revokeToken(Exchange exchange) throws IOException {

@@ -44,10 +44,10 @@ import org.slf4j.LoggerFactory;
 public final class ApiServlet extends HttpServlet {
     private static final Logger LOG = LoggerFactory.getLogger(ApiServlet.class);
 
-    /** The status for which Jetty drops the connection. */
+    /** The special status that makes Jetty drop the connection. */
     private static final int ABORT = -1;
 
-    /** Methods that change nothing. */
+    /** The HTTP methods that do not modify anything. */
     public static final Set<String> SAFE = Set.of("GET", "HEAD", "OPTIONS");
 
     private final RouteTable table;
@@ -87,11 +87,11 @@ public final class ApiServlet extends HttpServlet {
             if (e.refusal() == Refusal.FORBIDDEN && request.getAttribute(Client.ATTRIBUTE) instanceof Client client) {
                 client.forbidden().accept(e);
             }
-            tellIfStillThere(Problem.of(e), response);
+            trySend(Problem.of(e), response);
         } catch (IOException | RuntimeException e) {
             fail(request, response, e);
         }
-        if (!SAFE.contains(request.getMethod())) { // no body to speak of, and it may go on
+        if (!SAFE.contains(request.getMethod())) { // safe methods have no body, and may still be streaming a response
             RequestBody.linger(request, response);
         }
     }
@@ -99,35 +99,37 @@ public final class ApiServlet extends HttpServlet {
     private static void fail(HttpServletRequest request, HttpServletResponse response, Exception cause)
             throws IOException {
         if (RequestBody.broken(request)) {
-            LOG.debug("{} {}: the body broke off", request.getMethod(), path(request), cause);
-            tellIfStillThere(Problem.of(Refusal.UPLOAD_TRUNCATED, "The body broke off"), response);
+            LOG.debug("{} {}: the request body was truncated", request.getMethod(), path(request), cause);
+            trySend(Problem.of(Refusal.UPLOAD_TRUNCATED, "The request body was truncated"), response);
         } else if (response.isCommitted() && cause instanceof IOException) {
-            LOG.debug("{} {}: the answer broke off", request.getMethod(), path(request), cause);
+            LOG.debug("{} {}: the response was interrupted", request.getMethod(), path(request), cause);
             abort(response);
         } else if (response.isCommitted()) {
-            LOG.error("{} {} failed half-way", request.getMethod(), path(request), cause);
+            LOG.error("{} {} failed after the response had started", request.getMethod(), path(request), cause);
             abort(response);
         } else {
             LOG.error("{} {} failed", request.getMethod(), path(request), cause);
-            Problem.of(Refusal.INTERNAL, "The cause is in the agent's log").send(response);
+            Problem.of(Refusal.INTERNAL, "See the agent's log for the cause").send(response);
         }
     }
 
-    /** Drops the connection. Else an answer without a length would end as if it were whole. */
+    /** Drops the connection. Otherwise, a response without a Content-Length would appear to be complete. */
     private static void abort(HttpServletResponse response) throws IOException {
-        if (response instanceof HttpServletResponseWrapper felix) { // which would try to reset it
+        if (response instanceof HttpServletResponseWrapper felix) { // Felix's wrapper would try to reset the response
             abort((HttpServletResponse) felix.getResponse());
         } else {
             response.sendError(ABORT);
         }
     }
 
-    /** Half a connection may be left: who sends no more may still read, or is gone altogether. */
-    private static void tellIfStillThere(Problem problem, HttpServletResponse response) {
+    /**
+     * Sends a problem if possible. A client that has stopped sending may still be reading, or may have disconnected.
+     */
+    private static void trySend(Problem problem, HttpServletResponse response) {
         try {
             problem.send(response);
         } catch (IOException e) {
-            LOG.debug("Nobody is there to be told: {}", e.toString());
+            LOG.debug("Cannot send the error response to the client: {}", e.toString());
         }
     }
 
@@ -151,10 +153,10 @@ public final class ApiServlet extends HttpServlet {
             throw new RefusedException(Refusal.NOT_FOUND, "The API has no such path");
         }
         response.setHeader("Allow", String.join(", ", allowed));
-        throw new RefusedException(Refusal.METHOD_NOT_ALLOWED, request.getMethod() + " is not for " + path);
+        throw new RefusedException(Refusal.METHOD_NOT_ALLOWED, request.getMethod() + " is not allowed for " + path);
     }
 
-    /** While nobody can sign in, {@code /health} is where people find the reason. */
+    /** Allows only {@code /health} while authentication is unavailable, so that users can find out why. */
     private Client withoutFilter(String path) throws RefusedException {
         if (!path.equals("/health")) {
             throw StartupProblem.refusal(installer, "Sign-in");

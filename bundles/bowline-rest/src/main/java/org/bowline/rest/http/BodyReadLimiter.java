@@ -5,22 +5,22 @@ import org.bowline.base.connection.HalfOpenConnections;
 import org.bowline.spi.rest.Role;
 
 /**
- * Limits the threads that wait for the rest of a body. Each user has a share of them. Anonymous clients have their own,
- * and the one that has kept a thread waiting longest is closed for the next. Safe for use by any thread.
+ * Limits the number of threads that are blocked reading request bodies. Each user gets a share. Anonymous clients have
+ * a separate limit; when it is reached, the connection that has blocked a thread the longest is closed. Thread-safe.
  */
 final class BodyReadLimiter {
-    static final int MOST_OF_USER = 6;
-    private static final int MOST_OF_USERS = 12;
-    private static final int MOST_ANONYMOUS = 8;
+    static final int MAX_PER_USER = 6;
+    private static final int MAX_SIGNED_IN = 12;
+    private static final int MAX_ANONYMOUS = 8;
 
-    // One for the server, as its threads are.
+    // A single instance, because the server has a single thread pool.
     static final BodyReadLimiter ALL = new BodyReadLimiter();
 
     private final HalfOpenConnections<Client.Connection> anonymous =
-            new HalfOpenConnections<>(MOST_ANONYMOUS, address -> false, Client.Connection::close);
-    private final RequestLimit users = new RequestLimit(MOST_OF_USERS, MOST_OF_USER);
+            new HalfOpenConnections<>(MAX_ANONYMOUS, address -> false, Client.Connection::close);
+    private final RequestLimit users = new RequestLimit(MAX_SIGNED_IN, MAX_PER_USER);
 
-    /** Whether one more thread may wait; if so, {@link #leave} must follow for the same request. */
+    /** Returns whether another thread may block. If so, the caller must call {@link #leave} for the same request. */
     boolean enter(HttpServletRequest request) {
         if (request.getAttribute(Client.ATTRIBUTE) instanceof Client client && client.role() != Role.ANYONE) {
             return users.enter(client.name(), false);

@@ -7,12 +7,12 @@ import org.bowline.api.Refusal;
 import org.bowline.api.RefusedException;
 
 /**
- * An answer that is whole in memory until its reader has it. All of them together have a bound, or those who ask for
- * much and read nothing would fill a small heap.
+ * A response body that stays in memory until the client has read it. The total size of all such bodies is limited;
+ * otherwise clients that request large responses and never read them could exhaust a small heap.
  */
 final class BufferedResponse extends ByteArrayInputStream {
-    static final int MOST = 16 << 20; // bytes
-    private static final Semaphore FREE = new Semaphore(MOST);
+    static final int MAX_TOTAL = 16 << 20; // bytes
+    private static final Semaphore FREE = new Semaphore(MAX_TOTAL);
 
     private final AtomicBoolean closed = new AtomicBoolean();
     private final int size;
@@ -23,15 +23,15 @@ final class BufferedResponse extends ByteArrayInputStream {
     }
 
     /**
-     * It is to be closed. One that is larger than the bound takes all of it.
+     * Reserves memory for a body. The caller must close the result. A body that exceeds the limit reserves all of it.
      *
-     * @throws RefusedException {@code BEING_UPDATED} if the others leave no place for it now; it is the one refusal
-     *     that says to try again in a second
+     * @throws RefusedException {@code BEING_UPDATED} if not enough memory is free; that code is used because it asks
+     *     the client to retry in a second
      */
     static BufferedResponse of(byte[] body) throws RefusedException {
-        int size = Math.min(body.length, MOST);
+        int size = Math.min(body.length, MAX_TOTAL);
         if (!FREE.tryAcquire(size)) {
-            throw new RefusedException(Refusal.BEING_UPDATED, "Too many large answers wait for slow readers");
+            throw new RefusedException(Refusal.BEING_UPDATED, "Too many large responses are waiting for slow clients");
         }
         return new BufferedResponse(body, size);
     }

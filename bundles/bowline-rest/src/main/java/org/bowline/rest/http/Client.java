@@ -10,42 +10,44 @@ import org.bowline.api.Subscription;
 import org.bowline.spi.rest.Role;
 
 /**
- * Who sent a request, as {@code AuthenticationFilter} found out.
+ * The sender of a request, as identified by {@code AuthenticationFilter}.
  *
- * @param name of the user or the API token
- * @param role what they may do
- * @param alive whether the session or token is still good; asked again by what outlasts a request
- * @param forbidden is told when the role does not allow a request, before the client is; may wait for the disk
+ * @param name the name of the user or the API token
+ * @param role the client's role
+ * @param alive whether the session or token is still valid; long-lived streams check it repeatedly
+ * @param forbidden called when a request is refused because of the role, before the response is sent; may block on disk
+ *     I/O
  */
 public record Client(String name, Role role, BooleanSupplier alive, Consumer<RefusedException> forbidden) {
-    /** The attribute of a request that holds its client. */
+    /** The request attribute that holds the client. */
     public static final String ATTRIBUTE = "org.bowline.rest.client";
 
-    /** The attribute of a request that holds its {@link Connection}. */
+    /** The request attribute that holds the {@link Connection}. */
     public static final String CONNECTION = "org.bowline.rest.connection";
 
-    /** Who did not sign in. */
+    /** A client that has not signed in. */
     public static final Client ANONYMOUS = new Client("anybody", Role.ANYONE, () -> true, refused -> {});
 
-    /** The connection that a request came over. */
+    /** The connection on which a request arrived. */
     public interface Connection {
-        /** It belongs to that user from now on, and is not closed to make place for anonymous clients. */
+        /** Assigns the connection to a user, so that it is not evicted to make space for anonymous clients. */
         void signedIn(String user);
 
         /**
-         * It is not closed to make place for others until the result is closed. The caller limits how many are kept.
+         * Protects the connection from eviction until the result is closed. The caller must limit the number of
+         * protected connections.
          *
-         * @return empty if it has been closed already
+         * @return empty if the connection is already closed
          */
         Optional<Subscription> keepOpen();
 
-        /** The address of the client. */
+        /** Returns the client's address. */
         InetAddress source();
 
-        /** Closes it; a thread that waits for its bytes fails. */
+        /** Closes the connection. Any blocked read fails. */
         void close();
 
-        /** Sets after how long without a byte it is closed; answers what that was before. */
-        Duration idleTimeout(Duration silence);
+        /** Sets the idle timeout and returns the previous value. */
+        Duration idleTimeout(Duration timeout);
     }
 }

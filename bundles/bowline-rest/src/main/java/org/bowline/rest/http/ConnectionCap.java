@@ -11,17 +11,17 @@ import org.eclipse.jetty.io.SocketChannelEndPoint;
 import org.eclipse.jetty.server.HttpConfiguration;
 import org.eclipse.jetty.server.Request;
 
-/** Limits the connections of REST. One over which a user has signed in stays until it ends. Thread-safe. */
+/** Limits the number of REST connections. An authenticated connection is never evicted. Thread-safe. */
 final class ConnectionCap implements HttpConfiguration.Customizer {
-    static final int MOST_ANONYMOUS = 200;
-    static final int MOST_SIGNED_IN = 200;
+    static final int MAX_ANONYMOUS = 200;
+    static final int MAX_SIGNED_IN = 200;
 
-    /** Further ones of a user count as anonymous; a browser needs seven. */
-    static final int MOST_OF_USER = 48;
+    /** A user's connections beyond this limit count as anonymous. A browser needs seven. */
+    static final int MAX_PER_USER = 48;
 
-    final ConnectionLimiter limiter = new ConnectionLimiter(MOST_ANONYMOUS, MOST_SIGNED_IN, MOST_OF_USER);
+    final ConnectionLimiter limiter = new ConnectionLimiter(MAX_ANONYMOUS, MAX_SIGNED_IN, MAX_PER_USER);
 
-    /** Lets {@code AuthenticationFilter} say who uses the connection. */
+    /** Exposes the connection to {@code AuthenticationFilter}, which assigns it to a user. */
     @Override
     public Request customize(Request request, HttpFields.Mutable headers) {
         ConnectionLimiter.socket(request).ifPresent(socket -> {
@@ -41,8 +41,8 @@ final class ConnectionCap implements HttpConfiguration.Customizer {
 
         @Override
         public Optional<Subscription> keepOpen() {
-            Subscription kept = limiter.keepOpen(end.getChannel(), source)::run;
-            return end.getChannel().isOpen() ? Optional.of(kept) : Optional.empty();
+            Subscription protection = limiter.keepOpen(end.getChannel(), source)::run;
+            return end.getChannel().isOpen() ? Optional.of(protection) : Optional.empty();
         }
 
         @Override
@@ -51,9 +51,9 @@ final class ConnectionCap implements HttpConfiguration.Customizer {
         }
 
         @Override
-        public Duration idleTimeout(Duration silence) {
+        public Duration idleTimeout(Duration timeout) {
             long before = end.getIdleTimeout();
-            end.setIdleTimeout(silence.toMillis());
+            end.setIdleTimeout(timeout.toMillis());
             return Duration.ofMillis(before);
         }
     }

@@ -14,9 +14,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Opens the one HTTPS listener for people and scripts: TLS 1.3 alone, with the key of {@link ServerKeys}. It configures
- * Felix's Jetty by its PID and takes the configuration away again when it ends, so that nothing listens while there is
- * nothing to answer.
+ * Opens the HTTPS listener for the Local UI and the REST API. It accepts only TLS 1.3 and uses the key from
+ * {@link ServerKeys}. This component creates the configuration of Felix's Jetty and deletes it on deactivation, so that
+ * the port is closed while requests cannot be served.
  */
 @Component(
         service = {},
@@ -24,19 +24,19 @@ import org.slf4j.LoggerFactory;
         configurationPolicy = ConfigurationPolicy.REQUIRE)
 @Designate(ocd = RestSettings.class)
 public final class HttpsListener {
-    /** The name of the server; every servlet, filter and context names it in its target. */
+    /** The server name, which every servlet, filter and context uses in its whiteboard target. */
     public static final String SERVER = "bowline";
 
     static final String PID = "org.apache.felix.http";
 
     private static final Logger LOG = LoggerFactory.getLogger(HttpsListener.class);
 
-    /** Of the server, for all who ask. */
+    /** The size of the server's thread pool, which all clients share. */
     public static final int MAX_THREADS = 32;
 
-    private static final int BUFFER = 64 << 10; // bytes; fewer copies where content streams
-    private static final int MAX_HEADERS = 16 << 10; // bytes of one request's header
-    private static final int IDLE = 60_000; // ms without a byte; slow uploads go on
+    private static final int BUFFER = 64 << 10; // bytes; large, to reduce copying when content is streamed
+    private static final int MAX_HEADERS = 16 << 10; // bytes, for all headers of one request
+    private static final int IDLE = 60_000; // ms of inactivity; a slow upload does not time out
 
     private final ConfigurationAdmin admin;
     private final ServerKeys keys;
@@ -50,7 +50,7 @@ public final class HttpsListener {
     @Activate
     void start(RestSettings config) throws IOException {
         admin.getConfiguration(PID, "?").updateIfDifferent(settings(config, keys.keyFile()));
-        LOG.info("Local UI and REST listen at https://{}:{}", config.bind(), config.port());
+        LOG.info("The Local UI and the REST API are listening on https://{}:{}", config.bind(), config.port());
     }
 
     @Deactivate
@@ -58,7 +58,7 @@ public final class HttpsListener {
         admin.getConfiguration(PID, "?").delete();
     }
 
-    /** By the names of Felix HTTP's JettyConfig, 1.1.8. */
+    /** Returns the Jetty configuration. The keys are those of JettyConfig in Felix HTTP 1.1.8. */
     static Dictionary<String, Object> settings(RestSettings config, KeyFile keys) {
         Dictionary<String, Object> jetty = new Hashtable<>();
         jetty.put("org.apache.felix.http.name", SERVER);

@@ -16,14 +16,16 @@ import org.eclipse.jetty.server.Request;
  */
 record HttpsRedirect(Predicate<String> isOwnName) implements HttpConfiguration.Customizer {
 
-    /** Answered with 307, because browsers cache a permanent redirect, and the port may later serve something else. */
+    /**
+     * Sent with status 307, because browsers cache a permanent redirect, and the port may later serve something else.
+     */
     static final class Redirect extends HttpException.RuntimeException {
         private static final long serialVersionUID = 1L;
 
         final String location;
 
         Redirect(String location) {
-            super(HttpStatus.BAD_REQUEST_400); // Jetty accepts only the status of an error here
+            super(HttpStatus.BAD_REQUEST_400); // Jetty accepts only an error status here
             this.location = location;
         }
     }
@@ -36,7 +38,7 @@ record HttpsRedirect(Predicate<String> isOwnName) implements HttpConfiguration.C
         throw new Redirect("https://" + authority(request) + target(request.getHttpURI()));
     }
 
-    /** The name and port that the client used, which differ from the listener's behind a tunnel. */
+    /** Returns the host name and port that the client used. Behind a tunnel, they differ from the listener's. */
     private String authority(Request request) {
         HttpURI uri = request.getHttpURI();
         String name = uri.getHost();
@@ -47,7 +49,7 @@ record HttpsRedirect(Predicate<String> isOwnName) implements HttpConfiguration.C
         return Request.getLocalAddr(request).replaceFirst("%[^]]*", "") + ":" + port; // a URL has no IPv6 zone
     }
 
-    /** Always starts with a slash, so it cannot extend the authority. */
+    /** Returns the path and query. The result always starts with a slash, so it cannot extend the authority. */
     private static String target(HttpURI uri) {
         String target = uri.getPathQuery();
         return target != null && target.matches("/[!-~]*") ? target : "/";

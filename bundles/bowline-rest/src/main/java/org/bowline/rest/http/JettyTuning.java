@@ -25,12 +25,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * What Felix's configuration does not reach in Jetty. Felix hands every server that it starts to its connector
- * factories, which is the one way in; the connector made here never opens a port.
+ * Applies Jetty settings that Felix's configuration does not expose. The only hook is that Felix passes every server
+ * that it starts to its connector factories. The connector that this factory returns never opens a port.
  *
- * <p>Jetty compares the name in a request with those in the certificate and answers a bare "Invalid SNI" where they
- * differ. The host's certificate names its key, no addresses, so that check goes; {@code HostNames} makes its own and
- * explains it.
+ * <p>Jetty compares the requested host name with the names in the certificate, and responds with a bare "Invalid SNI"
+ * if they differ. The host's own certificate identifies its key rather than its addresses, so that check is disabled.
+ * {@code HostNames} performs its own check and gives a helpful error.
  */
 @Component(service = {ConnectorFactory.class, JettyTuning.class})
 public final class JettyTuning implements ConnectorFactory {
@@ -40,8 +40,8 @@ public final class JettyTuning implements ConnectorFactory {
 
     private static final Logger LOG = LoggerFactory.getLogger(JettyTuning.class);
 
-    private @Nullable SslContextFactory tls; // of the newest server; guarded by this
-    private boolean missed; // a reload while no server ran; guarded by this
+    private @Nullable SslContextFactory tls; // of the most recent server; guarded by this
+    private boolean reloadPending; // a reload was requested while no server was running; guarded by this
 
     private volatile Predicate<String> ownNames = name -> false;
 
@@ -52,24 +52,26 @@ public final class JettyTuning implements ConnectorFactory {
         ownNames = names;
     }
 
-    /** Makes new connections use what the key file has now. Open ones stay; a new configuration would close them. */
+    /**
+     * Reloads the key file for new connections. Unlike a configuration change, this keeps existing connections open.
+     */
     synchronized void reloadKeyFile() throws IOException {
         SslContextFactory running = tls;
-        missed = running == null || !running.isRunning();
-        if (running != null && !missed) {
+        reloadPending = running == null || !running.isRunning();
+        if (running != null && !reloadPending) {
             try {
                 running.reload(unchanged -> {});
-            } catch (Exception e) { // Jetty declares no less
-                throw new IOException("Jetty does not take the key", e);
+            } catch (Exception e) { // Jetty declares Exception
+                throw new IOException("Jetty cannot load the key file", e);
             }
         }
     }
 
-    /** The server may have read the key file just before it was replaced. */
+    /** Repeats a missed reload, because the server may have read the key file just before it was replaced. */
     private synchronized void started(SslContextFactory factory) {
         tls = factory;
         try {
-            if (missed) {
+            if (reloadPending) {
                 reloadKeyFile();
             }
         } catch (IOException e) {
@@ -106,7 +108,7 @@ public final class JettyTuning implements ConnectorFactory {
         if (server.getThreadPool() instanceof QueuedThreadPool pool) {
             pool.setMinThreads(MIN_THREADS);
         }
-        return new Silent(server);
+        return new UnboundConnector(server);
     }
 
     /**
@@ -120,7 +122,7 @@ public final class JettyTuning implements ConnectorFactory {
         LifeCycle.stop(old);
         server.removeConnector(old);
         http.getHttpConfiguration().addCustomizer(new HttpsRedirect(name -> ownNames.test(name)));
-        var detector = new DetectorConnectionFactory(secure); // hands what is not TLS to the next in the list
+        var detector = new DetectorConnectionFactory(secure); // passes non-TLS traffic to the next factory in the list
         var connector = new ServerConnector(server, 1, 1, secure, detector, http);
         connector.setDefaultProtocol(detector.getProtocol());
         connector.setHost(old.getHost());
@@ -147,15 +149,18 @@ public final class JettyTuning implements ConnectorFactory {
         }
     }
 
-    /** Felix asks every connector for its port and takes none but this class; this one has none. */
-    private static final class Silent extends ServerConnector {
-        Silent(Server server) {
+    /**
+     * A placeholder connector without a port. Felix queries the port of every connector, and therefore requires a
+     * {@code ServerConnector}.
+     */
+    private static final class UnboundConnector extends ServerConnector {
+        UnboundConnector(Server server) {
             super(server, 0, 1);
         }
 
         @Override
         protected void doStart() {
-            // neither port nor thread: nobody is to reach it
+            // opens no port and starts no thread
         }
 
         @Override

@@ -24,19 +24,23 @@ final class JsonSchemas {
     private final Map<JavaType, String> names = new HashMap<>();
     private final ObjectNode named = JsonNodeFactory.instance.objectNode();
 
-    /** The schemas to which those of {@link #of} refer, by name. */
+    /** Returns the named schemas that the results of {@link #of} refer to. */
     ObjectNode named() {
         return named;
     }
 
-    /** The properties that Jackson writes for a type. */
+    /** Returns the properties that Jackson serialises for a type. */
     static List<BeanPropertyDefinition> fields(JavaType type) {
         return JACKSON.introspect(type).findProperties().stream()
                 .filter(BeanPropertyDefinition::couldSerialize)
                 .toList();
     }
 
-    /** @param request whether clients send it; they may omit primitive and optional fields */
+    /**
+     * Returns the schema of a type.
+     *
+     * @param request whether the type is a request body, in which primitive and optional fields may be omitted
+     */
     ObjectNode of(JavaType type, boolean request) {
         ObjectNode schema = JsonNodeFactory.instance.objectNode();
         Class<?> raw = type.isPrimitive() ? ClassUtil.wrapperType(type.getRawClass()) : type.getRawClass();
@@ -76,13 +80,16 @@ final class JsonSchemas {
             while (named.has(name)) {
                 name += "_";
             }
-            names.put(type, name); // first, because a record may contain itself
+            names.put(type, name); // register the name first, because a record may be recursive
             addFields(type, request, named.putObject(name).put("type", "object"));
         }
         return schema.put("$ref", "#/components/schemas/" + names.get(type));
     }
 
-    /** {@code LinkView.Step} is {@code LinkStep}, and {@code ItemList<Setting>} is {@code SettingItemList}. */
+    /**
+     * Returns the schema name. For example, {@code LinkView.Step} becomes {@code LinkStep}, and
+     * {@code ItemList<Setting>} becomes {@code SettingItemList}.
+     */
     private static String name(JavaType type) {
         Class<?> outer = type.getRawClass().getEnclosingClass();
         return (type.containedTypeCount() > 0 ? name(type.containedType(0)) : "")

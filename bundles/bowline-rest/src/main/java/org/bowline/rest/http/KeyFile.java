@@ -18,17 +18,20 @@ import org.bowline.api.identity.HostId;
 import org.bowline.base.file.StateFile;
 
 /**
- * A {@link ServerKey} as the PKCS #12 file that Jetty wants. The password beside it is a form that the format asks for:
- * what protects both is that their owner alone may read them.
+ * A {@link ServerKey} in the PKCS #12 file that Jetty requires. The password is stored next to the file and exists only
+ * because the format requires one. Both are protected by being readable only by their owner.
  *
- * @param path of the file
- * @param password of the file and of the key in it
+ * @param path the path of the file
+ * @param password the password of the file and of the key in it
  */
 record KeyFile(Path path, String password) {
     private static final String ALIAS = "host";
     private static final int PASSWORD_BYTES = 16;
 
-    /** The file of that host, written if it has another key. Path and password stay, so Jetty can read it again. */
+    /**
+     * Returns the key file of a host, and rewrites it if the key has changed. The path and password stay the same, so
+     * that Jetty can reload the file.
+     */
     static KeyFile of(HostId host, ServerKey key, Path directory) throws IOException {
         StateFile keys = new StateFile(directory.resolve(host + ".p12"));
         StateFile secret = new StateFile(directory.resolve(host + ".password"));
@@ -44,10 +47,10 @@ record KeyFile(Path path, String password) {
     }
 
     /**
-     * A file with a key of no host, for a host that has lost its own: so that people can read over HTTPS what is wrong.
-     * Only Java's own tool makes certificates without a library.
+     * Creates a file with a temporary key, so that a host that has lost its own key can still report the problem over
+     * HTTPS. Runs keytool, because the JDK has no public API for creating certificates.
      */
-    static KeyFile ofNobody(Path directory) throws IOException {
+    static KeyFile temporary(Path directory) throws IOException {
         Path file = directory.resolve("nobody.p12");
         Files.createDirectories(directory);
         Files.deleteIfExists(file);
@@ -63,11 +66,11 @@ record KeyFile(Path path, String password) {
         tool.environment().put("BOWLINE_STORE", password);
         try {
             if (tool.start().waitFor() != 0) {
-                throw new IOException("Java's keytool made no key");
+                throw new IOException("keytool failed to generate a key");
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new IOException("interrupted while a key was made", e);
+            throw new IOException("interrupted while generating a key", e);
         }
         return new KeyFile(file, password);
     }
@@ -81,18 +84,18 @@ record KeyFile(Path path, String password) {
     private static String password(byte[] stored) throws IOException {
         String password = new String(stored, StandardCharsets.US_ASCII);
         if (HexFormat.of().parseHex(password).length != PASSWORD_BYTES) {
-            throw new IOException("a password of " + password.length() + " characters");
+            throw new IOException("the key file's password has the wrong length: " + password.length());
         }
         return password;
     }
 
-    /** The certificates in such a file, once its key was read too. */
+    /** Returns the certificate chain in a PKCS #12 file, after checking that its key is readable. */
     private static List<Certificate> chain(byte[] pkcs12, String password)
             throws IOException, GeneralSecurityException {
         KeyStore store = KeyStore.getInstance("PKCS12");
         store.load(new ByteArrayInputStream(pkcs12), password.toCharArray());
         if (store.getKey(ALIAS, password.toCharArray()) == null) {
-            throw new IOException("it holds no key");
+            throw new IOException("the PKCS #12 file contains no key");
         }
         return List.of(store.getCertificateChain(ALIAS));
     }
@@ -106,11 +109,11 @@ record KeyFile(Path path, String password) {
             store.store(out, password);
             return out.toByteArray();
         } catch (GeneralSecurityException e) {
-            throw new IOException("the key does not go into a PKCS #12 file", e);
+            throw new IOException("cannot store the key in a PKCS #12 file", e);
         }
     }
 
-    /** Without the password. */
+    /** Omits the password. */
     @Override
     public String toString() {
         return "key file " + path;

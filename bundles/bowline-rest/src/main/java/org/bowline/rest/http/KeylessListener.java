@@ -20,9 +20,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Opens the HTTPS listener of a host that cannot read its own key, so that {@code /api/v1/health} says so.
- * {@link HttpsListener} takes it over as soon as the key is there. Owns the thread {@code bowline-keyless}, which ends
- * then.
+ * Opens the HTTPS listener on a host that cannot read its own key, so that {@code /api/v1/health} can report the
+ * problem. {@link HttpsListener} takes over as soon as the key is available. Owns the thread {@code bowline-keyless},
+ * which polls until then.
  */
 @Component(
         service = {},
@@ -30,7 +30,7 @@ import org.slf4j.LoggerFactory;
         configurationPolicy = ConfigurationPolicy.REQUIRE)
 public final class KeylessListener {
     private static final Logger LOG = LoggerFactory.getLogger(KeylessListener.class);
-    private static final Duration OFTEN = Duration.ofSeconds(2);
+    private static final Duration POLL_INTERVAL = Duration.ofSeconds(2);
 
     @Reference(cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC)
     @Nullable
@@ -46,7 +46,7 @@ public final class KeylessListener {
     private final ConfigurationAdmin admin;
     private final Host host;
     private final RestSettings config;
-    private final ReconcileLoop rounds = new ReconcileLoop("bowline-keyless", this::look);
+    private final ReconcileLoop loop = new ReconcileLoop("bowline-keyless", this::check);
 
     @Activate // wiring only
     public KeylessListener(@Reference ConfigurationAdmin admin, @Reference Host host, RestSettings config) {
@@ -58,33 +58,33 @@ public final class KeylessListener {
     @Activate
     void start() {
         if (identity == null) {
-            rounds.start();
+            loop.start();
         }
     }
 
     @Deactivate
     void stop() {
-        rounds.close();
+        loop.close();
     }
 
-    private Duration look() {
+    private Duration check() {
         if (identity != null) {
             return ReconcileLoop.IDLE;
         }
         if (StartupProblem.trouble(installer).isEmpty()) {
-            return OFTEN; // the agent is starting, or identity's module is being exchanged
+            return POLL_INTERVAL; // the agent is starting, or the identity module is being replaced
         }
         try {
-            KeyFile keys = KeyFile.ofNobody(host.data().resolve("ui"));
+            KeyFile keys = KeyFile.temporary(host.data().resolve("ui"));
             if (identity != null) {
-                return ReconcileLoop.IDLE; // it came meanwhile, and the listener with it
+                return ReconcileLoop.IDLE; // the key has just become available, so HttpsListener takes over
             }
             admin.getConfiguration(HttpsListener.PID, "?").update(HttpsListener.settings(config, keys));
-            LOG.warn("https://{}:{} tells why this host cannot start", config.bind(), config.port());
+            LOG.warn("The agent cannot start; see https://{}:{} for the reason", config.bind(), config.port());
             return ReconcileLoop.IDLE;
         } catch (IOException e) {
-            LOG.warn("Nobody can ask over HTTPS why this host cannot start", e);
-            return OFTEN.multipliedBy(15);
+            LOG.warn("Cannot open the HTTPS listener to report why the agent failed to start", e);
+            return POLL_INTERVAL.multipliedBy(15);
         }
     }
 }

@@ -21,18 +21,18 @@ public final class OpenApi {
             Scripts send `Authorization: Bearer <API token>`. Browsers sign in, and then send `X-Bowline-Csrf` with \
             every change and `X-Bowline-Unattended` with requests that must not extend the session.
 
-            `x-bowline-role` is the least role for a route: viewer < operator < deployer < admin. The role `metrics` \
-            is included in viewer, and `pull` in operator.
+            `x-bowline-role` is the minimum role for a route: viewer < operator < deployer < admin. The role \
+            `metrics` is included in viewer, and `pull` in operator.
 
-            Errors are RFC 9457 problems with a `fix`. While a module starts or is updated, its routes return 503 \
-            with `Retry-After`. A change with an unknown JSON field or query parameter is refused with 400. A \
-            response with status 202 has the operation to follow in `Location`, if there is one.""";
+            Errors are RFC 9457 problem details with an additional `fix` field. While a module is starting or being \
+            updated, its routes return 503 with `Retry-After`. A modifying request with an unknown JSON field or query \
+            parameter is refused with 400. If a 202 response starts an operation, `Location` points to it.""";
 
     private final JsonSchemas schemas = new JsonSchemas();
 
     private OpenApi() {}
 
-    /** The document for these routes. */
+    /** Returns the OpenAPI document for the given routes. */
     public static ObjectNode describe(List<Route> routes) {
         OpenApi api = new OpenApi();
         ObjectNode document = ApiJson.MAPPER.createObjectNode().put("openapi", "3.1.0");
@@ -93,7 +93,7 @@ public final class OpenApi {
         return parameter;
     }
 
-    /** A second schema for the same status and media type becomes an alternative. */
+    /** Adds a body schema. A second schema for the same status and media type is added as an alternative. */
     private void content(ObjectNode owner, String mediaType, Route.Body body, boolean request) {
         ObjectNode media = owner.withObjectProperty("content").withObjectProperty(mediaType);
         if (body.type() == void.class) {

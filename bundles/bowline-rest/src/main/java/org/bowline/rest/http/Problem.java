@@ -8,38 +8,38 @@ import org.bowline.api.RefusedException;
 import org.bowline.spi.rest.ApiJson;
 
 /**
- * A refusal as HTTP tells it: RFC 9457 {@code application/problem+json}, with what to do about it.
+ * A refusal in the RFC 9457 format {@code application/problem+json}, extended with a suggested fix.
  *
- * @param type {@code urn:bowline:problem:} and the refusal's name
- * @param title one sentence for people, the same each time
+ * @param type {@code urn:bowline:problem:} followed by the refusal code
+ * @param title a human-readable summary, which is the same for every problem of this type
  * @param status the HTTP status
- * @param detail what exactly was wrong
- * @param fix what to do about it
+ * @param detail the specific cause of this occurrence
+ * @param fix how to resolve the problem
  */
 @JsonPropertyOrder({"type", "title", "status", "detail", "fix"})
 public record Problem(String type, String title, int status, String detail, String fix) {
-    /** What every type begins with. */
+    /** The prefix of every problem type. */
     public static final String PREFIX = "urn:bowline:problem:";
 
-    /** The media type. */
+    /** The media type of a problem response. */
     public static final String MEDIA_TYPE = "application/problem+json";
 
-    /** The problem that tells this refusal. */
+    /** Creates the problem for a refusal type. */
     public static Problem of(RefusalType refusal, String detail) {
         return new Problem(PREFIX + refusal.code(), refusal.title(), refusal.status(), detail, refusal.fix());
     }
 
-    /** The problem that tells this refusal. */
+    /** Creates the problem for a refusal. */
     public static Problem of(RefusedException refused) {
         return of(refused.refusal(), refused.detail());
     }
 
-    /** The same with another HTTP status, where a protocol asks for it. */
+    /** Returns a copy with a different HTTP status, for protocols that require a specific one. */
     public Problem withStatus(int other) {
         return new Problem(type, title, other, detail, fix);
     }
 
-    /** Answers it; no effect if the answer has already begun. */
+    /** Sends this problem as the response. Does nothing if the response is already committed. */
     public void send(HttpServletResponse response) throws IOException {
         if (response.isCommitted()) {
             return;

@@ -10,9 +10,9 @@ import org.eclipse.jetty.server.handler.ErrorHandler;
 import org.eclipse.jetty.util.Callback;
 
 /**
- * Tells what Jetty itself refuses, before any servlet sees it, as a problem: never with a page of its own, a cause or a
- * stack trace. That it finds no servlet below the path of REST means that all of them are away, as they are for a
- * moment while the modules that they need are replaced.
+ * Renders the errors that Jetty raises before a request reaches a servlet as problem responses, never as HTML pages
+ * with a cause or stack trace. A 404 below the REST path becomes 503, because it means that the servlet is briefly
+ * unavailable while a module is replaced.
  */
 final class ProblemPages extends ErrorHandler {
     @Override

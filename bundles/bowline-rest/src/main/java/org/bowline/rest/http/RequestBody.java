@@ -13,18 +13,18 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The body of a request, straight from the container. It remembers on the request that it broke off, so that a client
- * who went away is told from a module that failed.
+ * The body of a request, read directly from the container. A read failure is recorded in a request attribute, so that a
+ * disconnected client can be distinguished from a failure in a module.
  */
 public final class RequestBody extends BulkInputStream {
     private static final Logger LOG = LoggerFactory.getLogger(RequestBody.class);
     private static final String BROKEN = "org.bowline.rest.broken";
 
-    /** Longer than this nobody takes to send a body of JSON, except to keep a thread busy. */
-    private static final Duration LONGEST = Duration.ofSeconds(10);
+    /** The time limit for receiving a JSON body. A slower client is probably trying to tie up a thread. */
+    private static final Duration READ_TIMEOUT = Duration.ofSeconds(10);
 
-    /** Of a sender for whom a thread waits. */
-    private static final Duration LONGEST_SILENCE = Duration.ofSeconds(5);
+    /** The idle timeout while a thread is blocked reading a body. */
+    private static final Duration IDLE_TIMEOUT = Duration.ofSeconds(5);
 
     private final HttpServletRequest request;
     private final InputStream in;
@@ -34,34 +34,35 @@ public final class RequestBody extends BulkInputStream {
         this.in = request.getInputStream();
     }
 
-    /** Whether the body of that request broke off. */
+    /** Returns whether reading the body of the request has failed. */
     static boolean broken(HttpServletRequest request) {
         return request.getAttribute(BROKEN) != null;
     }
 
     /**
-     * The whole body, if it has no more than so many bytes.
+     * Reads the whole body, up to {@code maxBytes}.
      *
-     * @throws RefusedException {@code REQUEST_TOO_LARGE}; {@code REQUEST_TOO_SLOW} if it takes too long, or too many of
-     *     this client's do already
+     * @throws RefusedException {@code REQUEST_TOO_LARGE}, or {@code REQUEST_TOO_SLOW} if the body takes too long or the
+     *     client already has too many slow requests
      */
-    static byte[] read(HttpServletRequest request, int most) throws IOException {
+    static byte[] read(HttpServletRequest request, int maxBytes) throws IOException {
         RequestBody in = new RequestBody(request);
         int length = request.getContentLength();
-        if (length >= 0 && length <= most && in.available() >= length) {
-            return in.readNBytes(length); // nobody waits for it
+        if (length >= 0 && length <= maxBytes && in.available() >= length) {
+            return in.readNBytes(length); // already received, so this does not block
         }
         if (!BodyReadLimiter.ALL.enter(request)) {
-            throw new RefusedException(Refusal.REQUEST_TOO_SLOW, "Other bodies are waited for already");
+            throw new RefusedException(
+                    Refusal.REQUEST_TOO_SLOW, "The server is already waiting for too many request bodies");
         }
         Object attribute = request.getAttribute(Client.CONNECTION);
-        Duration usual = attribute instanceof Client.Connection connection
-                ? connection.idleTimeout(LONGEST_SILENCE)
+        Duration previousTimeout = attribute instanceof Client.Connection connection
+                ? connection.idleTimeout(IDLE_TIMEOUT)
                 : Duration.ZERO;
         try {
-            byte[] body = read(in, most);
+            byte[] body = read(in, maxBytes);
             if (attribute instanceof Client.Connection connection) {
-                connection.idleTimeout(usual);
+                connection.idleTimeout(previousTimeout);
             }
             return body;
         } finally {
@@ -69,52 +70,54 @@ public final class RequestBody extends BulkInputStream {
         }
     }
 
-    private static byte[] read(InputStream in, int most) throws IOException {
-        byte[] body = new byte[most + 1];
-        long end = System.nanoTime() + LONGEST.toNanos();
+    private static byte[] read(InputStream in, int maxBytes) throws IOException {
+        byte[] body = new byte[maxBytes + 1];
+        long deadline = System.nanoTime() + READ_TIMEOUT.toNanos();
         int length = 0;
         for (int read = 0; read >= 0 && length < body.length; length += Math.max(0, read)) {
-            if (System.nanoTime() - end > 0) {
+            if (System.nanoTime() - deadline > 0) {
                 throw new RefusedException(
                         Refusal.REQUEST_TOO_SLOW,
-                        "The body had " + length + " bytes after " + LONGEST.toSeconds() + " s");
+                        "The request body was incomplete, with " + length + " bytes received after "
+                                + READ_TIMEOUT.toSeconds() + " s");
             }
             read = in.read(body, length, body.length - length);
         }
-        if (length > most) {
-            throw new RefusedException(Refusal.REQUEST_TOO_LARGE, "The body has more than " + most + " bytes");
+        if (length > maxBytes) {
+            throw new RefusedException(
+                    Refusal.REQUEST_TOO_LARGE, "The request body is larger than " + maxBytes + " bytes");
         }
         return Arrays.copyOf(body, length);
     }
 
     /**
-     * Sends the answer, then reads what is still on its way; for some 10 seconds, and as long as one read may take.
-     * Most clients send a whole body before they look at the answer, and a connection that is closed under unread bytes
-     * takes the answer with it (RFC 9112, section 9.6), or the request that the client sends next. Who waits for
-     * {@code 100 Continue} has sent nothing.
+     * Flushes the response, then discards the rest of the request body for up to 10 seconds plus the duration of one
+     * read. Most clients send the whole body before they read the response. Closing a connection with unread data can
+     * lose the response (RFC 9112, section 9.6) or the client's next request. A client that is waiting for {@code 100
+     * Continue} has sent no body, so there is nothing to discard.
      */
     public static void linger(HttpServletRequest request, HttpServletResponse response) {
         if (request.getHeader("Expect") != null || !BodyReadLimiter.ALL.enter(request)) {
             return;
         }
-        long end = System.nanoTime() + LONGEST.toNanos();
+        long deadline = System.nanoTime() + READ_TIMEOUT.toNanos();
         try {
             response.flushBuffer();
-            drain(request.getInputStream(), end);
+            drain(request.getInputStream(), deadline);
         } catch (IOException e) {
-            LOG.debug("Who was answered sends and reads no more: {}", e.toString());
+            LOG.debug("Cannot discard the rest of a request body: {}", e.toString());
         } finally {
             BodyReadLimiter.ALL.leave(request);
         }
     }
 
-    /** Reads to the end, or until that nanoTime. */
-    static void drain(InputStream in, long end) throws IOException {
+    /** Discards input until the end of the stream or the deadline, which is a {@code nanoTime}. */
+    static void drain(InputStream in, long deadline) throws IOException {
         byte[] buffer = new byte[16 << 10];
         int read;
         do {
             read = in.read(buffer);
-        } while (read >= 0 && System.nanoTime() - end < 0);
+        } while (read >= 0 && System.nanoTime() - deadline < 0);
     }
 
     @Override

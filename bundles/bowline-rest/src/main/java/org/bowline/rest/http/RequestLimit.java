@@ -16,22 +16,22 @@ public final class RequestLimit {
     }
 
     /**
-     * Whether one more request may begin; if so, {@link #leave} must follow with the same arguments.
+     * Returns whether another request may start. If so, the caller must call {@link #leave} with the same arguments.
      *
-     * @param exempt whether only the limit for each client applies
+     * @param exempt whether the request is exempt from the total limit
      */
     public synchronized boolean enter(String client, boolean exempt) {
-        int own = byClient.getOrDefault(client, 0);
-        if (!exempt && total >= max || own >= maxPerClient) {
+        int count = byClient.getOrDefault(client, 0);
+        if (!exempt && total >= max || count >= maxPerClient) {
             return false;
         }
-        byClient.put(client, own + 1);
+        byClient.put(client, count + 1);
         total += exempt ? 0 : 1;
         return true;
     }
 
     public synchronized void leave(String client, boolean exempt) {
         total -= exempt ? 0 : 1;
-        byClient.computeIfPresent(client, (key, own) -> own > 1 ? own - 1 : null);
+        byClient.computeIfPresent(client, (key, count) -> count > 1 ? count - 1 : null);
     }
 }

@@ -7,21 +7,21 @@ import org.osgi.service.servlet.context.ServletContextHelper;
 import org.osgi.service.servlet.whiteboard.propertytypes.HttpWhiteboardContext;
 import org.osgi.service.servlet.whiteboard.propertytypes.HttpWhiteboardTarget;
 
-/** The web context of the API, {@code /api/v1}. It hands out no resource of the bundle. */
+/** The servlet context of the API, {@code /api/v1}. It serves no static resources. */
 @Component(service = ServletContextHelper.class, scope = ServiceScope.BUNDLE)
 @HttpWhiteboardContext(name = RestContext.NAME, path = RestContext.PATH)
 @HttpWhiteboardTarget(RestContext.TARGET)
 public final class RestContext extends ServletContextHelper {
-    /** Where the API begins. */
+    /** The base path of the API. */
     public static final String PATH = "/api/v1";
 
     /** The name of this context. */
     public static final String NAME = "org.bowline.rest";
 
-    /** Selects this context. */
+    /** The whiteboard filter that selects this context. */
     public static final String SELECT = "(osgi.http.whiteboard.context.name=" + NAME + ")";
 
-    /** The HTTPS listener for people and scripts, never the registry's. */
+    /** The whiteboard filter that selects the listener of the Local UI and the REST API, rather than the registry's. */
     public static final String TARGET = "(org.apache.felix.http.name=" + HttpsListener.SERVER + ")";
 
     @Override

@@ -21,25 +21,27 @@ import org.bowline.spi.rest.Routes;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The routes of all {@link Routes} services, and the one that describes them. Thread-safe. */
+/** The routes of all {@link Routes} services, plus the route for the OpenAPI document. Thread-safe. */
 public final class RouteTable {
     private static final Logger LOG = LoggerFactory.getLogger(RouteTable.class);
 
     private final Supplier<Stream<String>> installedPaths;
     private final Map<Routes, List<Route>> services = new LinkedHashMap<>(); // guarded by this
     private final Route openApi = Route.of("GET", "/openapi.json", Role.ANYONE, this::describe)
-            .describedAs("Describes this API.")
+            .describedAs("Returns the OpenAPI description of this API.")
             .returns(JsonNode.class);
     private volatile List<Route> routes = List.of(openApi);
 
     record Match(Route route, Map<String, String> parameters) {}
 
-    /** @param installedPaths the {@link RoutePaths} of all installed bundles, whether or not they run */
+    /** @param installedPaths the {@link RoutePaths} of all installed modules, whether or not they are running */
     public RouteTable(Supplier<Stream<String>> installedPaths) {
         this.installedPaths = installedPaths;
     }
 
-    /** Adds the routes of a service. One that is outside its paths, or that exists already, is logged and ignored. */
+    /**
+     * Adds the routes of a service. Duplicate routes, and routes outside the declared paths, are logged and ignored.
+     */
     public void add(Routes service) {
         List<Route> accepted = new ArrayList<>();
         for (Route route : service.routes()) {
@@ -48,7 +50,10 @@ public final class RouteTable {
             } else {
                 accepted.add(route);
                 if (routes.stream().anyMatch(other -> key(other).equals(key(route)))) {
-                    LOG.error("{} of {} is ignored while another module has it", key(route), service.getClass());
+                    LOG.error(
+                            "{} of {} is ignored while another module provides the same route",
+                            key(route),
+                            service.getClass());
                 }
             }
         }
@@ -58,14 +63,17 @@ public final class RouteTable {
         }
     }
 
-    /** Removes the routes of a service. Requests that are running continue. */
+    /** Removes the routes of a service. Requests in progress are not interrupted. */
     public synchronized void remove(Routes service) {
         services.remove(service);
         update();
-        ApiJson.MAPPER.clearCaches(); // they would keep the class loader of the service's bundle alive
+        ApiJson.MAPPER.clearCaches(); // the caches would keep the module's class loader alive
     }
 
-    /** Sorted by path, which puts literal segments before parameters: a brace sorts after letters and digits. */
+    /**
+     * Rebuilds the table, sorted by path. Literal segments precede parameters, because a brace sorts after letters and
+     * digits.
+     */
     private void update() {
         Map<String, Route> sorted = new TreeMap<>(Map.of(key(openApi), openApi));
         services.values().stream().flatMap(List::stream).forEach(route -> sorted.putIfAbsent(key(route), route));
@@ -76,12 +84,12 @@ public final class RouteTable {
         return route.path().replaceAll("\\{\\w+}", "{}") + " " + route.method();
     }
 
-    /** All routes, sorted by path. */
+    /** Returns all routes, sorted by path. */
     public List<Route> routes() {
         return routes;
     }
 
-    /** The routes of all methods for a path, the most specific first. */
+    /** Returns the routes that match a path, for any method, most specific first. */
     List<Match> find(String path) {
         String[] segments = path.split("/", -1);
         List<Match> found = new ArrayList<>();
@@ -91,7 +99,7 @@ public final class RouteTable {
         return found;
     }
 
-    /** Whether the path belongs to an installed module whose service is not registered now. */
+    /** Returns whether the path belongs to an installed module whose service is currently not registered. */
     boolean isUnavailable(String path) {
         List<String> available;
         synchronized (this) {

@@ -9,9 +9,9 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * What the HTTPS listener proves itself with.
+ * The private key and certificate chain of the HTTPS listener.
  *
- * @param chain the key's certificate first, then those that signed it
+ * @param chain the server certificate, followed by its issuers
  */
 public record ServerKey(PrivateKey key, List<X509Certificate> chain) {
     /** The kinds of subject alternative names that browsers use, DNS name and IP address (RFC 5280). */
@@ -21,12 +21,12 @@ public record ServerKey(PrivateKey key, List<X509Certificate> chain) {
         chain = List.copyOf(chain);
     }
 
-    /** The key's own certificate. */
+    /** Returns the server certificate. */
     public X509Certificate certificate() {
         return chain.get(0);
     }
 
-    /** The DNS names and IP addresses for which it is valid; a name may begin with {@code *.} */
+    /** Returns the DNS names and IP addresses in the certificate. A DNS name may be a wildcard. */
     public List<String> names() {
         try {
             return Stream.ofNullable(certificate().getSubjectAlternativeNames())
@@ -35,11 +35,11 @@ public record ServerKey(PrivateKey key, List<X509Certificate> chain) {
                     .map(name -> String.valueOf(name.get(1)))
                     .toList();
         } catch (CertificateParsingException e) {
-            throw new IllegalArgumentException("certificate with names that cannot be read", e);
+            throw new IllegalArgumentException("cannot parse the certificate's subject alternative names", e);
         }
     }
 
-    /** Without the key. */
+    /** Omits the private key. */
     @Override
     public String toString() {
         return "key of " + certificate().getSubjectX500Principal();

@@ -23,24 +23,27 @@ import org.bowline.api.Refusal;
 import org.bowline.api.RefusedException;
 import org.bowline.api.rest.SiteCertificate;
 
-/** Reads certificates and their key from PEM, and refuses what browsers would not accept. */
+/** Parses a certificate chain and its key from PEM, and rejects certificates that browsers would not accept. */
 public final class ServerKeyParser {
     private static final Pattern BLOCK = Pattern.compile("-----BEGIN ([A-Z ]+)-----([^-]*)-----END \\1-----");
     private static final Map<String, String> SIGNATURES = Map.of("RSA", "SHA256withRSA", "EC", "SHA256withECDSA");
     private static final String SERVER_AUTH = "1.3.6.1.5.5.7.3.1";
-    private static final int LEAST_RSA_BITS = 2048;
+    private static final int MIN_RSA_BITS = 2048;
 
-    // Tags of DER.
+    // DER tags.
     private static final int SEQUENCE = 0x30;
     private static final int OCTET_STRING = 0x04;
     private static final byte[] VERSION_0 = {0x02, 0x01, 0x00};
 
     private ServerKeyParser() {}
 
-    /** @throws RefusedException {@code CERTIFICATE_INVALID}, {@code CERTIFICATE_KEY_INVALID}; it quotes no key */
+    /**
+     * @throws RefusedException {@code CERTIFICATE_INVALID} or {@code CERTIFICATE_KEY_INVALID}; the detail never
+     *     includes the key
+     */
     public static ServerKey parse(String pem) throws RefusedException {
         if (pem.length() > SiteCertificate.MOST_PEM) {
-            throw badCertificate("The text has more than " + SiteCertificate.MOST_PEM + " characters");
+            throw badCertificate("The PEM text is longer than " + SiteCertificate.MOST_PEM + " characters");
         }
         List<MatchResult> blocks = BLOCK.matcher(pem).results().toList();
         try {
@@ -61,13 +64,13 @@ public final class ServerKeyParser {
             if (block.group(1).equals("CERTIFICATE")) {
                 X509Certificate next =
                         (X509Certificate) factory.generateCertificate(new ByteArrayInputStream(der(block)));
-                if (!chain.contains(next)) { // as from cert.pem together with fullchain.pem
+                if (!chain.contains(next)) { // skip duplicates, as when cert.pem and fullchain.pem are combined
                     chain.add(next);
                 }
             }
         }
         if (chain.isEmpty()) {
-            throw badCertificate("There is no whole BEGIN CERTIFICATE block");
+            throw badCertificate("The PEM text has no complete BEGIN CERTIFICATE block");
         }
         for (int at = 1; at < chain.size(); at++) {
             if (!chain.get(at - 1).getIssuerX500Principal().equals(chain.get(at).getSubjectX500Principal())) {
@@ -79,29 +82,31 @@ public final class ServerKeyParser {
 
     private static void requireForServers(ServerKey parsed) throws GeneralSecurityException, RefusedException {
         if (parsed.names().isEmpty()) {
-            throw badCertificate("It has no subject alternative name; have it made with the names of this host");
+            throw badCertificate(
+                    "The certificate has no subject alternative name. Reissue it with the names of this host");
         }
         List<String> purposes = parsed.certificate().getExtendedKeyUsage();
         boolean[] usage = parsed.certificate().getKeyUsage();
         if (purposes != null && !purposes.contains(SERVER_AUTH) || usage != null && !usage[0]) {
-            throw badCertificate("It is not for a TLS server; have it made with serverAuth and digitalSignature");
+            throw badCertificate(
+                    "The certificate is not valid for a TLS server. Reissue it with serverAuth and digitalSignature");
         }
     }
 
     private static PrivateKey key(String pem, List<MatchResult> blocks, PublicKey certified) throws RefusedException {
         String signature = SIGNATURES.get(certified.getAlgorithm());
         if (signature == null
-                || certified instanceof RSAPublicKey rsa && rsa.getModulus().bitLength() < LEAST_RSA_BITS) {
-            throw badCertificate("Its key is neither ECDSA nor RSA with " + LEAST_RSA_BITS + " bits or more");
+                || certified instanceof RSAPublicKey rsa && rsa.getModulus().bitLength() < MIN_RSA_BITS) {
+            throw badCertificate("The certificate's key must be ECDSA, or RSA with at least " + MIN_RSA_BITS + " bits");
         }
         if (pem.contains("BEGIN ENCRYPTED") || pem.contains("4,ENCRYPTED")) {
-            throw badKey("It has a passphrase");
+            throw badKey("The private key is protected by a passphrase");
         }
         List<MatchResult> keys = blocks.stream()
                 .filter(block -> block.group(1).endsWith("PRIVATE KEY"))
                 .toList();
         if (keys.size() != 1) {
-            throw badKey("There are " + keys.size() + " whole BEGIN PRIVATE KEY blocks, expected one");
+            throw badKey("Expected one complete BEGIN PRIVATE KEY block, but found " + keys.size());
         }
         try {
             byte[] der = der(keys.get(0));
@@ -109,11 +114,12 @@ public final class ServerKeyParser {
             PrivateKey key =
                     KeyFactory.getInstance(certified.getAlgorithm()).generatePrivate(new PKCS8EncodedKeySpec(pkcs8));
             if (!isPair(key, certified, Signature.getInstance(signature))) {
-                throw badKey("It does not belong to the first certificate");
+                throw badKey("The private key does not belong to the first certificate");
             }
             return key;
         } catch (GeneralSecurityException | IllegalArgumentException e) {
-            throw badKey("It is damaged, on an unusual curve, or does not belong to the first certificate");
+            throw badKey("The private key is damaged, uses an unsupported curve, or does not belong to the first"
+                    + " certificate");
         }
     }
 
@@ -125,7 +131,10 @@ public final class ServerKeyParser {
         return signature.verify(signed);
     }
 
-    /** Java reads only PKCS #8. That is a key in OpenSSL's traditional form, behind the algorithm of its public key. */
+    /**
+     * Converts a key from OpenSSL's traditional format to PKCS #8, the only format that Java reads, by prefixing it
+     * with the algorithm identifier of its public key.
+     */
     private static byte[] pkcs8(byte[] traditional, PublicKey certified) {
         byte[] info = certified.getEncoded();
         int start = info[1] < 0 ? 2 + (info[1] & 0x7f) : 2;

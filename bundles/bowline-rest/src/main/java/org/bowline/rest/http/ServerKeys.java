@@ -12,14 +12,14 @@ import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
 
-/** The key of the HTTPS listener: the site's if one is installed, else the host's own. Safe for use by any thread. */
+/** Manages the key of the HTTPS listener: the site's key if one is installed, otherwise the host's. Thread-safe. */
 @Component(service = ServerKeys.class)
 public final class ServerKeys {
     private final Identity identity;
     private final JettyTuning jetty;
     private final Path directory;
     private final StateFile file;
-    private volatile Optional<ServerKey> site; // written under this
+    private volatile Optional<ServerKey> site; // writes are guarded by this
 
     @Activate
     public ServerKeys(@Reference Host host, @Reference Identity identity, @Reference JettyTuning jetty)
@@ -31,20 +31,20 @@ public final class ServerKeys {
         this.site = file.readOrSetAside(bytes -> ServerKeyParser.parse(new String(bytes, StandardCharsets.UTF_8)));
     }
 
-    /** The site's key; empty while the host's own serves. */
+    /** Returns the site's key, or empty if the host's own key is in use. */
     public Optional<ServerKey> site() {
         return site;
     }
 
-    /** The key that serves. */
+    /** Returns the key that is currently in use. */
     public ServerKey current() {
         return site.orElseGet(this::ofHost);
     }
 
     /**
-     * Serves with that key from now on.
+     * Installs a certificate and its key, and starts using them.
      *
-     * @return false if it serves already
+     * @return false if they are already in use
      * @throws org.bowline.api.RefusedException {@code CERTIFICATE_INVALID}, {@code CERTIFICATE_KEY_INVALID}
      */
     public synchronized boolean install(String pem) throws IOException {
@@ -63,14 +63,14 @@ public final class ServerKeys {
         return true;
     }
 
-    /** Serves with the host's own key from now on. */
+    /** Removes the site's key and reverts to the host's own key. */
     public synchronized void remove() throws IOException {
         serve(ofHost());
         file.delete();
         site = Optional.empty();
     }
 
-    /** The file from which Jetty reads the key that serves. */
+    /** Returns the file from which Jetty reads the current key. */
     synchronized KeyFile keyFile() throws IOException {
         return KeyFile.of(identity.id(), current(), directory);
     }

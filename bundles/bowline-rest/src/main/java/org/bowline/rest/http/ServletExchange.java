@@ -24,23 +24,23 @@ import org.bowline.spi.rest.Exchange;
 import org.bowline.spi.rest.Role;
 import org.jspecify.annotations.Nullable;
 
-/** An exchange on the servlet API, with the extra methods that this module's own routes need. */
+/** The servlet-based implementation of {@link Exchange}, with extra methods for this module's own routes. */
 public record ServletExchange(
         HttpServletRequest request, HttpServletResponse response, Client client, Map<String, String> pathParameters)
         implements Exchange {
     private static final String RECEIVED = "org.bowline.rest.received";
 
-    /** Bytes of an answer that the connection takes whole, however slow its reader is. */
-    private static final int AT_ONCE = 16 << 10;
+    /** The largest response, in bytes, that can be written without blocking, however slow the client is. */
+    private static final int MAX_SYNC_RESPONSE = 16 << 10;
 
-    private static final Object LARGE = new Object(); // one for the JVM, like the heap
+    private static final Object LARGE = new Object(); // static, because the heap is shared
 
-    /** Characters of an unknown name that a refusal repeats. */
+    /** The maximum number of characters of an unknown name that a refusal quotes. */
     private static final int MAX_NAME = 64;
 
     private record NoFields() {}
 
-    /** The implementation of an exchange that a handler of this module received. */
+    /** Casts an exchange that was passed to one of this module's handlers. */
     public static ServletExchange of(Exchange exchange) {
         return (ServletExchange) exchange;
     }
@@ -65,7 +65,7 @@ public record ServletExchange(
         return Objects.requireNonNull(pathParameters.get(name), () -> "The route has no {" + name + "}");
     }
 
-    /** Not {@code getParameter}, which would read a form from the body. */
+    /** Parses the query string directly, because {@code getParameter} would consume a form body. */
     @Override
     public Optional<String> query(String name) throws RefusedException {
         String query = request.getQueryString();
@@ -78,7 +78,7 @@ public record ServletExchange(
         return Optional.empty();
     }
 
-    /** @throws RefusedException {@code REQUEST_INVALID} if the query has a parameter that is not one of these */
+    /** @throws RefusedException {@code REQUEST_INVALID} if the query has a parameter that is not in {@code known} */
     void refuseParametersExcept(Set<String> known) throws RefusedException {
         for (String pair :
                 Objects.requireNonNullElse(request.getQueryString(), "").split("&")) {
@@ -108,7 +108,7 @@ public record ServletExchange(
         try {
             return URLDecoder.decode(text, StandardCharsets.UTF_8);
         } catch (IllegalArgumentException e) {
-            throw Exchange.invalid("The query is not percent-encoded");
+            throw Exchange.invalid("The query string has invalid percent-encoding");
         }
     }
 
@@ -118,12 +118,12 @@ public record ServletExchange(
     }
 
     /**
-     * At which address the client reached this host: the one that they typed, or if they typed a name the one that it
-     * led to.
+     * Returns the IP address that the client used to reach this host: the address in the URL, or the local address of
+     * the connection if the URL contains a host name.
      */
     public String reachedAt() {
-        String typed = request.getServerName();
-        String bare = typed.startsWith("[") ? typed.substring(1, typed.length() - 1) : typed;
+        String serverName = request.getServerName();
+        String bare = serverName.startsWith("[") ? serverName.substring(1, serverName.length() - 1) : serverName;
         return IpLiteral.parse(bare).isPresent() ? bare : request.getLocalAddr();
     }
 
@@ -143,10 +143,10 @@ public record ServletExchange(
         } catch (UnrecognizedPropertyException e) {
             throw unknown("field", e.getPropertyName(), Objects.requireNonNullElse(e.getKnownPropertyIds(), Set.of()));
         } catch (JsonProcessingException e) {
-            // Its message would quote the body, which may hold a secret.
+            // Do not use the exception's message: it quotes the body, which may contain a secret.
             var at = e.getLocation();
             String where = at == null ? "" : " (byte " + at.getByteOffset() + ")";
-            throw Exchange.invalid("The body is not the JSON that is expected" + where);
+            throw Exchange.invalid("The request body is not valid JSON for this request" + where);
         }
     }
 
@@ -169,8 +169,8 @@ public record ServletExchange(
     }
 
     /**
-     * Waits for the body, which {@link #body} then has at once. For what only so many may do at a time: none of them
-     * waits for the network.
+     * Reads and buffers the body, so that {@link #body} does not block. Call this before acquiring a scarce resource,
+     * so that a slow client cannot hold it.
      */
     public void receive() throws IOException {
         request.setAttribute(RECEIVED, RequestBody.read(request, ApiJson.MAX_BODY));
@@ -201,9 +201,9 @@ public record ServletExchange(
     }
 
     /**
-     * A slow reader of a large value holds no thread.
+     * Sends a large value asynchronously, so that a slow client does not block a thread.
      *
-     * @throws RefusedException {@code BEING_UPDATED} if slow readers already hold too much memory
+     * @throws RefusedException {@code BEING_UPDATED} if slow clients already hold too much memory
      */
     @Override
     public void respond(int status, Object value) throws IOException {
@@ -225,7 +225,7 @@ public record ServletExchange(
     private void send(int status, String mediaType, byte[] body) throws IOException {
         response.setStatus(status);
         response.setContentType(mediaType);
-        boolean slow = body.length > AT_ONCE && request.getMethod().equals("GET");
+        boolean slow = body.length > MAX_SYNC_RESPONSE && request.getMethod().equals("GET");
         if (slow && request.isAsyncSupported()) {
             respond(BufferedResponse.of(body), body.length);
             return;
@@ -235,15 +235,15 @@ public record ServletExchange(
     }
 
     /**
-     * Answers so many bytes, and closes them in the end. It returns at once and holds no thread while the reader is
-     * slow; the servlet has to support asynchronous requests.
+     * Sends {@code length} bytes from the stream and then closes it. Returns immediately, and does not block a thread
+     * if the client is slow. The servlet must support asynchronous requests.
      */
     public void respond(InputStream bytes, long length) throws IOException {
         response.setContentLengthLong(length);
         if (request.getMethod().equals("HEAD")) {
             bytes.close();
         } else {
-            AnswerStream.send(this, bytes, length);
+            ResponseStream.send(this, bytes, length);
         }
     }
 }

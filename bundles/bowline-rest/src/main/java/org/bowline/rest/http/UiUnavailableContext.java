@@ -7,7 +7,7 @@ import org.osgi.service.servlet.context.ServletContextHelper;
 import org.osgi.service.servlet.whiteboard.propertytypes.HttpWhiteboardContext;
 import org.osgi.service.servlet.whiteboard.propertytypes.HttpWhiteboardTarget;
 
-/** The web context of what nobody else answers: it ranks below the Local UI's, whichever that is. */
+/** The fallback servlet context for the root path. It ranks below the context of any Local UI. */
 @Component(
         service = ServletContextHelper.class,
         scope = ServiceScope.BUNDLE,

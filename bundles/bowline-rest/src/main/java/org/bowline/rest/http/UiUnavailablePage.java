@@ -18,8 +18,9 @@ import org.osgi.service.servlet.whiteboard.propertytypes.HttpWhiteboardServletPa
 import org.osgi.service.servlet.whiteboard.propertytypes.HttpWhiteboardTarget;
 
 /**
- * Answers for the Local UI while it is exchanged, so that no browser is left with an error: a page that looks again by
- * itself, and to a page that was caught between its own bytes and those of its script a script that loads it again.
+ * Responds for the Local UI while it is being replaced, so that browsers are not left on an error page. It serves a
+ * page that reloads automatically. If a browser has loaded the UI's page but not yet its script, it receives a script
+ * that reloads the page.
  */
 @Component(service = Servlet.class)
 @HttpWhiteboardServletPattern("/*")
@@ -37,14 +38,14 @@ public final class UiUnavailablePage extends HttpServlet {
                 <title>Bowline</title>
               </head>
               <body>
-                <h1>The Local UI is not there now</h1>
+                <h1>The Local UI is unavailable</h1>
                 <p>%s</p>
-                <p>This page looks again every second.</p>
+                <p>This page reloads every second.</p>
               </body>
             </html>
             """;
 
-    private static final String AGAIN = "setTimeout(() => location.reload(), 1000);\n";
+    private static final String RELOAD_SCRIPT = "setTimeout(() => location.reload(), 1000);\n";
 
     @Reference(
             target = StartupProblem.INSTALLER,
@@ -58,14 +59,14 @@ public final class UiUnavailablePage extends HttpServlet {
         boolean script = String.valueOf(request.getPathInfo()).matches("/assets/app-\\w+\\.js");
         response.setStatus(
                 script
-                        ? HttpServletResponse.SC_OK // no browser runs a script of another status
+                        ? HttpServletResponse.SC_OK // browsers do not run a script that has an error status
                         : HttpServletResponse.SC_SERVICE_UNAVAILABLE);
         response.setHeader("Retry-After", "1");
         response.setHeader("Cache-Control", "no-store");
         response.setHeader("X-Content-Type-Options", "nosniff");
         response.setHeader("Content-Security-Policy", "default-src 'none'; frame-ancestors 'none'");
         response.setContentType(script ? "text/javascript; charset=utf-8" : "text/html; charset=utf-8");
-        byte[] body = (script ? AGAIN : PAGE.formatted(reason())).getBytes(StandardCharsets.UTF_8);
+        byte[] body = (script ? RELOAD_SCRIPT : PAGE.formatted(reason())).getBytes(StandardCharsets.UTF_8);
         response.setContentLength(body.length);
         if (!"HEAD".equals(request.getMethod())) {
             response.getOutputStream().write(body);
@@ -79,7 +80,7 @@ public final class UiUnavailablePage extends HttpServlet {
                     + trouble.replace("&", "&amp;").replace("<", "&lt;");
         }
         return StartupProblem.isUpdate(installer)
-                ? "It is being updated."
-                : "The agent is starting, or has no Local UI: bin/bowline does all that it does.";
+                ? "The Local UI is being updated."
+                : "The agent is starting, or the Local UI is not installed. You can use bin/bowline instead.";
     }
 }

@@ -1,4 +1,4 @@
-/** How this module speaks HTTP: routes, problems, JSON, and the one HTTPS listener. */
+/** The HTTP layer: routing, problem responses, JSON, and the HTTPS listener. */
 @NullMarked
 package org.bowline.rest.http;
 

@@ -8,10 +8,10 @@ import java.time.ZoneOffset;
 import org.junit.jupiter.api.Test;
 
 class AuditRateLimiterTest {
-    private final AuditRateLimiter brake = new AuditRateLimiter(Clock.fixed(Instant.EPOCH, ZoneOffset.UTC), 2);
+    private final AuditRateLimiter limiter = new AuditRateLimiter(Clock.fixed(Instant.EPOCH, ZoneOffset.UTC), 2);
 
     private int pass(String cause, String source) {
-        return brake.pass("session.refused", cause, source);
+        return limiter.pass("session.refused", cause, source);
     }
 
     @Test
@@ -25,7 +25,7 @@ class AuditRateLimiterTest {
     }
 
     @Test
-    void theNextThatPassesTellsHowManyOfItsKindWereHeld() {
+    void theNextRecordReportsHowManyWereSuppressed() {
         for (int i = 0; i < 5; i++) {
             pass("sign-in-failed", "a");
         }
@@ -36,8 +36,8 @@ class AuditRateLimiterTest {
     }
 
     @Test
-    void sourcesBeyondThoseToldApartShareOneAllowance() {
-        for (int i = 0; i < AuditRateLimiter.MOST_SOURCES; i++) {
+    void sourcesBeyondTheLimitShareOneAllowance() {
+        for (int i = 0; i < AuditRateLimiter.MAX_SOURCES; i++) {
             assertThat(pass("cross-site", "source " + i)).isZero();
         }
 

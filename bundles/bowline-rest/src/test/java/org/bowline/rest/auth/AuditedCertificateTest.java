@@ -22,23 +22,23 @@ class AuditedCertificateTest {
     private final TestIdentity identity = new TestIdentity();
     private final MemoryAudit audit = new MemoryAudit(identity.id());
     private AuditedCertificate certificate;
-    private Path folder;
+    private Path directory;
 
     @BeforeEach
     void start(@TempDir Path data) throws IOException {
         certificate = new TestAccess(TestHost.linkable("edge-1", data), identity, TestRestSettings.fresh(5080), audit)
                 .certificate;
-        folder = Files.createDirectory(data.resolve("tls"));
+        directory = Files.createDirectory(data.resolve("tls"));
     }
 
     private void put(String file, String from) throws IOException {
-        Files.writeString(folder.resolve(file), TestPem.of(from));
+        Files.writeString(directory.resolve(file), TestPem.of(from));
         certificate.readFiles();
         certificate.readFiles();
     }
 
     @Test
-    void filesThatDoNotFitLeaveTheOldCertificateAndAreToldOnce() throws IOException {
+    void invalidFilesKeepTheOldCertificateAndAreAuditedOnce() throws IOException {
         put("cert.pem", "edge.crt");
         assertThat(certificate.complaint().orElseThrow().reason()).contains("key.pem is missing");
         put("key.pem", "edge.key");
@@ -56,13 +56,13 @@ class AuditedCertificateTest {
     }
 
     @Test
-    void whileThereAreFilesOnlyTheyChangeIt() throws IOException {
+    void theCertificateCannotBeRemovedWhileItsFilesExist() throws IOException {
         put("key.pem", "edge.key");
         put("cert.pem", "edge.crt");
-        assertThatThrownBy(() -> certificate.remove(ROOT)).hasMessageContaining(folder.toString());
+        assertThatThrownBy(() -> certificate.remove(ROOT)).hasMessageContaining(directory.toString());
 
-        Files.delete(folder.resolve("cert.pem"));
-        Files.delete(folder.resolve("key.pem"));
+        Files.delete(directory.resolve("cert.pem"));
+        Files.delete(directory.resolve("key.pem"));
         certificate.readFiles();
 
         assertThat(certificate.view().ofSite()).isTrue();

@@ -33,7 +33,7 @@ class GroupUsersTest {
     private Node leader;
     private Node follower;
 
-    /** A host without a user, which takes over the group's users when the test says so. */
+    /** A host without local users. It picks up the group's users only when the test calls {@code follow}. */
     private final class Node {
         final TestIdentity identity = new TestIdentity();
         final TestHost host;
@@ -51,12 +51,12 @@ class GroupUsersTest {
             access.users.followGroup();
         }
 
-        /** Without the group's module. */
+        /** Restarts the host without the group module. */
         void restart() throws IOException {
-            TestAccess made =
+            TestAccess created =
                     new TestAccess(host, identity, TestRestSettings.fresh(5080), new MemoryAudit(identity.id()));
-            access = made.access;
-            accounts = made.accounts;
+            access = created.access;
+            accounts = created.accounts;
         }
 
         void link() throws IOException {
@@ -68,7 +68,7 @@ class GroupUsersTest {
             return access.users.followGroup();
         }
 
-        boolean letsIn(String name) {
+        boolean canSignIn(String name) {
             return access.users.check(name, PASSWORD).isPresent();
         }
 
@@ -78,60 +78,60 @@ class GroupUsersTest {
     }
 
     @BeforeEach
-    void start(@TempDir Path folder) throws IOException {
-        leader = new Node(folder.resolve("alpha"));
-        follower = new Node(folder.resolve("beta"));
+    void start(@TempDir Path directory) throws IOException {
+        leader = new Node(directory.resolve("alpha"));
+        follower = new Node(directory.resolve("beta"));
         leader.accounts.addUser("ann", "admin", true, PASSWORD, ROOT);
         leader.accounts.addUser("bob", "viewer", true, PASSWORD, ROOT);
     }
 
-    private static void refused(Refusal why, ThrowingCallable change) {
+    private static void refused(Refusal expected, ThrowingCallable change) {
         assertThatThrownBy(change)
                 .isInstanceOfSatisfying(
-                        RefusedException.class, e -> assertThat(e.refusal()).isEqualTo(why));
+                        RefusedException.class, e -> assertThat(e.refusal()).isEqualTo(expected));
     }
 
     @Test
-    void aLinkedHostLetsTheGroupsUsersInAndNeedsNoSetup() throws IOException {
+    void aLinkedHostAcceptsTheGroupsUsersAndNeedsNoSetup() throws IOException {
         assertThat(follower.setupCode()).exists();
 
         follower.link();
         follower.follow();
 
-        assertThat(follower.letsIn("bob")).isTrue();
+        assertThat(follower.canSignIn("bob")).isTrue();
         assertThat(follower.setupCode()).doesNotExist();
         refused(Refusal.USE_THE_LEADER, () -> follower.accounts.removeUser("bob", ROOT));
 
         leader.accounts.removeUser("bob", ROOT);
         follower.follow();
-        assertThat(follower.letsIn("bob")).isFalse();
+        assertThat(follower.canSignIn("bob")).isFalse();
     }
 
     @Test
-    void signInGoesOnWithoutTheGroupsModuleAndWhileTheStateIsNotKnown() throws IOException {
+    void signInWorksWhileTheGroupModuleOrItsStateIsUnavailable() throws IOException {
         follower.link();
         follower.follow();
 
         follower.restart();
-        assertThat(follower.letsIn("bob")).isTrue();
+        assertThat(follower.canSignIn("bob")).isTrue();
         assertThat(follower.setupCode()).doesNotExist();
 
         follower.access.groupUsers.use(follower.group);
         for (long revision : new long[] {0, follower.group.view().revision()}) {
             follower.group.starve(OptionalLong.of(revision));
             follower.follow();
-            assertThat(follower.letsIn("bob")).isTrue();
+            assertThat(follower.canSignIn("bob")).isTrue();
         }
     }
 
     @Test
-    void aUserOfTheHostHidesTheGroupsUserOfTheSameName() throws IOException {
+    void aLocalUserHidesAGroupUserWithTheSameName() throws IOException {
         follower.accounts.addUser("bob", "admin", false, "another long password".toCharArray(), ROOT);
 
         follower.link();
         follower.follow();
 
-        assertThat(follower.letsIn("bob")).isFalse();
+        assertThat(follower.canSignIn("bob")).isFalse();
         assertThat(follower.accounts.users()).contains(new UserRow("bob", "admin", UserScope.HOST, true));
         follower.accounts.removeUser("bob", ROOT);
         assertThat(follower.accounts.users()).contains(new UserRow("bob", "viewer", UserScope.GROUP, false));
@@ -147,12 +147,12 @@ class GroupUsersTest {
         assertThat(follower.follow()).containsExactly("ann");
         follower.restart();
         assertThat(follower.accounts.users()).containsExactly(new UserRow("ann", "admin", UserScope.HOST, false));
-        assertThat(follower.letsIn("ann")).isTrue();
+        assertThat(follower.canSignIn("ann")).isTrue();
         assertThat(follower.setupCode()).doesNotExist();
     }
 
     @Test
-    void anAdminWhoWasKeptDoesNotOutliveTheNextLink() throws IOException {
+    void anAdminKeptFromAFormerGroupIsRemovedOnTheNextLink() throws IOException {
         follower.link();
         follower.follow();
         follower.group.leave();
@@ -163,12 +163,12 @@ class GroupUsersTest {
         follower.link();
         follower.follow();
 
-        assertThat(follower.letsIn("ann")).isFalse();
-        assertThat(follower.letsIn("eve")).isTrue();
+        assertThat(follower.canSignIn("ann")).isFalse();
+        assertThat(follower.canSignIn("eve")).isTrue();
     }
 
     @Test
-    void anUnlinkedHostWithAnAdminKeepsNobodyOfTheGroup() throws IOException {
+    void anUnlinkedHostWithAnAdminKeepsNoGroupUsers() throws IOException {
         follower.accounts.addUser("eve", "admin", false, PASSWORD, ROOT);
         follower.link();
         follower.follow();
@@ -187,12 +187,12 @@ class GroupUsersTest {
         follower.link();
         follower.follow();
 
-        assertThat(follower.letsIn("eve")).isFalse();
+        assertThat(follower.canSignIn("eve")).isFalse();
         assertThat(leader.accounts.users()).extracting(UserRow::name).containsExactly("ann", "bob");
     }
 
     @Test
-    void theLastAdminOfAHostStays() throws IOException {
+    void theLastAdminOfAHostCannotBeRemoved() throws IOException {
         refused(Refusal.ADMIN_NEEDED, () -> follower.accounts.addUser("eve", "viewer", false, PASSWORD, ROOT));
         follower.accounts.addUser("eve", "admin", false, PASSWORD, ROOT);
 
@@ -201,7 +201,7 @@ class GroupUsersTest {
     }
 
     @Test
-    void theLastAdminOfAGroupStaysWhileOtherHostsMayNeedThem() throws IOException {
+    void theLastGroupAdminCannotBeRemovedWhileOtherHostsAreLinked() throws IOException {
         leader.accounts.addUser("eve", "admin", false, PASSWORD, ROOT);
         refused(Refusal.ADMIN_NEEDED, () -> leader.accounts.changeRole("ann", "viewer", ROOT));
         leader.accounts.removeUser("bob", ROOT);
@@ -211,6 +211,6 @@ class GroupUsersTest {
 
         leader.group.commit(Commit.of(ROOT, new Change.Expel(follower.identity.id(), 0)));
         leader.accounts.removeUser("ann", ROOT);
-        assertThat(leader.letsIn("ann")).isFalse();
+        assertThat(leader.canSignIn("ann")).isFalse();
     }
 }

@@ -30,7 +30,7 @@ class PasswordPolicyTest {
                 "xiadani.okonjo",
                 "OkonjoXiadani1"
             })
-    void refusesWhatIsShortOrEasyToGuess(String password) {
+    void refusesShortOrGuessablePasswords(String password) {
         assertThatThrownBy(() -> PasswordPolicy.check(password.toCharArray(), USER))
                 .isInstanceOfSatisfying(
                         RefusedException.class, e -> assertThat(e.refusal()).isEqualTo(Refusal.PASSWORD_WEAK))
@@ -44,7 +44,7 @@ class PasswordPolicyTest {
     }
 
     @Test
-    void acceptsTheLongestPasswordAndNoLongerOne() {
+    void enforcesTheMaximumLength() {
         String longest = "4@8({[<369!|17$5+%20abcdefghijkl".repeat(32);
 
         assertThatCode(() -> PasswordPolicy.check(longest.toCharArray(), "007")).doesNotThrowAnyException();

@@ -19,7 +19,7 @@ import org.bowline.rest.http.JettyTuning;
 import org.bowline.rest.http.RestSettings;
 import org.bowline.rest.http.ServerKeys;
 
-/** Access by a clock that a test moves, with passwords that cost nothing. */
+/** An {@link AccessControl} with a manual clock and trivial password hashing. */
 public final class TestAccess implements Passwords {
     private final AtomicLong nanos = new AtomicLong(1_000_000_000L);
     public final AtomicInteger checks = new AtomicInteger();
@@ -28,17 +28,17 @@ public final class TestAccess implements Passwords {
     public final AuditedCertificate certificate;
     public final SignInBanner banner = new SignInBanner();
 
-    public final SignInAudit records = new SignInAudit(new Moved());
+    public final SignInAudit records = new SignInAudit(new ManualClock());
 
     public TestAccess(Host host, Identity identity, RestSettings settings, Audit audit) throws IOException {
         ServerKeys keys = new ServerKeys(host, identity, new JettyTuning());
         certificate = new AuditedCertificate(keys, records, host.data().resolve("tls"));
-        access = new AccessControl(host, identity, this, keys, settings, new Moved(), nanos::get);
+        access = new AccessControl(host, identity, this, keys, settings, new ManualClock(), nanos::get);
         accounts = new AuditedAccounts(access, records);
         records.audits = List.of(audit);
     }
 
-    /** The group's banner says that from now on. */
+    /** Sets the group's sign-in banner. */
     public void banner(String text) {
         banner.change(new SignInBanner.Config() {
             @Override
@@ -53,12 +53,12 @@ public final class TestAccess implements Passwords {
         });
     }
 
-    /** The module of the audit goes, or comes. */
-    public void audits(Audit... there) {
-        records.audits = List.of(there);
+    /** Sets the available audit services. Pass none to simulate a stopped audit module. */
+    public void audits(Audit... available) {
+        records.audits = List.of(available);
     }
 
-    /** Lets time pass. */
+    /** Advances the clock. */
     public void pass(Duration time) {
         nanos.addAndGet(time.toNanos());
     }
@@ -74,7 +74,7 @@ public final class TestAccess implements Passwords {
         return hash.equals(hash(password));
     }
 
-    private final class Moved extends Clock {
+    private final class ManualClock extends Clock {
         @Override
         public Instant instant() {
             return Instant.EPOCH.plusNanos(nanos.get());

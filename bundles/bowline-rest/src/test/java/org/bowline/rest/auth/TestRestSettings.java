@@ -4,21 +4,21 @@ import java.lang.annotation.Annotation;
 import java.util.Arrays;
 import org.bowline.rest.http.RestSettings;
 
-/** What an operator says of the module, with an API token for each role. */
+/** Test configurations of this module, with an API token for each role. */
 public final class TestRestSettings {
     private TestRestSettings() {}
 
-    /** The text of the provisioned API token of that role. */
+    /** Returns the secret of the provisioned API token for a role. */
     public static String token(String role) {
         return "provisioned-" + role;
     }
 
-    /** Without an admin: the first run. */
+    /** Returns a configuration without an admin, as on the first run. */
     public static RestSettings fresh(int port, String... tokenRoles) {
         return of(port, "", "", tokenRoles);
     }
 
-    /** With the admin {@code ann}, whose password is {@code correct horse}. */
+    /** Returns a configuration with the admin {@code ann}, whose password is {@code correct horse}. */
     public static RestSettings provisioned(String... tokenRoles) {
         return of(5080, "ann", "hash of correct horse", tokenRoles);
     }

@@ -8,13 +8,13 @@ import org.junit.jupiter.api.Test;
 
 class HeldAnswerTest {
     @Test
-    void answersBeyondTheLimitAreRefusedUntilOthersAreRead() throws Exception {
-        byte[] larger = new byte[BufferedResponse.MOST + 1];
+    void responsesBeyondTheLimitAreRefusedUntilOthersAreRead() throws Exception {
+        byte[] larger = new byte[BufferedResponse.MAX_TOTAL + 1];
         try (BufferedResponse held = BufferedResponse.of(larger)) {
             assertThat(held.available()).isEqualTo(larger.length);
             assertThatThrownBy(() -> BufferedResponse.of(new byte[1]))
                     .isInstanceOf(RefusedException.class)
-                    .hasMessageContaining("slow readers");
+                    .hasMessageContaining("slow clients");
         }
 
         BufferedResponse.of(larger).close();

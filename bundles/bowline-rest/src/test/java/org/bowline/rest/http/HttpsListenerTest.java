@@ -65,15 +65,13 @@ class HttpsListenerTest {
         return new HttpsListener(admin, keys);
     }
 
-    private interface Answer {
+    private interface Stub {
         Object to(String method, Object[] args);
     }
 
-    private static <T> T fake(Class<T> type, Answer answer) {
+    private static <T> T fake(Class<T> type, Stub stub) {
         return type.cast(Proxy.newProxyInstance(
-                type.getClassLoader(),
-                new Class<?>[] {type},
-                (self, method, args) -> answer.to(method.getName(), args)));
+                type.getClassLoader(), new Class<?>[] {type}, (self, method, args) -> stub.to(method.getName(), args)));
     }
 
     private String pushed(String key) {
@@ -81,7 +79,7 @@ class HttpsListenerTest {
     }
 
     @Test
-    void listensByHttpsAloneWhereTheOperatorWants() throws Exception {
+    void listensOnlyForHttpsOnTheConfiguredAddress() throws Exception {
         listener().start(TestRestSettings.fresh(5443));
 
         assertThat(pushed("org.apache.felix.http.name")).isEqualTo("bowline");
@@ -94,7 +92,7 @@ class HttpsListenerTest {
     }
 
     @Test
-    void listensNoMoreWhenItEnds() throws Exception {
+    void stopsListeningWhenDeactivated() throws Exception {
         HttpsListener listener = listener();
         listener.start(TestRestSettings.fresh(5443));
 
@@ -104,7 +102,7 @@ class HttpsListenerTest {
     }
 
     @Test
-    void keepsTheKeyFromEverybodyElseAndBetweenStarts() throws Exception {
+    void theKeyFileIsPrivateAndSurvivesARestart() throws Exception {
         listener().start(TestRestSettings.fresh(5443));
         Path keys = Path.of(pushed("org.apache.felix.https.keystore"));
         String password = pushed("org.apache.felix.https.keystore.password");
@@ -119,7 +117,7 @@ class HttpsListenerTest {
     }
 
     @Test
-    void makesADamagedKeyFileAnew() throws Exception {
+    void recreatesADamagedKeyFile() throws Exception {
         listener().start(TestRestSettings.fresh(5443));
         Path keys = Path.of(pushed("org.apache.felix.https.keystore"));
         for (Path file : List.of(keys, Path.of(keys + ".copy"))) {
@@ -136,16 +134,16 @@ class HttpsListenerTest {
     }
 
     @Test
-    void servesByTheHostsOwnKeyUnderEveryName() throws Exception {
+    void usesTheHostsOwnKeyForAnyHostName() throws Exception {
         try (Tls tls = new Tls()) {
             try (SSLSocket socket = tls.connect("TLSv1.3")) {
                 socket.startHandshake();
                 assertThat(socket.getSession().getPeerCertificates()[0]).isEqualTo(identity.certificate());
 
-                String answer = ask(socket, "GET /hello HTTP/1.1\r\nHost: 192.0.2.99:5080\r\n");
+                String response = send(socket, "GET /hello HTTP/1.1\r\nHost: 192.0.2.99:5080\r\n");
 
-                assertThat(answer).startsWith("HTTP/1.1 200").contains("hello");
-                assertThat(answer).doesNotContain("Server:");
+                assertThat(response).startsWith("HTTP/1.1 200").contains("hello");
+                assertThat(response).doesNotContain("Server:");
             }
         }
     }
@@ -161,7 +159,7 @@ class HttpsListenerTest {
             assertThat(tls.chain())
                     .hasSize(2)
                     .isEqualTo(keys.site().orElseThrow().chain());
-            assertThat(ask(before, "GET /hello HTTP/1.1\r\nHost: a\r\n")).startsWith("HTTP/1.1 200");
+            assertThat(send(before, "GET /hello HTTP/1.1\r\nHost: a\r\n")).startsWith("HTTP/1.1 200");
         }
         try (Tls tls = new Tls()) {
             assertThat(tls.chain()).hasSize(2);
@@ -171,20 +169,20 @@ class HttpsListenerTest {
     }
 
     @Test
-    void tellsAsAProblemWhatJettyItselfRefuses() throws Exception {
+    void sendsJettysOwnErrorsAsProblems() throws Exception {
         try (Tls tls = new Tls();
                 SSLSocket socket = tls.connect("TLSv1.3")) {
             String header = "X-Long: " + "a".repeat(40_000) + "\r\n";
 
-            String answer = ask(socket, "GET /hello HTTP/1.1\r\nHost: a\r\n" + header);
+            String response = send(socket, "GET /hello HTTP/1.1\r\nHost: a\r\n" + header);
 
-            assertThat(answer).startsWith("HTTP/1.1 431").contains("request-too-large");
-            assertThat(answer).contains("application/problem+json").doesNotContain("<html");
+            assertThat(response).startsWith("HTTP/1.1 431").contains("request-too-large");
+            assertThat(response).contains("application/problem+json").doesNotContain("<html");
         }
     }
 
     @Test
-    void speaksNoOlderTls() throws Exception {
+    void rejectsOlderTlsVersions() throws Exception {
         try (Tls tls = new Tls();
                 SSLSocket socket = tls.connect("TLSv1.2")) {
             assertThatThrownBy(socket::startHandshake).isInstanceOf(SSLException.class);
@@ -204,7 +202,7 @@ class HttpsListenerTest {
                     "GET /hello HTTP/1.0\r\nX-Forwarded-Proto: https", address + "/hello");
             for (var expected : locations.entrySet()) {
                 try (Socket plain = new Socket("127.0.0.1", tls.port())) {
-                    assertThat(ask(plain, expected.getKey() + "\r\n"))
+                    assertThat(send(plain, expected.getKey() + "\r\n"))
                             .startsWith("HTTP/1.1 307")
                             .contains("\r\nLocation: " + expected.getValue() + "\r\n");
                 }
@@ -215,50 +213,50 @@ class HttpsListenerTest {
     @Test
     void connectionsStillCountAfterTheirProtocolIsDetected() throws Exception {
         try (Tls tls = new Tls();
-                Silence silence = new Silence(tls.port());
+                IdleConnections idle = new IdleConnections(tls.port());
                 SSLSocket first = tls.connect("TLSv1.3")) {
             first.startHandshake();
             first.setSoTimeout(20_000); // less than the idle timeout
 
-            silence.fill(0, 1);
+            idle.fill(0, 1);
 
             assertThat(first.getInputStream().read()).isEqualTo(-1);
         }
     }
 
     @Test
-    void silentConnectionsKeepNobodyOut() throws Exception {
+    void idleConnectionsDoNotBlockNewClients() throws Exception {
         try (Tls tls = new Tls();
-                Silence silence = new Silence(tls.port())) {
-            silence.fill();
+                IdleConnections idle = new IdleConnections(tls.port())) {
+            idle.fill();
 
             try (SSLSocket socket = tls.connect("TLSv1.3")) {
-                assertThat(ask(socket, "GET /hello HTTP/1.1\r\nHost: a\r\n")).contains("hello");
+                assertThat(send(socket, "GET /hello HTTP/1.1\r\nHost: a\r\n")).contains("hello");
             }
         }
     }
 
     @Test
-    void whoHasSignedInKeepsTheConnection() throws Exception {
+    void anAuthenticatedConnectionIsNotEvicted() throws Exception {
         try (Tls tls = new Tls();
-                Silence silence = new Silence(tls.port());
+                IdleConnections idle = new IdleConnections(tls.port());
                 SSLSocket socket = tls.connect("TLSv1.3")) {
             String signedIn = "GET /hello?anna HTTP/1.1\r\nHost: a\r\n\r\n";
             socket.getOutputStream().write(signedIn.getBytes(StandardCharsets.US_ASCII));
             assertThat(socket.getInputStream().read()).isEqualTo('H');
 
-            silence.fill();
+            idle.fill();
 
-            assertThat(ask(socket, "GET /hello HTTP/1.1\r\nHost: a\r\n")).contains("hello");
+            assertThat(send(socket, "GET /hello HTTP/1.1\r\nHost: a\r\n")).contains("hello");
         }
     }
 
-    /** More connections than are allowed, from several addresses, that say nothing. */
-    private static final class Silence implements AutoCloseable {
+    /** Opens more idle connections than the limit allows, from several addresses. */
+    private static final class IdleConnections implements AutoCloseable {
         private final int port;
         private final List<Socket> open = new ArrayList<>();
 
-        Silence(int port) {
+        IdleConnections(int port) {
             this.port = port;
         }
 
@@ -266,9 +264,9 @@ class HttpsListenerTest {
             fill(100, 8);
         }
 
-        /** From that many loopback addresses, starting after 127.0.0.{@code offset}. */
+        /** Connects from the given number of loopback addresses, starting after 127.0.0.{@code offset}. */
         void fill(int offset, int addresses) throws IOException {
-            for (int i = 0; i < 2 * ConnectionCap.MOST_ANONYMOUS; i++) {
+            for (int i = 0; i < 2 * ConnectionCap.MAX_ANONYMOUS; i++) {
                 Socket socket = new Socket();
                 open.add(socket);
                 socket.bind(new InetSocketAddress("127.0.0." + (offset + 1 + i % addresses), 0));
@@ -284,14 +282,14 @@ class HttpsListenerTest {
         }
     }
 
-    private static String ask(Socket socket, String head) throws IOException {
+    private static String send(Socket socket, String head) throws IOException {
         socket.getOutputStream().write((head + "Connection: close\r\n\r\n").getBytes(StandardCharsets.US_ASCII));
         try (InputStream in = socket.getInputStream()) {
             return new String(in.readAllBytes(), StandardCharsets.UTF_8);
         }
     }
 
-    /** A Jetty made by what the listener pushed, as Felix makes it. */
+    /** A Jetty server built from the listener's configuration, in the same way as Felix builds it. */
     private final class Tls implements AutoCloseable {
         private final Server server = new Server();
 
@@ -329,7 +327,7 @@ class HttpsListenerTest {
 
         SSLSocket connect(String protocol) throws Exception {
             SSLContext context = SSLContext.getInstance("TLS");
-            context.init(null, new TrustManager[] {new Anybody()}, null);
+            context.init(null, new TrustManager[] {new TrustAll()}, null);
             SSLSocket socket = (SSLSocket) context.getSocketFactory().createSocket("127.0.0.1", port());
             socket.setEnabledProtocols(new String[] {protocol});
             return socket;
@@ -353,7 +351,7 @@ class HttpsListenerTest {
         }
     }
 
-    private static final class Anybody implements X509TrustManager {
+    private static final class TrustAll implements X509TrustManager {
         @Override
         public void checkClientTrusted(X509Certificate[] chain, String type) {}
 

@@ -8,7 +8,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** What Jetty answers while no servlet is there. */
+/** Tests Jetty's responses while no servlet is registered. */
 class ProblemPagesTest {
     private final Server server = new Server();
     private final LocalConnector connector = new LocalConnector(server);
@@ -26,12 +26,12 @@ class ProblemPagesTest {
     }
 
     @Test
-    void allOfRestIsAwayAndComesBack() throws Exception {
+    void aRestPathIsTemporarilyUnavailable() throws Exception {
         assertThat(get("/api/v1/updates/rollout")).contains(" 503 ", "Retry-After: 1", "urn:bowline:problem:starting");
     }
 
     @Test
-    void anyOtherPathWasNeverThere() throws Exception {
+    void anyOtherPathIsNotFound() throws Exception {
         assertThat(get("/index.html"))
                 .contains(" 404 ", "urn:bowline:problem:not-found")
                 .doesNotContain("Retry-After");

@@ -8,13 +8,13 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
 class RequestBodyTest {
-    /** A body that goes on for ever, a byte at a time, each after a millisecond. */
-    private static final class Dribble extends InputStream {
-        private long came;
+    /** An endless body that delivers one byte per millisecond. */
+    private static final class SlowBody extends InputStream {
+        private long bytesRead;
 
         @Override
         public int read() {
-            throw new UnsupportedOperationException("is read in pieces");
+            throw new UnsupportedOperationException("only bulk reads are supported");
         }
 
         @Override
@@ -23,17 +23,17 @@ class RequestBodyTest {
             while (System.nanoTime() - until < 0) {
                 Thread.onSpinWait();
             }
-            came++;
+            bytesRead++;
             return 1;
         }
     }
 
     @Test
-    void aBodyThatIsRefusedIsReadNoLongerThanOneThatIsNot() throws IOException {
-        Dribble body = new Dribble();
+    void drainingABodyStopsAtTheDeadline() throws IOException {
+        SlowBody body = new SlowBody();
 
         RequestBody.drain(body, System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(20));
 
-        assertThat(body.came).isBetween(1L, 20L);
+        assertThat(body.bytesRead).isBetween(1L, 20L);
     }
 }

@@ -19,7 +19,7 @@ class ServerKeyParserTest {
                 "renewed.crt renewed.crt ca.crt renewed.key",
                 "renewed.crt renewed-traditional.key"
             })
-    void readsWhatOpensslWrites(String files) throws Exception {
+    void parsesOpensslOutput(String files) throws Exception {
         String pem = TestPem.of(files.split(" ")).replace("\n", "\r\n");
 
         assertThat(ServerKeyParser.parse(pem).names()).contains("edge.site.test");
@@ -27,18 +27,18 @@ class ServerKeyParserTest {
 
     @ParameterizedTest
     @CsvSource({
-        "edge.key, CERTIFICATE_INVALID, no whole BEGIN CERTIFICATE",
+        "edge.key, CERTIFICATE_INVALID, no complete BEGIN CERTIFICATE",
         "ca.crt edge.crt edge.key, CERTIFICATE_INVALID, not the issuer",
         "ca.crt ca.key, CERTIFICATE_INVALID, no subject alternative name",
-        "client.crt edge.key, CERTIFICATE_INVALID, not for a TLS server",
-        "edge.crt, CERTIFICATE_KEY_INVALID, There are 0",
-        "edge.crt edge.key ca.key, CERTIFICATE_KEY_INVALID, There are 2",
+        "client.crt edge.key, CERTIFICATE_INVALID, not valid for a TLS server",
+        "edge.crt, CERTIFICATE_KEY_INVALID, found 0",
+        "edge.crt edge.key ca.key, CERTIFICATE_KEY_INVALID, found 2",
         "edge.crt ca.key, CERTIFICATE_KEY_INVALID, does not belong",
         "edge.crt renewed.key, CERTIFICATE_KEY_INVALID, does not belong",
         "renewed.crt edge-traditional.key, CERTIFICATE_KEY_INVALID, does not belong",
         "edge.crt encrypted.key, CERTIFICATE_KEY_INVALID, passphrase"
     })
-    void saysWhatIsWrong(String files, Refusal refusal, String detail) throws Exception {
+    void reportsTheSpecificProblem(String files, Refusal refusal, String detail) throws Exception {
         String pem = TestPem.of(files.split(" "));
 
         assertThatThrownBy(() -> ServerKeyParser.parse(pem))
@@ -48,7 +48,7 @@ class ServerKeyParserTest {
     }
 
     @Test
-    void refusesACertificateThatLostALine() throws Exception {
+    void refusesACertificateWithAMissingLine() throws Exception {
         String pem = TestPem.of("edge.crt", "edge.key").replaceFirst("\n.*\n", "\n");
 
         assertThatThrownBy(() -> ServerKeyParser.parse(pem)).hasMessage("A certificate is damaged");

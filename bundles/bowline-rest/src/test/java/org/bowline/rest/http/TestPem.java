@@ -4,11 +4,11 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** The certificates and keys in {@code src/test/resources/certificates}; {@code make.sh} there has made them. */
+/** Loads the certificates and keys in {@code src/test/resources/certificates}, which {@code make.sh} generated. */
 public final class TestPem {
     private TestPem() {}
 
-    /** These files, one after the other. */
+    /** Returns the concatenated contents of the named files. */
     public static String of(String... names) throws IOException {
         StringBuilder pem = new StringBuilder();
         for (String name : names) {

@@ -36,7 +36,7 @@ class UiUnavailablePageTest {
     }
 
     @Test
-    void aPageLooksAgainByItself() throws Exception {
+    void thePageReloadsAutomatically() throws Exception {
         HttpResponse<String> page = get("/updates");
 
         assertThat(page.statusCode()).isEqualTo(503);
@@ -46,7 +46,7 @@ class UiUnavailablePageTest {
     }
 
     @Test
-    void aPageThatLacksItsScriptIsLoadedAgain() throws Exception {
+    void aRequestForTheScriptTriggersAReload() throws Exception {
         HttpResponse<String> script = get("/assets/app-ABC.js");
 
         assertThat(script.statusCode()).isEqualTo(200);

@@ -7,13 +7,15 @@ import org.osgi.annotation.versioning.ConsumerType;
 @ConsumerType
 public interface MetricSource {
     /**
-     * The service property that names the source in {@code bowline_module_up}; by default the symbolic name of its
-     * bundle. That metric is 0 while the source's component is unsatisfied or {@link #collect} fails.
+     * The service property that names the source in the {@code bowline_module_up} metric. Defaults to the symbolic name
+     * of the source's OSGi bundle. The metric is 0 while the source's component is unsatisfied or {@link #collect}
+     * fails.
      */
     String MODULE = "bowline.metrics.module";
 
     /**
-     * Called for each scrape, possibly concurrently; it should return quickly. If it throws, its samples are dropped.
+     * Adds the current samples. Called for each scrape, possibly concurrently, and should return quickly. If this
+     * method throws, its samples are dropped.
      */
     void collect(Metrics metrics) throws IOException;
 }

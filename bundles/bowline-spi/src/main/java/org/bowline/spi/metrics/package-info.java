@@ -1,4 +1,7 @@
-/** How a module adds metrics: it registers a {@link org.bowline.spi.metrics.MetricSource} service. */
+/**
+ * The extension point for metrics. A module adds metrics by registering a {@link org.bowline.spi.metrics.MetricSource}
+ * service.
+ */
 @NullMarked
 @Version("1.0.0")
 package org.bowline.spi.metrics;

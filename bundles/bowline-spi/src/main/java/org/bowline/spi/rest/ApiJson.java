@@ -12,14 +12,15 @@ import com.fasterxml.jackson.datatype.jdk8.Jdk8Module;
 import com.fasterxml.jackson.datatype.jsr310.JavaTimeModule;
 
 /**
- * The JSON that users see, in REST and with {@code -o json}: camelCase names, times in RFC 3339, and {@code null} for
- * an absent value. Input is limited in depth and string length, and must not repeat a field. Thread-safe.
+ * The JSON format of the REST API and of {@code -o json}: camelCase names, RFC 3339 timestamps, and {@code null} for
+ * absent values. Input is limited in nesting depth and string length, and must not contain duplicate fields.
+ * Thread-safe.
  */
 public final class ApiJson {
     /** The maximum size of a JSON request body, in bytes. */
     public static final int MAX_BODY = 64 << 10;
 
-    /** Ignores unknown fields. Do not reconfigure it. */
+    /** The shared mapper, which ignores unknown fields. Do not reconfigure it. */
     public static final ObjectMapper MAPPER = JsonMapper.builder(JsonFactory.builder()
                     .streamReadConstraints(StreamReadConstraints.builder()
                             .maxNestingDepth(16)
@@ -35,7 +36,7 @@ public final class ApiJson {
 
     private ApiJson() {}
 
-    /** The value as JSON in UTF-8. */
+    /** Serialises a value as UTF-8 JSON. */
     public static byte[] bytes(Object value) {
         try {
             return MAPPER.writeValueAsBytes(value);

@@ -11,11 +11,11 @@ import org.bowline.api.cluster.NodeRole;
 import org.bowline.api.identity.HostId;
 
 /**
- * The role that a change of the cluster needs beyond that of its route.
+ * Checks whether a cluster change needs a higher role than its route.
  *
- * <p>Every control-plane node leads the group, and the admin of a leading machine can create admins of the group. So a
- * change of the set of leaders needs an admin. Any other change of a cluster that runs programs installs code, hands
- * out the cluster's secret or erases data, so it needs a deployer; only a restart does none of these.
+ * <p>Every control-plane node is a leader, and an admin of a leader can create admins for the whole group. Changing the
+ * set of leaders therefore requires the admin role. If the cluster runs programs, every other change except a restart
+ * installs code, distributes the cluster's secret or erases data, and requires the deployer role.
  */
 public final class ClusterRoles {
     /** The only driver that starts no programs. */
@@ -23,7 +23,7 @@ public final class ClusterRoles {
 
     private ClusterRoles() {}
 
-    /** @throws RefusedException {@code FORBIDDEN} if the client may not make the change to that cluster */
+    /** @throws RefusedException {@code FORBIDDEN} if the role is not allowed to make this change */
     public static void require(Role role, ClusterChange change, ClusterView view) throws RefusedException {
         if (changesLeaders(change, view)) {
             require(role, Role.ADMIN, "Changing which hosts lead the group");
@@ -36,11 +36,11 @@ public final class ClusterRoles {
         if (!role.covers(needed)) {
             throw new RefusedException(
                     Refusal.FORBIDDEN,
-                    "%s needs the role %s, but you have the role %s".formatted(action, needed.word(), role.word()));
+                    "%s requires the role %s, but you have the role %s".formatted(action, needed.word(), role.word()));
         }
     }
 
-    /** The host that creates or deletes a cluster already leads, and remains a leader. */
+    /** The host that creates or deletes a cluster is already a leader and remains one, so it is not counted. */
     private static boolean changesLeaders(ClusterChange change, ClusterView view) {
         List<HostId> leaders = view.cluster().stream()
                 .flatMap(cluster -> cluster.nodes().stream())

@@ -5,14 +5,17 @@ import org.bowline.api.Subscription;
 import org.osgi.annotation.versioning.ConsumerType;
 
 /**
- * A service that adds topics to the event stream, {@code GET /api/v1/events}. It is used only while a client listens.
- * Its methods are called on several threads, and must not block.
+ * A service that adds topics to the event stream, {@code GET /api/v1/events}. It is used only while at least one client
+ * is connected. Its methods are called from several threads and must not block.
  */
 @ConsumerType
 public interface EventSource {
-    /** The current values. Those that differ from what was sent last are sent to all clients. */
+    /** Returns the current value of each topic. Values that changed since the last event are sent to all clients. */
     List<EventTopic> topics();
 
-    /** Calls {@code changed}, which does not block, whenever a value may have changed, until the result is closed. */
+    /**
+     * Calls {@code changed} whenever a value may have changed, until the subscription is closed. The callback does not
+     * block.
+     */
     Subscription watch(Runnable changed);
 }

@@ -4,14 +4,16 @@ import java.util.Set;
 import java.util.function.Function;
 
 /**
- * The current value of one topic of the event stream. Each event has the whole value as JSON, by convention the same as
- * {@code GET} of the route with the topic's name. Immutable; begin with {@link #of}.
+ * The current value of one topic of the event stream. Each event contains the complete value as JSON. By convention,
+ * that is the same JSON as the response to a {@code GET} of the route with the topic's name. Immutable; create one with
+ * {@link #of}.
  *
- * @param name the event's name: lower-case words joined by dashes
- * @param role the least role that receives it
- * @param value an event is sent when its JSON changes
- * @param volatileFields fields whose changes alone cause at most one event in 5 s, such as a time of last contact
- * @param view what a client receives
+ * @param name the event name: lower-case words joined by hyphens
+ * @param role the minimum role that a client needs to receive the topic
+ * @param value the current value; an event is sent when its JSON changes
+ * @param volatileFields fields that change constantly, such as the time of last contact; if only these change, at most
+ *     one event is sent every 5 s
+ * @param view computes the value that is sent to an audience
  */
 public record EventTopic(
         String name, Role role, Object value, Set<String> volatileFields, Function<Audience, Object> view) {
@@ -23,24 +25,24 @@ public record EventTopic(
     }
 
     /**
-     * Clients that receive the same events.
+     * A set of clients that receive identical events.
      *
-     * @param reachedAt the IP address of this host to which they connected
-     * @param brief whether they asked for the short form of large topics
+     * @param reachedAt the IP address of this host that the clients connected to
+     * @param brief whether the clients requested the short form of large topics
      */
     public record Audience(Role role, String reachedAt, boolean brief) {}
 
-    /** A topic that is the same for all clients who receive it. */
+    /** Creates a topic that has the same value for all clients. */
     public static EventTopic of(String name, Role role, Object value) {
         return new EventTopic(name, role, value, Set.of(), audience -> value);
     }
 
-    /** Sets the {@link #volatileFields}. */
+    /** Returns a copy with the given {@link #volatileFields}. */
     public EventTopic withVolatile(String... fields) {
         return new EventTopic(name, role, value, Set.of(fields), view);
     }
 
-    /** Sends each audience its own view instead of the value. */
+    /** Returns a copy that sends each audience its own view instead of the value. */
     public EventTopic withView(Function<Audience, Object> perAudience) {
         return new EventTopic(name, role, value, volatileFields, perAudience);
     }

@@ -11,8 +11,9 @@ import org.bowline.api.identity.HostId;
 import org.osgi.annotation.versioning.ProviderType;
 
 /**
- * One request and its response. Use it only on the handler's thread, and respond at most once; if the handler does not
- * respond, the status is 204. Methods that read the request refuse invalid input with {@link Refusal#REQUEST_INVALID}.
+ * An HTTP request and its response. Use it only on the handler's thread, and respond at most once. If the handler does
+ * not respond, the status is 204. Methods that read the request reject invalid input with
+ * {@link Refusal#REQUEST_INVALID}.
  */
 @ProviderType
 public interface Exchange {
@@ -22,40 +23,41 @@ public interface Exchange {
         void writeTo(OutputStream out) throws IOException;
     }
 
-    /** Who sent the request, for the audit log. */
+    /** Returns the sender of the request, for the audit log. */
     Actor actor();
 
-    /** The client's role, which covers that of the route. */
+    /** Returns the client's role, which is at least the role that the route requires. */
     Role role();
 
-    /** The client's IP address. */
+    /** Returns the client's IP address. */
     String remoteAddress();
 
-    /** The value of a parameter in the route's path. */
+    /** Returns the value of a path parameter. */
     String pathParameter(String name);
 
-    /** The decoded value of a query parameter; an empty string if it has no value. */
+    /** Returns the decoded value of a query parameter, or an empty string if the parameter has no value. */
     Optional<String> query(String name) throws RefusedException;
 
-    /** A request header. */
+    /** Returns the value of a request header. */
     Optional<String> header(String name);
 
     /**
-     * Reads the body as JSON, and blocks for at most 10 s. An empty body is an empty object. Unknown fields are
-     * refused, and so are missing ones, unless their component is primitive or an {@link Optional}.
+     * Parses the request body as JSON. Blocks for at most 10 s. An empty body is treated as an empty object. Unknown
+     * fields are rejected. Missing fields are rejected unless their record component is a primitive or an
+     * {@link Optional}.
      *
-     * @throws RefusedException also {@code REQUEST_TOO_LARGE} above {@link ApiJson#MAX_BODY}, and
-     *     {@code REQUEST_TOO_SLOW}
+     * @throws RefusedException {@code REQUEST_INVALID} if the JSON is invalid, {@code REQUEST_TOO_LARGE} if the body
+     *     exceeds {@link ApiJson#MAX_BODY}, or {@code REQUEST_TOO_SLOW}
      */
     <T> T body(Class<T> type) throws IOException;
 
-    /** The body as it arrives, without a size limit. The caller need not close it. */
+    /** Returns the request body as a stream, without a size limit. The caller does not need to close it. */
     InputStream input() throws IOException;
 
     /** Sets a response header; call it before responding. */
     void setHeader(String name, String value);
 
-    /** Responds with a value as JSON; with a status of 4xx, as {@code application/problem+json}. */
+    /** Responds with a value as JSON. A 4xx response is sent as {@code application/problem+json}. */
     void respond(int status, Object value) throws IOException;
 
     /**
@@ -72,7 +74,10 @@ public interface Exchange {
         respond(200, value);
     }
 
-    /** Refuses a client whose role does not cover {@code needed}, for requests that need more than their route. */
+    /**
+     * Refuses the request unless the client has at least the given role. Use it when some requests need a higher role
+     * than the route itself.
+     */
     default void require(Role needed) throws RefusedException {
         if (!role().covers(needed)) {
             String detail = "This request requires the role " + needed.word();
@@ -82,36 +87,39 @@ public interface Exchange {
         }
     }
 
-    /** Whether the client asks only for the plan; see {@link Route#withDryRun}. */
+    /** Returns whether the client requested a dry run; see {@link Route#withDryRun}. */
     default boolean dryRun() throws RefusedException {
         return flag("dryRun");
     }
 
-    /** A boolean query parameter; false if it is absent. */
+    /** Returns a boolean query parameter, or false if it is absent. */
     default boolean flag(String name) throws RefusedException {
         String value = query(name).orElse("false");
         return switch (value) {
             case "true", "" -> true;
             case "false" -> false;
-            default -> throw invalid(name + " is " + value + ", expected true or false");
+            default -> throw invalid("The parameter " + name + " must be true or false, but is " + value);
         };
     }
 
-    /** A query parameter that is a number from 0 to {@code max}. */
+    /** Returns a query parameter that must be a number from 0 to {@code max}. */
     default int number(String name, int ifAbsent, int max) throws RefusedException {
         String value = query(name).orElse(String.valueOf(ifAbsent));
         if (!value.matches("[0-9]{1,9}") || Integer.parseInt(value) > max) {
-            throw invalid(name + " is " + value + ", expected 0 to " + max);
+            throw invalid("The parameter " + name + " must be a number from 0 to " + max + ", but is " + value);
         }
         return Integer.parseInt(value);
     }
 
-    /** A parameter in the route's path that is a host id. */
+    /** Parses a path parameter as a host id. */
     default HostId host(String name) throws RefusedException {
         return hostId(pathParameter(name));
     }
 
-    /** Points the client to the {@link org.bowline.api.operation.Operation} that continues after the response. */
+    /**
+     * Sets the {@code Location} header to the {@link org.bowline.api.operation.Operation} that continues after the
+     * response.
+     */
     default void locateOperation(String id) {
         setHeader("Location", "/api/v1/operations/" + id);
     }
@@ -125,7 +133,7 @@ public interface Exchange {
         }
     }
 
-    /** The refusal of an invalid request. */
+    /** Creates a {@code REQUEST_INVALID} refusal with the given detail. */
     static RefusedException invalid(String detail) {
         return new RefusedException(Refusal.REQUEST_INVALID, detail);
     }

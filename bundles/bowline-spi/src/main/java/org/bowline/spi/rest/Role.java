@@ -4,56 +4,56 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import java.util.Locale;
 
 /**
- * What a client may do. From {@link #VIEWER} on, each role includes all roles before it, except that a viewer cannot
- * pull images. {@link #METRICS} and {@link #PULL} are only for API tokens, and allow nothing else.
+ * Determines what a client may do. From {@link #VIEWER} upwards, each role includes all lower roles, except that a
+ * viewer cannot pull images. {@link #METRICS} and {@link #PULL} are single-purpose roles for API tokens.
  */
 public enum Role {
-    /** Not signed in: first run, sign-in, health. No user or token has this role. */
+    /** An anonymous client, which can use only setup, sign-in and health. No user or token has this role. */
     @JsonProperty("anyone")
     ANYONE,
-    /** Reads the metrics. */
+    /** Can read metrics. */
     @JsonProperty("metrics")
     METRICS,
-    /** Pulls images from the registry. */
+    /** Can pull images from the registry. */
     @JsonProperty("pull")
     PULL,
-    /** Reads status and settings, but no secret and no content, and changes nothing. */
+    /** Can read status and settings, but not secrets or content. Cannot change anything. */
     @JsonProperty("viewer")
     VIEWER,
-    /** Admits hosts to the group, and uploads and downloads content. */
+    /** Can admit hosts to the group, and upload and download content. */
     @JsonProperty("operator")
     OPERATOR,
-    /** Installs code. */
+    /** Can install code. */
     @JsonProperty("deployer")
     DEPLOYER,
-    /** Manages users, settings and API tokens, and decides who leads. */
+    /** Can manage users, settings and API tokens, and change the group's leaders. */
     @JsonProperty("admin")
     ADMIN;
 
-    /** Whether this role may do what {@code needed} may. */
+    /** Returns whether this role includes all permissions of {@code needed}. */
     public boolean covers(Role needed) {
         return this == needed
                 || switch (needed) {
                     case METRICS -> covers(VIEWER);
-                    case PULL -> covers(OPERATOR); // an image is content
+                    case PULL -> covers(OPERATOR); // images count as content
                     default -> compareTo(needed) >= 0;
                 };
     }
 
-    /** Whether a user can have this role. */
+    /** Returns whether this role can be assigned to a user. */
     public boolean isForUsers() {
         return covers(VIEWER);
     }
 
-    /** The name on the wire, such as {@code viewer}. */
+    /** Returns the name that is used in the API, such as {@code viewer}. */
     public String word() {
         return name().toLowerCase(Locale.ROOT);
     }
 
     /**
-     * The role of that name on the wire.
+     * Returns the role with the given API name.
      *
-     * @throws IllegalArgumentException if nobody can be given such a role
+     * @throws IllegalArgumentException if no assignable role has that name
      */
     public static Role ofWord(String word) {
         for (Role role : values()) {
@@ -62,6 +62,6 @@ public enum Role {
             }
         }
         throw new IllegalArgumentException(
-                "role " + word + ", expected metrics, pull, viewer, operator, deployer or admin");
+                "unknown role " + word + "; expected metrics, pull, viewer, operator, deployer or admin");
     }
 }

@@ -6,14 +6,14 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * One method on one path, with the role that it requires and its description for OpenAPI. Immutable; begin with
- * {@link #of}. A request that changes something is refused if it has a query parameter or a body that its route does
- * not declare, so that a misspelt {@code dryRun} never causes the real change.
+ * An HTTP method and path, with the required role and a description for OpenAPI. Immutable; create one with
+ * {@link #of}. A modifying request is refused if it has a query parameter or a body that its route does not declare, so
+ * that a misspelt {@code dryRun} never triggers the real change.
  *
- * @param method such as {@code GET}, which also serves {@code HEAD}
- * @param path below {@code /api/v1}, with parameters in braces: {@code /hosts/{id}}
- * @param role the least role that a client needs
- * @param summary what the route does, for OpenAPI
+ * @param method the HTTP method; a {@code GET} route also serves {@code HEAD}
+ * @param path the path below {@code /api/v1}, with parameters in braces, such as {@code /hosts/{id}}
+ * @param role the minimum role that a client needs
+ * @param summary a description of the route, for OpenAPI
  * @param responses the responses other than refusals; if there are none, the route responds with 204
  */
 public record Route(
@@ -35,23 +35,38 @@ public record Route(
         responses = List.copyOf(responses);
     }
 
-    /** Handles requests, concurrently, on threads of the HTTP server. It may block. */
+    /** Handles requests. Called concurrently on the HTTP server's threads, and may block. */
     @FunctionalInterface
     public interface Handler {
-        /** @throws IOException a {@link org.bowline.api.RefusedException} is sent as a problem, all others as 500 */
+        /**
+         * Handles one request.
+         *
+         * @throws IOException if the request fails; a {@link org.bowline.api.RefusedException} is sent as a problem
+         *     response, and any other exception as status 500
+         */
         void handle(Exchange exchange) throws IOException;
     }
 
-    /** @param in {@code query} or {@code header} */
+    /**
+     * A request parameter.
+     *
+     * @param in the location of the parameter: {@code query} or {@code header}
+     */
     public record Parameter(String in, String name, String description) {}
 
     /**
-     * @param type the record whose JSON is sent; {@code void.class} for other media types
-     * @param list whether it is sent as an {@link ItemList} of that type
+     * A request or response body.
+     *
+     * @param type the record that is sent as JSON, or {@code void.class} for other media types
+     * @param list whether the body is an {@link ItemList} of that type
      */
     public record Body(String mediaType, Class<?> type, boolean list) {}
 
-    /** @param body empty if the response has none */
+    /**
+     * A possible response of a route.
+     *
+     * @param body the response body, or empty if there is none
+     */
     public record Response(int status, Optional<Body> body) {}
 
     /** A route that still needs its summary. */
@@ -61,7 +76,7 @@ public record Route(
         Route describedAs(String summary);
     }
 
-    /** Begins a route. */
+    /** Starts building a route. */
     public static Draft of(String method, String path, Role role, Handler handler) {
         return summary -> new Route(method, path, role, summary, handler, List.of(), Optional.empty(), List.of());
     }
@@ -71,14 +86,17 @@ public record Route(
         return with(new Parameter("query", name, description));
     }
 
-    /** Adds a request header to the description. */
+    /** Documents a request header. */
     public Route withHeader(String name, String description) {
         return with(new Parameter("header", name, description));
     }
 
-    /** Adds {@code ?dryRun=true}, to which the handler must respond with a plan of this type, and change nothing. */
+    /**
+     * Adds the {@code dryRun} query parameter. If it is true, the handler must respond with a plan of the given type
+     * and change nothing.
+     */
     public Route withDryRun(Class<?> plan) {
-        return withQuery("dryRun", "With true, returns the plan and changes nothing.")
+        return withQuery("dryRun", "If true, returns the plan without changing anything.")
                 .returns(plan);
     }
 

@@ -7,16 +7,16 @@ import java.lang.annotation.Target;
 import org.osgi.annotation.bundle.Header;
 
 /**
- * The paths at or below which a {@link Routes} service has its routes. bnd copies them into the bundle's manifest, so
- * that clients get 503 rather than 404 while the module is installed but the service is not available.
+ * Declares the path prefixes of a {@link Routes} service. bnd copies them into the module's manifest, so that clients
+ * get 503 rather than 404 while the module is installed but the service is unavailable.
  */
 @Header(name = RoutePaths.HEADER, value = "${#value}")
 @Retention(RetentionPolicy.RUNTIME)
 @Target(ElementType.TYPE)
 public @interface RoutePaths {
-    /** The manifest header, a comma-separated list. */
+    /** The name of the manifest header. Its value is a comma-separated list of paths. */
     String HEADER = "Bowline-Routes";
 
-    /** Paths below {@code /api/v1}, such as {@code /hosts}. No other service may have the same one. */
+    /** Paths below {@code /api/v1}, such as {@code /hosts}. Each path must belong to only one service. */
     String[] value();
 }

@@ -7,8 +7,8 @@ import org.osgi.annotation.versioning.ConsumerType;
 @ConsumerType
 public interface Routes {
     /**
-     * Called once, when the service is registered; must not block. If another service already has the same method and
-     * path, the route is ignored and an error is logged.
+     * Returns the routes. Called once, when the service is registered, and must not block. If another service already
+     * has a route with the same method and path, the new route is ignored and an error is logged.
      */
     List<Route> routes();
 }

@@ -1,5 +1,5 @@
 /**
- * How a module adds to the REST API: it registers {@link org.bowline.spi.rest.Routes} and
+ * The extension points of the REST API. A module extends the API by registering {@link org.bowline.spi.rest.Routes} and
  * {@link org.bowline.spi.rest.EventSource} services. {@code bowline-rest} authenticates the client, checks the role,
  * reports refusals, and describes the routes in {@code /api/v1/openapi.json}.
  */
